@@ -73,6 +73,13 @@
     <!-- Tests end before an optimising compiler pays. -->
     <testJvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</testJvm>
     <argLine>${testJvm}</argLine>
+    <!-- A test that hangs fails, and its output says what each thread was at. -->
+    <testPatience>
+      junit.jupiter.execution.timeout.default = 10 m
+      junit.jupiter.execution.timeout.thread.mode.default = separate_thread
+      junit.jupiter.execution.timeout.threaddump.enabled = true
+      junit.jupiter.execution.timeout.mode = disabled_on_debug
+    </testPatience>
   </properties>
 
   <dependencyManagement>
@@ -441,6 +448,7 @@
                 junit.jupiter.execution.parallel.enabled = true
                 junit.jupiter.execution.parallel.config.strategy = fixed
                 junit.jupiter.execution.parallel.config.fixed.parallelism = 8
+                ${testPatience}
               </configurationParameters>
             </properties>
             <!-- In raft-node and chaos, the long ones come first so. -->
@@ -456,6 +464,9 @@
           <version>3.5.4</version>
           <configuration>
             <forkCount>${clusterTestProcesses}</forkCount>
+            <properties>
+              <configurationParameters>${testPatience}</configurationParameters>
+            </properties>
             <runOrder>reversealphabetical</runOrder>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <trimStackTrace>false</trimStackTrace>

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -36,7 +37,7 @@ public final class ContainerCluster implements Cluster {
   private final Map<String, String> addresses;
 
   private ClusterFile file;
-  private final Map<String, String> containers = new HashMap<>();
+  private final Map<String, String> containers = new ConcurrentHashMap<>();
   private final Map<String, ContainerLog> logs = new HashMap<>();
   private final Map<String, Integer> exitCodes = new HashMap<>();
   private final Map<String, Map<String, String>> environments = new HashMap<>();
@@ -163,9 +164,15 @@ public final class ContainerCluster implements Cluster {
         .or(() -> Optional.ofNullable(exitCodes.get(member)));
   }
 
-  /** The process of a member that runs, as this machine numbers it. */
+  /**
+   * The process of a member that runs, as this machine numbers it. Waits for no start that is under
+   * way: that waits for the packet filter, and the packet filter for this.
+   */
   private Optional<Long> processId(String member) {
-    return state(member).filter(ContainerState::getRunning).map(ContainerState::getPidLong);
+    return Optional.ofNullable(containers.get(member))
+        .flatMap(engine::state)
+        .filter(ContainerState::getRunning)
+        .map(ContainerState::getPidLong);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.rialto.chaos.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -18,6 +19,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -137,6 +140,28 @@ class ContainerClusterIT {
     try (NodeStatuses statuses = new NodeStatuses(cluster.file())) {
       awaitEqualHashes(statuses);
     }
+  }
+
+  @Test
+  void theNetworkIsHealedWhileANodeStarts() throws Exception {
+    Network network = cluster.network().orElseThrow();
+    cluster.kill("n3");
+    AtomicBoolean started = new AtomicBoolean();
+    CompletableFuture<Void> healing =
+        CompletableFuture.runAsync(
+            () -> {
+              while (!started.get()) {
+                assertThatCode(network::heal).doesNotThrowAnyException();
+              }
+            });
+
+    CompletableFuture<Void> start =
+        CompletableFuture.runAsync(
+            () -> assertThatCode(() -> cluster.launch("n3")).doesNotThrowAnyException());
+
+    assertThat(start.thenRun(() -> started.set(true))).succeedsWithin(PATIENCE);
+    assertThat(healing).succeedsWithin(PATIENCE);
+    cluster.awaitReady("n3");
   }
 
   private void add(RialtoClient client) {
