@@ -20,10 +20,13 @@
     <module>proto</module>
     <module>tls</module>
     <module>metrics</module>
+    <module>machine/api</module>
+    <module>machine/parent</module>
     <module>raft-node</module>
     <module>quote-proxy</module>
     <module>client</module>
     <module>workloads</module>
+    <module>examples/bookstore</module>
     <module>chaos</module>
     <module>distribution</module>
     <module>mutants</module>
@@ -66,6 +69,8 @@
     <skipMutants>true</skipMutants>
     <!-- Tests that take long run in the profile of that name, and whenever a promise or a test is named. -->
     <excludedGroups>full</excludedGroups>
+    <skipITs>false</skipITs>
+    <skipContainerITs>${skipITs}</skipContainerITs>
     <!-- Most tests wait for something: several processes of them keep two cores busy. Those that start clusters of
          their own need more of it. -->
     <unitTestProcesses>4</unitTestProcesses>
@@ -98,6 +103,11 @@
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>metrics</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rialto</groupId>
+        <artifactId>machine</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -595,6 +605,8 @@
       </activation>
       <properties>
         <excludedGroups/>
+        <!-- They run with the others then. -->
+        <skipContainerITs>true</skipContainerITs>
       </properties>
     </profile>
     <!-- Breaks the code on purpose, one patch after the other, and shows which test notices: docs/coding/mutants.md. -->

@@ -25,6 +25,10 @@
       <artifactId>metrics</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>machine</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty</artifactId>
     </dependency>
@@ -75,6 +79,26 @@
   <build>
     <finalName>raft-node</finalName>
     <plugins>
+      <!-- The contract of the machine that tests plug in. -->
+      <plugin>
+        <groupId>io.github.ascopes</groupId>
+        <artifactId>protobuf-maven-plugin</artifactId>
+        <configuration>
+          <plugins combine.self="override"/>
+        </configuration>
+        <executions>
+          <execution>
+            <id>default</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <id>tests</id>
+            <goals>
+              <goal>generate-test</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

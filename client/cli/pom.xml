@@ -17,12 +17,21 @@
       <artifactId>sdk</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>machine</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <!-- Replies of machines that are plugged in, as JSON. -->
+    <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java-util</artifactId>
     </dependency>
     <dependency>
       <groupId>io.rialto</groupId>

@@ -32,6 +32,11 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>../examples/bookstore/target/bookstore.jar</source>
+      <outputDirectory>machines</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>target/build</source>
       <outputDirectory>programs</outputDirectory>
       <fileMode>0644</fileMode>

@@ -3,6 +3,7 @@ module io.rialto.client.sdk {
   exports io.rialto.client.sdk;
 
   requires transitive io.rialto.proto;
+  requires transitive com.google.protobuf;
   requires io.rialto.tls;
   requires io.grpc;
   requires io.grpc.netty;

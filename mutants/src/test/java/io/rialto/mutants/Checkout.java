@@ -16,7 +16,14 @@ import javax.tools.ToolProvider;
 /** The built checkout: its sources, its classes, and what they need. */
 final class Checkout {
   private static final List<String> MODULES =
-      List.of("proto", "tls", "metrics", "raft-node", "client/scripted-node", "client/sdk");
+      List.of(
+          "proto",
+          "tls",
+          "metrics",
+          "machine/api",
+          "raft-node",
+          "client/scripted-node",
+          "client/sdk");
 
   private final Path root;
   private final Path work;

@@ -11,7 +11,7 @@ import io.rialto.node.ingress.Ingress;
 import io.rialto.node.ingress.IngressOptions;
 import io.rialto.node.ingress.MemberForms;
 import io.rialto.node.ingress.MembershipService;
-import io.rialto.node.machine.MachineLimits;
+import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.metrics.NodeMetrics;
 import io.rialto.node.ops.AddressException;
 import io.rialto.node.ops.DirectoryMark;
@@ -28,6 +28,7 @@ import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.NameLookups;
 import io.rialto.node.ops.NodeOptions;
 import io.rialto.node.ops.Transport;
+import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.quotes.QuoteKeys;
 import io.rialto.node.raft.LogDamagedException;
 import io.rialto.node.raft.RaftNode;
@@ -69,6 +70,8 @@ public final class NodeMain implements Callable<Integer> {
   private static final Logger LOG = LoggerFactory.getLogger(NodeMain.class);
 
   @Mixin private NodeOptions options;
+
+  @Mixin private MachineOption machine;
 
   public static void main(String[] arguments) {
     NameLookups.keepShortly();
@@ -150,6 +153,7 @@ public final class NodeMain implements Callable<Integer> {
           RemovedException,
           InterruptedException {
     options.check();
+    Blueprint blueprint = machine.blueprint();
     QuoteKeys named = quoteKeys(Optional.ofNullable(options.quoteKeys()));
     Transport transport = transport();
     Path directory = options.dataDirectory().toAbsolutePath();
@@ -192,7 +196,7 @@ public final class NodeMain implements Callable<Integer> {
                 .memtableBytes()
                 .map(StoreOptions::ofMemtables)
                 .orElseGet(StoreOptions::standard),
-            MachineLimits.ofHeap(Runtime.getRuntime().maxMemory()),
+            blueprint,
             FailStop.process(),
             UnaryOperator.identity());
     Birth birth = new Birth(membership, options.without(), transport);

@@ -10,10 +10,10 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import io.rialto.node.machine.AppliedMark;
-import io.rialto.node.machine.Changes;
-import io.rialto.node.machine.StateReader;
-import io.rialto.node.machine.Table;
+import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.Changes;
+import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.chassis.Table;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +37,32 @@ class ArrowsTest {
         .should()
         .onlyDependOnClassesThat()
         .resideInAnyPackage("java..", "io.rialto.node.machine..")
+        .check(node);
+  }
+
+  @Test
+  void theChassisKnowsNoMachine() {
+    classes()
+        .that()
+        .resideInAPackage("io.rialto.node.machine.chassis")
+        .should()
+        .onlyDependOnClassesThat()
+        .resideInAnyPackage("java..", "io.rialto.node.machine.chassis")
+        .check(node);
+  }
+
+  @Test
+  void whatIsPluggedInKnowsNoConnectionAndNoEngine() {
+    noClasses()
+        .that()
+        .resideInAPackage("io.rialto.node.plugged")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "io.rialto.node.raft..",
+            "io.rialto.node.sequencer..",
+            "io.rialto.node.ingress..",
+            "io.grpc..")
         .check(node);
   }
 
@@ -159,7 +185,7 @@ class ArrowsTest {
   }
 
   @Test
-  void theNodeImportsNoModuleButContractsCertificatesAndMetrics() {
+  void theNodeImportsNoModuleButContractsMachinesCertificatesAndMetrics() {
     noClasses()
         .should()
         .dependOnClassesThat(
@@ -170,6 +196,7 @@ class ArrowsTest {
                             "io.rialto.node..",
                             "io.rialto.proto..",
                             "io.rialto.tls..",
+                            "io.rialto.machine..",
                             "io.rialto.metrics.."))))
         .check(node);
   }

@@ -10,12 +10,16 @@ import io.rialto.chaos.cluster.cli.ClusterVerb;
 import io.rialto.chaos.demo.DemoVerb;
 import io.rialto.chaos.prove.ProveVerb;
 import io.rialto.chaos.run.cli.ChaosVerb;
+import io.rialto.client.cli.MachineVerbs;
 import io.rialto.client.cli.ShortUsageErrors;
 import io.rialto.client.cli.TradingCommands;
 import io.rialto.client.console.ConsoleVerb;
+import io.rialto.machine.plugin.MachineJar;
 import io.rialto.workloads.cli.WorkloadVerbs;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -34,7 +38,47 @@ public final class RialtoMain implements Runnable {
   private RialtoMain() {}
 
   public static void main(String[] arguments) {
-    System.exit(commandLine().execute(arguments));
+    System.exit(execute(commandLine(), arguments));
+  }
+
+  /**
+   * Runs a verb of the whole command line, or of the machine that takes trading's place in the
+   * cluster that is meant.
+   */
+  static int execute(CommandLine whole, String... arguments) {
+    String verb = arguments.length == 0 ? "-" : arguments[0];
+    boolean isOurs =
+        verb.startsWith("-")
+            || (whole.getSubcommands().containsKey(verb) && !TradingCommands.isOfTrading(verb));
+    try {
+      Optional<MachineJar> machine =
+          isOurs ? Optional.empty() : MachineVerbs.meant(List.of(arguments));
+      return machine.isPresent()
+          ? executeOf(machine.get(), whole, arguments)
+          : whole.execute(arguments);
+    } catch (IllegalArgumentException e) {
+      whole.getErr().println(verb + ": " + e.getMessage());
+      return CommandLine.ExitCode.USAGE;
+    }
+  }
+
+  private static int executeOf(MachineJar machine, CommandLine whole, String... arguments) {
+    CommandLine line =
+        commandLineOf(MachineVerbs.of(machine)).setOut(whole.getOut()).setErr(whole.getErr());
+    if (line.getSubcommands().containsKey(arguments[0])) {
+      return line.execute(arguments);
+    }
+    return machine.tools().stream()
+        .filter(tool -> tool.name().equals(arguments[0]))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "the cluster's machine is "
+                        + machine.contract().name()
+                        + ", whose verbs are "
+                        + String.join(", ", MachineVerbs.synopses(machine))))
+        .run(whole.getOut(), whole.getErr(), Arrays.copyOfRange(arguments, 1, arguments.length));
   }
 
   /** The whole command line; every verb a subcommand. */
@@ -55,6 +99,10 @@ public final class RialtoMain implements Runnable {
                 new CheckVerb()));
     verbs.addAll(WorkloadVerbs.commands());
     verbs.addAll(TradingCommands.all());
+    return commandLineOf(verbs);
+  }
+
+  private static CommandLine commandLineOf(List<?> verbs) {
     CommandLine line = new CommandLine(new RialtoMain());
     verbs.forEach(line::addSubcommand);
     sayVersion(line);

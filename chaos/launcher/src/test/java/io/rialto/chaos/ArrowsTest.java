@@ -39,6 +39,7 @@ class ArrowsTest {
                             "io.rialto.workloads..",
                             "io.rialto.client..",
                             "io.rialto.proto..",
+                            "io.rialto.machine..",
                             "io.rialto.tls.."))))
         .check(module);
   }

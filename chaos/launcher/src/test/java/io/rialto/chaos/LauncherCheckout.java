@@ -22,6 +22,8 @@ final class LauncherCheckout {
       List.of(
           "proto/target/proto-0.1.0-SNAPSHOT.jar",
           "tls/target/tls-0.1.0-SNAPSHOT.jar",
+          "machine/api/target/machine-0.1.0-SNAPSHOT.jar",
+          "examples/bookstore/target/bookstore.jar",
           "metrics/target/metrics-0.1.0-SNAPSHOT.jar",
           "client/sdk/target/sdk-0.1.0-SNAPSHOT.jar",
           "client/cli/target/cli-0.1.0-SNAPSHOT.jar",

@@ -40,7 +40,9 @@ class LimitsReferenceTest {
   @ParameterizedTest
   @CsvSource({
     "Values of commands, io.rialto.proto.shape.ShapeLimits",
-    "The machine, io.rialto.node.machine.MachineLimits",
+    "The chassis, io.rialto.node.machine.chassis.ChassisLimits",
+    "The trading machine, io.rialto.node.machine.trading.MachineLimits",
+    "A machine of your own, io.rialto.node.plugged.PluggedLimits",
     "A node, io.rialto.node.ops.Limits",
     "The quote proxy and the simulator, io.rialto.quoteproxy.Limits",
     "The SDK, io.rialto.client.sdk.ClientLimits",

@@ -32,7 +32,10 @@ class ArrowsTest {
                 .and(
                     not(
                         resideInAnyPackage(
-                            "io.rialto.client..", "io.rialto.proto..", "io.rialto.tls.."))))
+                            "io.rialto.client..",
+                            "io.rialto.proto..",
+                            "io.rialto.machine..",
+                            "io.rialto.tls.."))))
         .check(module);
   }
 

@@ -1,9 +1,11 @@
 package io.rialto.node.raft;
 
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.MachineLimits;
-import io.rialto.node.machine.TradingMachine;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.trading.Trading;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.TradingMachine;
 import io.rialto.node.store.StateStore;
 import io.rialto.node.store.StoreOptions;
 import java.io.IOException;
@@ -52,7 +54,7 @@ public class ApplyBenchmark {
 
   private Path folder;
   private StateStore store;
-  private TradingMachine machine;
+  private Chassis machine;
   private GeneratedEntries entries;
   private final EntryDecoder decoder = new EntryDecoder();
   private final List<Entry> batch = new ArrayList<>();
@@ -65,7 +67,7 @@ public class ApplyBenchmark {
   public void open() throws IOException {
     folder = Files.createTempDirectory("rialto-microbench-");
     store = StateStore.open(folder.resolve("state"), StoreOptions.standard());
-    machine = new TradingMachine(store.reader(), MachineLimits.standard());
+    machine = Trading.chassis(store.reader(), MachineLimits.standard());
     entries = new GeneratedEntries(users, operationsPerEntry, COMMANDS_PER_SECOND);
     batch.add(decoder.decode(++index, 1, entries.openSession()));
     applyAndWrite();

@@ -54,6 +54,9 @@ public final class CommandShape {
   }
 
   private static String firstFault(Command command) {
+    if (command.hasCall()) {
+      return callFault(command);
+    }
     Fields fields = fieldsOf(command.getKind());
     if (fields == null) {
       return "the command's kind is missing or unknown (number " + command.getKindValue() + ")";
@@ -69,6 +72,18 @@ public final class CommandShape {
       fault = filenameFault(command, fields.filename);
     }
     return fault == null ? numberFault(command.getNumber()) : fault;
+  }
+
+  private static String callFault(Command command) {
+    if (command.getKindValue() != 0
+        || command.getAmountCents() != 0
+        || !command.getSymbol().isEmpty()
+        || !command.getFilename().isEmpty()) {
+      return "a machine's call takes no kind, symbol, amount or file name";
+    }
+    return checkUser(command.getUser())
+        .or(() -> MachineCalls.check(command.getCall()))
+        .orElseGet(() -> numberFault(command.getNumber()));
   }
 
   private static Fields fieldsOf(CommandKind kind) {

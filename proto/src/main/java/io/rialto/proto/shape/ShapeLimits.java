@@ -18,6 +18,12 @@ public final class ShapeLimits {
   /** The greatest transaction number a client may give; the service's own start right above it. */
   public static final long NUMBER_MAX = 999_999_999_999L;
 
+  /** The name of a request's type, of a machine that is plugged in. */
+  public static final int CALL_TYPE_LENGTH_MAX = 128;
+
+  /** That request. */
+  public static final int CALL_BYTES_MAX = 2_048;
+
   /** How much of a bad value an error message shows. */
   static final int SHOWN_LENGTH_MAX = 80;
 

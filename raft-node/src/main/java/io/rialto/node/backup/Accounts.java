@@ -1,7 +1,7 @@
 package io.rialto.node.backup;
 
-import io.rialto.node.machine.AccountReader;
-import io.rialto.node.machine.ClusterLife;
+import io.rialto.node.machine.chassis.ClusterLife;
+import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.raft.ReplayedState;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Replies;

@@ -1,6 +1,7 @@
 package io.rialto.node.backup;
 
 import io.rialto.node.backup.Nodes.Node;
+import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.proto.cluster.BackupCheckpoint;
 import io.rialto.proto.cluster.BackupContents;
 import io.rialto.proto.cluster.BackupRecord;
@@ -19,14 +20,16 @@ import java.util.stream.Collectors;
 /** Takes one backup: fetches what is new, finds out whether it is good, and writes that down. */
 final class Backup {
   private final BackupFolder folder;
+  private final Blueprint machine;
   private final Nodes nodes;
   private final Consumer<String> remarks;
 
   /**
    * @param remarks for people: what went otherwise than wanted
    */
-  Backup(BackupFolder folder, Nodes nodes, Consumer<String> remarks) {
+  Backup(BackupFolder folder, Blueprint machine, Nodes nodes, Consumer<String> remarks) {
     this.folder = folder;
+    this.machine = machine;
     this.nodes = nodes;
     this.remarks = remarks;
   }
@@ -62,7 +65,7 @@ final class Backup {
               .filter(last -> isNext(sent.contents(), last))
               .map(BackupContents::getCheckpoint);
       BackupContents contents = withNewerCheckpoint(sent.contents(), earlier.orElse(null));
-      new Verification(folder).check(contents, earlier.orElse(null));
+      new Verification(folder, machine).check(contents, earlier.orElse(null));
       long now = System.currentTimeMillis();
       BackupRecord record =
           BackupRecord.newBuilder()

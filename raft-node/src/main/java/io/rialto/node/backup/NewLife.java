@@ -1,6 +1,6 @@
 package io.rialto.node.backup;
 
-import io.rialto.node.machine.ClusterLife;
+import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.raft.StoredReplica;
 import java.io.IOException;

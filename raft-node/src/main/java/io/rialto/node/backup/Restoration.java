@@ -1,5 +1,6 @@
 package io.rialto.node.backup;
 
+import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.raft.ReplayedState;
 import io.rialto.node.store.Directories;
 import io.rialto.proto.cluster.BackupCheckpoint;
@@ -19,10 +20,12 @@ import java.util.Optional;
  */
 final class Restoration {
   private final BackupFolder folder;
+  private final Blueprint machine;
   private final List<BackupRecord> backups;
 
-  Restoration(BackupFolder folder) throws IOException {
+  Restoration(BackupFolder folder, Blueprint machine) throws IOException {
     this.folder = folder;
+    this.machine = machine;
     this.backups = folder.backups();
     if (backups.isEmpty()) {
       throw new IOException(folder.root() + " holds no backup");
@@ -54,7 +57,11 @@ final class Restoration {
     folder.layOut(checkpoint, files);
     try (ReplayedState state =
         ReplayedState.open(
-            work.resolve("state"), files, checkpoint.getTerm(), checkpoint.getLogIndex())) {
+            machine,
+            work.resolve("state"),
+            files,
+            checkpoint.getTerm(),
+            checkpoint.getLogIndex())) {
       state.replay(folder.log(), moment::includes);
       T made = use.of(state);
       prove(state);

@@ -1,5 +1,6 @@
 package io.rialto.node.backup;
 
+import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.raft.StoredReplica;
 import io.rialto.node.store.Directories;
 import io.rialto.proto.cluster.BackupContents;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -24,6 +26,8 @@ import picocli.CommandLine.Spec;
 @Command(name = "restore", mixinStandardHelpOptions = true, sortOptions = false)
 final class RestoreCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
+
+  @Mixin private MachineOption machine;
 
   @Parameters(paramLabel = "FROM", description = "The backup's folder.")
   private Path from;
@@ -83,7 +87,7 @@ final class RestoreCommand implements Callable<Integer> {
     if (Files.exists(data) && !isEmpty(data)) {
       throw new IOException(data + " is not empty");
     }
-    Restoration restoration = new Restoration(new BackupFolder(from));
+    Restoration restoration = new Restoration(new BackupFolder(from), machine.blueprint());
     BackupContents latest = restoration.latest();
     NewLife life = NewLife.of(latest.getClusterId());
     Files.createDirectories(data);
@@ -115,7 +119,7 @@ final class RestoreCommand implements Callable<Integer> {
   }
 
   private void writeAccounts(List<Moment> moments) throws IOException {
-    Restoration restoration = new Restoration(new BackupFolder(from));
+    Restoration restoration = new Restoration(new BackupFolder(from), machine.blueprint());
     Path work = Files.createTempDirectory(accounts.toAbsolutePath().getParent(), ".restore-");
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(accounts))) {
       for (Moment moment : moments) {

@@ -1,5 +1,6 @@
 package io.rialto.node.backup;
 
+import io.rialto.node.plugged.MachineOption;
 import io.rialto.proto.cluster.BackupContents;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -12,6 +13,7 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -24,6 +26,8 @@ final class TakeCommand implements Callable<Integer> {
   private static final String TOKEN = "RIALTO_TOKEN";
 
   @Spec private CommandSpec spec;
+
+  @Mixin private MachineOption machine;
 
   @Parameters(paramLabel = "TO", description = "The backup's folder.")
   private Path to;
@@ -62,7 +66,11 @@ final class TakeCommand implements Callable<Integer> {
   private boolean take(Duration interval, Duration kept, PrintWriter error) {
     try (Nodes nodes = new Nodes(endpoints, tls, System.getenv(TOKEN))) {
       Backup backup =
-          new Backup(new BackupFolder(to), nodes, remark -> error.println("backup: " + remark));
+          new Backup(
+              new BackupFolder(to),
+              machine.blueprint(),
+              nodes,
+              remark -> error.println("backup: " + remark));
       say(backup.take(interval, kept));
       return true;
     } catch (IOException | RuntimeException e) {

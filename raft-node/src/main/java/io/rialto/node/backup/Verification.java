@@ -1,6 +1,7 @@
 package io.rialto.node.backup;
 
-import io.rialto.node.machine.AppliedMark;
+import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.raft.ReplayedState;
 import io.rialto.node.store.Directories;
 import io.rialto.proto.cluster.BackupCheckpoint;
@@ -17,9 +18,11 @@ import java.util.HexFormat;
  */
 final class Verification {
   private final BackupFolder folder;
+  private final Blueprint machine;
 
-  Verification(BackupFolder folder) {
+  Verification(BackupFolder folder, Blueprint machine) {
     this.folder = folder;
+    this.machine = machine;
   }
 
   /**
@@ -59,7 +62,7 @@ final class Verification {
     Path files = work.resolve("checkpoint");
     folder.layOut(checkpoint, files);
     return ReplayedState.open(
-        work.resolve("state"), files, checkpoint.getTerm(), checkpoint.getLogIndex());
+        machine, work.resolve("state"), files, checkpoint.getTerm(), checkpoint.getLogIndex());
   }
 
   private static void require(ReplayedState replayed, long index, AppliedMark wanted)

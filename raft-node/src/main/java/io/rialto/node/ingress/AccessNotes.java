@@ -1,7 +1,7 @@
 package io.rialto.node.ingress;
 
 import io.rialto.node.access.Token;
-import io.rialto.node.machine.Result;
+import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.sequencer.Caller;
 import io.rialto.node.sequencer.Operations;

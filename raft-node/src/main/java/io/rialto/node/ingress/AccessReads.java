@@ -2,9 +2,9 @@ package io.rialto.node.ingress;
 
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.rialto.node.machine.AccessReader;
-import io.rialto.node.machine.AccessState;
-import io.rialto.node.machine.User;
+import io.rialto.node.machine.chassis.AccessReader;
+import io.rialto.node.machine.chassis.AccessState;
+import io.rialto.node.machine.chassis.User;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.proto.access.AccessEvent;
@@ -108,7 +108,7 @@ final class AccessReads {
     return count[0];
   }
 
-  private static AccessEvent message(io.rialto.node.machine.AccessEvent event) {
+  private static AccessEvent message(io.rialto.node.machine.chassis.AccessEvent event) {
     return AccessEvent.newBuilder()
         .setLogIndex(event.logIndex())
         .setLogTimeMillis(event.logTimeMillis())

@@ -1,11 +1,11 @@
 package io.rialto.node.ingress;
 
 import io.rialto.node.access.Passwords;
-import io.rialto.node.machine.AccessReader;
-import io.rialto.node.machine.Result;
-import io.rialto.node.machine.Role;
-import io.rialto.node.machine.TradingMachine;
-import io.rialto.node.machine.User;
+import io.rialto.node.machine.chassis.AccessReader;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.machine.chassis.Role;
+import io.rialto.node.machine.chassis.User;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Caller;
@@ -58,7 +58,7 @@ final class AccessRecovery implements Runnable {
   public void run() {
     if (progress == Progress.DUE
         && sequencer.leading()
-        && machine.withMachine(TradingMachine::rowForm) == TradingMachine.NEWEST_FORM) {
+        && machine.withMachine(Chassis::rowForm) == Chassis.NEWEST_FORM) {
       progress = Progress.UNDER_WAY;
       passwords
           .matches(password, passwordNow())

@@ -5,9 +5,9 @@ import com.google.protobuf.Message;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.access.Passwords;
 import io.rialto.node.access.Token;
-import io.rialto.node.machine.Result;
-import io.rialto.node.machine.TradingMachine;
-import io.rialto.node.machine.User;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.machine.chassis.User;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.sequencer.Caller;
@@ -135,7 +135,7 @@ final class AccessService extends AccessGrpc.AccessImplBase {
     LogInReply.Builder reply =
         Replies.marked(LogInReply.newBuilder(), result.reply().outcome(), result.reply().message());
     if (reply.getCodeValue() == 0) {
-      long life = machine.withMachine(TradingMachine::clusterLife);
+      long life = machine.withMachine(Chassis::clusterLife);
       reply
           .setToken(
               new Token(life, result.reply().index(), ByteString.copyFrom(secret), user.id())

@@ -2,13 +2,12 @@ package io.rialto.node.ingress;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.ServerCallStreamObserver;
-import io.rialto.node.machine.AuditEvent;
-import io.rialto.node.machine.AuditReader;
+import io.rialto.node.machine.chassis.AuditBlock;
+import io.rialto.node.machine.chassis.AuditReader;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.StateView;
 import io.rialto.proto.trading.DumpLogChunk;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 
 /**
  * Streams the audit log out of one view as XML, in chunks, no faster than it is read. Used once, by
@@ -16,6 +15,7 @@ import java.util.List;
  */
 final class AuditDump {
   private final StateView view;
+  private final Served served;
   private final String user;
   private final long fromIndex;
   private final long upToIndex;
@@ -32,12 +32,14 @@ final class AuditDump {
    */
   AuditDump(
       StateView view,
+      Served served,
       String user,
       long fromIndex,
       long upToIndex,
       Readiness readiness,
       ServerCallStreamObserver<DumpLogChunk> out) {
     this.view = view;
+    this.served = served;
     this.user = user;
     this.fromIndex = fromIndex;
     this.upToIndex = upToIndex;
@@ -65,12 +67,8 @@ final class AuditDump {
   }
 
   /** Writes an entry's events; false if the dump is to end here. */
-  private boolean write(List<AuditEvent> events) {
-    for (AuditEvent event : events) {
-      if (user.isEmpty() || event.user().equals(user)) {
-        xml.write(event);
-      }
-    }
+  private boolean write(AuditBlock block) {
+    served.dump(block, user, xml);
     if (text.length() >= Limits.DUMP_CHUNK_BYTES) {
       stopped = !send();
     }

@@ -1,7 +1,13 @@
 package io.rialto.node.ingress;
 
-import io.rialto.node.machine.AuditEvent;
+import com.google.protobuf.ByteString;
+import io.rialto.node.machine.chassis.AuditBlock;
+import io.rialto.node.machine.trading.AuditEvent;
+import io.rialto.node.plugged.PluggedAudit;
+import io.rialto.node.plugged.PluggedReply;
 import io.rialto.proto.shape.Money;
+import io.rialto.proto.trading.MachineCall;
+import java.util.Base64;
 
 /**
  * Writes audit events as the course's schema has them (trading rules, "Audit log"): one element a
@@ -81,11 +87,36 @@ final class AuditXml {
     end("errorEvent");
   }
 
+  /** A command of a machine that is plugged in; the schema of trading does not know these. */
+  void writeCall(AuditBlock block, PluggedAudit.Executed executed) {
+    MachineCall call = executed.command().call();
+    begin("call", block.logTimeMillis(), block.server(), executed.command().number());
+    field("logIndex", Long.toString(executed.logIndex()));
+    field("username", executed.command().user());
+    field("type", call.getType());
+    bytes("request", call.getBody());
+    if (!call.getSignature().isEmpty()) {
+      field("signedAt", Long.toString(call.getSignedAtMillis()));
+      bytes("signature", call.getSignature());
+    }
+    bytes("reply", PluggedReply.bytesOf(executed.answer().body()));
+    text("errorMessage", executed.answer().message());
+    end("call");
+  }
+
+  private void bytes(String name, ByteString value) {
+    text(name, Base64.getEncoder().encodeToString(value.toByteArray()));
+  }
+
   private void begin(String element, AuditEvent event) {
+    begin(element, event.timestampMillis(), event.server(), event.transactionNumber());
+  }
+
+  private void begin(String element, long timeMillis, String server, long number) {
     out.append("  <").append(element).append('>');
-    field("timestamp", Long.toString(event.timestampMillis()));
-    field("server", event.server());
-    field("transactionNum", Long.toString(event.transactionNumber()));
+    field("timestamp", Long.toString(timeMillis));
+    field("server", server);
+    field("transactionNum", Long.toString(number));
   }
 
   private void end(String element) {

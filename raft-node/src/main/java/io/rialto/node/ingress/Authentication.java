@@ -7,7 +7,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.rialto.node.access.Token;
-import io.rialto.node.machine.ClusterLife;
+import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Origin;
 import io.rialto.node.ops.Transport;

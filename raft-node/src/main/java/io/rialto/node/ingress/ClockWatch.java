@@ -1,6 +1,7 @@
 package io.rialto.node.ingress;
 
 import io.grpc.stub.StreamObserver;
+import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.sequencer.ClockVerdict;
 import io.rialto.node.sequencer.Leaders;
@@ -33,14 +34,19 @@ final class ClockWatch {
   private static final Logger LOG = LoggerFactory.getLogger(ClockWatch.class);
 
   private record Reading(
-      long leadMillis, long uncertaintyMillis, long takenNanos, int newestRowForm) {
+      long leadMillis,
+      long uncertaintyMillis,
+      long takenNanos,
+      int newestRowForm,
+      int newestMachineVersion) {
     static Reading of(ClockReading reading, long sentNanos, long receivedNanos) {
       long halfNanos = (receivedNanos - sentNanos) / 2;
       return new Reading(
           reading.getTimeMillis() - TimeUnit.NANOSECONDS.toMillis(sentNanos + halfNanos),
           TimeUnit.NANOSECONDS.toMillis(halfNanos) + 1,
           receivedNanos,
-          reading.getNewestRowForm());
+          reading.getNewestRowForm(),
+          Math.max(1, reading.getNewestMachineVersion()));
     }
 
     boolean counts(long nowNanos) {
@@ -117,7 +123,7 @@ final class ClockWatch {
    * Of the other nodes, those that were not heard of lately, or whose version cannot write a form
    * of rows; each with the reason. Any thread.
    */
-  List<String> lacking(int rowForm) {
+  List<String> lacking(int rowForm, MachineMark machine) {
     List<String> unheard = unheard();
     List<String> lacking = new ArrayList<>();
     for (String other : leaders.others()) {
@@ -125,6 +131,8 @@ final class ClockWatch {
         lacking.add(other + " does not answer");
       } else if (readings.get(other).newestRowForm() < rowForm) {
         lacking.add(other + " has a version that does not know rows of form " + rowForm);
+      } else if (readings.get(other).newestMachineVersion() < machine.version()) {
+        lacking.add(other + " has a jar from before " + machine);
       }
     }
     return lacking;

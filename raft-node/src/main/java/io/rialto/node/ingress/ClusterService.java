@@ -6,9 +6,10 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.birth.Birth;
 import io.rialto.node.host.HostReader;
-import io.rialto.node.machine.AppliedMark;
-import io.rialto.node.machine.TradingMachine;
+import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.plugged.Plugged;
 import io.rialto.node.quotes.QuoteDesk;
 import io.rialto.node.raft.ApplyFigures;
 import io.rialto.node.raft.Leadership;
@@ -140,7 +141,11 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
                 answer(
                     replies,
                     UpgradeRowsReply.newBuilder()
-                        .setRowForm(TradingMachine.NEWEST_FORM)
+                        .setRowForm(Chassis.NEWEST_FORM)
+                        .setMachineVersion(
+                            node.blueprint() instanceof Plugged plugged
+                                ? plugged.mark().version()
+                                : 0)
                         .setLogIndex(index)
                         .build(),
                     null);
@@ -261,7 +266,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
   private NodeStatus status(long hashAtIndex) throws IOException {
     RaftStatus raft = node.status();
     Leadership leadership = node.leadership();
-    AppliedMark applied = node.withMachine(TradingMachine::applied);
+    AppliedMark applied = node.withMachine(Chassis::applied);
     byte[] hashAt = hashAtIndex == 0 ? null : node.hashAt(hashAtIndex);
     NodeStatus.Builder status =
         self()
@@ -276,9 +281,9 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
             .setHash(ByteString.copyFrom(applied.hash()))
             .setCommitLogIndex(Math.max(0, raft.commitIndex()))
             .setSnapshotLogIndex(raft.snapshotIndex())
-            .setRowForm(node.withMachine(TradingMachine::rowForm))
-            .setNewestRowForm(TradingMachine.NEWEST_FORM)
-            .setClusterLife(node.withMachine(TradingMachine::clusterLife))
+            .setRowForm(node.withMachine(Chassis::rowForm))
+            .setNewestRowForm(Chassis.NEWEST_FORM)
+            .setClusterLife(node.withMachine(Chassis::clusterLife))
             .setBlank(node.isBlank())
             .setSnapshots(figures(node.snapshotFigures()))
             .setService(figures(answered, node.applyFigures()))

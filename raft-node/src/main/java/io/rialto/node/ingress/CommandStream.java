@@ -3,7 +3,7 @@ package io.rialto.node.ingress;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.rialto.node.machine.Result;
+import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.sequencer.Operations;
 import io.rialto.node.sequencer.Refusal;
@@ -29,6 +29,7 @@ import java.util.List;
  * lost by that, since it can send the same sequences again.
  */
 final class CommandStream implements StreamObserver<CommandBatch>, Responder.Outbox {
+  private final Served served;
   private final LastingLogIn logIn;
   private final ServerCallStreamObserver<ReplyBatch> out;
   private final Sequencer sequencer;
@@ -47,11 +48,13 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
    * @param onEnd called once, when the stream is over
    */
   CommandStream(
+      Served served,
       LastingLogIn logIn,
       ServerCallStreamObserver<ReplyBatch> out,
       Sequencer sequencer,
       Responder responder,
       Runnable onEnd) {
+    this.served = served;
     this.logIn = logIn;
     this.out = out;
     this.sequencer = sequencer;
@@ -80,7 +83,7 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
     List<Waiting> accepted = new ArrayList<>(batch.getCommandsCount());
     List<Runnable> refusals = new ArrayList<>();
     for (SessionCommand command : batch.getCommandsList()) {
-      Refusal fault = batchFault == null ? Operations.fault(command) : batchFault;
+      Refusal fault = batchFault == null ? fault(command) : batchFault;
       ReplyTo replyTo = new StreamReply(command.getSession(), command.getSequence());
       if (fault == null) {
         accepted.add(Operations.sessionCommand(logIn.caller(), command, replyTo, arrivedNanos));
@@ -95,6 +98,11 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
       responder.deliver(refusals);
     }
     askForMore();
+  }
+
+  private Refusal fault(SessionCommand command) {
+    Refusal shape = Operations.fault(command);
+    return shape == null ? served.fault(command.getCommand()) : shape;
   }
 
   private static Refusal fault(CommandBatch batch) {

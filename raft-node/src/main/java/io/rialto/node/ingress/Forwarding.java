@@ -18,6 +18,7 @@ import io.rialto.node.sequencer.Replies;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.Leader;
+import io.rialto.proto.trading.QueryRequest;
 import io.rialto.proto.trading.ResolveReply;
 import io.rialto.proto.trading.SummariesRequest;
 import io.rialto.proto.trading.SummaryRequest;
@@ -56,6 +57,7 @@ final class Forwarding implements ServerInterceptor {
   private static final Set<String> READS =
       Set.of(
           TradingGrpc.getSummaryMethod().getFullMethodName(),
+          TradingGrpc.getQueryMethod().getFullMethodName(),
           TradingGrpc.getSummariesMethod().getFullMethodName());
 
   /** What is answered by the state that a node has, or by what its own connection has shown. */
@@ -243,6 +245,9 @@ final class Forwarding implements ServerInterceptor {
   private boolean isForThisNode(Object request) {
     if (request instanceof SummaryRequest summary) {
       return isForThisNode(summary.getConsistency(), summary.getMinLogIndex());
+    }
+    if (request instanceof QueryRequest query) {
+      return isForThisNode(query.getConsistency(), query.getMinLogIndex());
     }
     return request instanceof SummariesRequest summaries
         && isForThisNode(summaries.getConsistency(), summaries.getMinLogIndex());

@@ -2,7 +2,7 @@ package io.rialto.node.ingress;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
-import io.rialto.node.machine.EntryResult;
+import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.sequencer.Leaders;
 import io.rialto.node.sequencer.Sequencer;

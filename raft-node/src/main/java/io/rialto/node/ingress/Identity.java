@@ -1,10 +1,10 @@
 package io.rialto.node.ingress;
 
 import io.rialto.node.access.Token;
-import io.rialto.node.machine.AccessReader;
-import io.rialto.node.machine.AccessReader.LoggedIn;
-import io.rialto.node.machine.ClusterLife;
-import io.rialto.node.machine.Role;
+import io.rialto.node.machine.chassis.AccessReader;
+import io.rialto.node.machine.chassis.AccessReader.LoggedIn;
+import io.rialto.node.machine.chassis.ClusterLife;
+import io.rialto.node.machine.chassis.Role;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Caller;
 import io.rialto.node.sequencer.Refusal;
@@ -97,7 +97,7 @@ record Identity(Token token, LoggedIn loggedIn, Refusal refusal) {
     return loggedIn == null;
   }
 
-  private boolean isAdministrator() {
+  boolean isAdministrator() {
     return isAnybody() || role() == Role.ADMINISTRATOR;
   }
 

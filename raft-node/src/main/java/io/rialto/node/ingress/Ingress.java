@@ -8,7 +8,8 @@ import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.rialto.node.access.PasswordThread;
 import io.rialto.node.access.Passwords;
-import io.rialto.node.machine.TradingMachine;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Transport;
@@ -87,8 +88,9 @@ public final class Ingress implements AutoCloseable {
     sequencer = new Sequencer(machine, desk, responder, leaders, failStop, stamps, lives);
     machine.onApplied(new HashReporter(sequencer, leaders, connections)::applied);
     machine.onLeaderLost(new LossTeller(leaders, connections)::tell);
-    Reads reads = new Reads(machine, sequencer, readThreads);
-    trading = new TradingService(machine, sequencer, responder, reads, readThreads);
+    Served served = Served.of(machine);
+    Reads reads = new Reads(machine, served, sequencer, readThreads);
+    trading = new TradingService(machine, served, sequencer, responder, reads, readThreads);
     forwarding = new Forwarding(leaders, connections);
     AccessNotes notes = new AccessNotes(sequencer);
     Authentication authentication = new Authentication(machine, transport, notes, callThreads);
@@ -173,7 +175,7 @@ public final class Ingress implements AutoCloseable {
    *     RefusedException} if this node does not lead, or if another one could not follow
    */
   CompletableFuture<Long> upgradeRows() {
-    List<String> lacking = clocks.lacking(TradingMachine.NEWEST_FORM);
+    List<String> lacking = clocks.lacking(Chassis.NEWEST_FORM, machine.blueprint().mark());
     return lacking.isEmpty()
         ? sequencer.upgradeRows()
         : CompletableFuture.failedFuture(
@@ -229,7 +231,7 @@ public final class Ingress implements AutoCloseable {
   private void refreshTriggers() {
     try {
       if (sequencer.leading()) {
-        sequencer.refresh(machine.withMachine(TradingMachine::armedSymbols));
+        sequencer.refresh(machine.withMachine(Trading::armedSymbols));
       }
     } catch (RejectedExecutionException stopping) {
       LOG.debug("no refresh: the node is stopping");

@@ -1,13 +1,11 @@
 package io.rialto.node.ingress;
 
-import io.rialto.node.machine.ChangeReader;
-import io.rialto.node.machine.ChangeReader.Changed;
-import io.rialto.node.machine.ClusterLife;
-import io.rialto.node.ops.Limits;
+import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.raft.StateView;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The state after one entry, for all who watch: what has changed behind another one is found out
@@ -15,10 +13,12 @@ import java.util.Optional;
  */
 final class Look {
   private final StateView view;
+  private final Served served;
   private final long clusterLife;
-  private final Map<Long, Optional<Changed>> changedBehind = new HashMap<>();
+  private final Map<Long, Optional<Served.News>> changedBehind = new HashMap<>();
 
-  Look(StateView view) {
+  Look(StateView view, Served served) {
+    this.served = served;
     this.view = view;
     this.clusterLife = ClusterLife.idIn(view);
   }
@@ -41,8 +41,12 @@ final class Look {
   }
 
   /** What has changed behind a log index; empty if that lies too far back. */
-  Optional<Changed> changedBehind(long index) {
-    return changedBehind.computeIfAbsent(
-        index, from -> ChangeReader.behind(view, from, Limits.WATCH_ENTRIES_MAX));
+  Optional<Served.News> changedBehind(long index) {
+    return changedBehind.computeIfAbsent(index, from -> served.newsBehind(view, from));
+  }
+
+  /** As {@link Served#tellAll}. */
+  boolean tellAll(Set<String> users, WatchReplies replies) {
+    return served.tellAll(view, users, replies);
   }
 }

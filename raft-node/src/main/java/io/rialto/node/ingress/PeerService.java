@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.access.Hashing;
-import io.rialto.node.machine.TradingMachine;
+import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.raft.LeaderLoss;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.sequencer.Leaders;
@@ -94,7 +94,8 @@ final class PeerService extends PeersGrpc.PeersImplBase {
         ClockReading.newBuilder()
             .setTimeMillis(clock.millis())
             .setAppliedLogIndex(appliedIndex)
-            .setNewestRowForm(TradingMachine.NEWEST_FORM)
+            .setNewestRowForm(Chassis.NEWEST_FORM)
+            .setNewestMachineVersion(machine.blueprint().mark().version())
             .build());
     replies.onCompleted();
   }

@@ -2,8 +2,8 @@ package io.rialto.node.ingress;
 
 import io.rialto.node.access.Passwords;
 import io.rialto.node.access.WrongTries;
-import io.rialto.node.machine.AccessReader;
-import io.rialto.node.machine.User;
+import io.rialto.node.machine.chassis.AccessReader;
+import io.rialto.node.machine.chassis.User;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Refusal;

@@ -1,11 +1,12 @@
 package io.rialto.node.ingress;
 
+import com.google.protobuf.Message;
 import io.grpc.stub.ServerCallStreamObserver;
-import io.rialto.node.machine.AccountReader;
-import io.rialto.node.machine.AppliedMark;
-import io.rialto.node.machine.ClusterLife;
-import io.rialto.node.machine.Summary;
-import io.rialto.node.machine.TradingMachine;
+import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.ClusterLife;
+import io.rialto.node.machine.trading.AccountReader;
+import io.rialto.node.machine.trading.Summary;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
@@ -14,7 +15,11 @@ import io.rialto.node.sequencer.RefusedException;
 import io.rialto.node.sequencer.Replies;
 import io.rialto.node.sequencer.Sequencer;
 import io.rialto.proto.shape.CommandShape;
+import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.trading.Consistency;
+import io.rialto.proto.trading.MachineCall;
+import io.rialto.proto.trading.QueryReply;
+import io.rialto.proto.trading.QueryRequest;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummariesRequest;
 import io.rialto.proto.trading.SummaryReply;
@@ -29,20 +34,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads of accounts. A strict read waits until an entry that was submitted after it arrived has
- * been applied here; all that wait share one. The engine's own linearizable reads are not used:
- * they have been seen to return stale values from a leader that was cut off.
+ * Reads of accounts, and queries. A strict read waits until an entry that was submitted after it
+ * arrived has been applied here; all that wait share one. The engine's own linearizable reads are
+ * not used: they have been seen to return stale values from a leader that was cut off.
  */
 final class Reads {
   private static final Logger LOG = LoggerFactory.getLogger(Reads.class);
 
   private final ReplicatedMachine machine;
+  private final Served served;
   private final Sequencer sequencer;
   private final ReadThreads threads;
   private final Semaphore waiting = new Semaphore(Limits.READS_WAITING_MAX);
 
-  Reads(ReplicatedMachine machine, Sequencer sequencer, ReadThreads threads) {
+  Reads(ReplicatedMachine machine, Served served, Sequencer sequencer, ReadThreads threads) {
     this.machine = machine;
+    this.served = served;
     this.sequencer = sequencer;
     this.threads = threads;
   }
@@ -57,6 +64,7 @@ final class Reads {
     Identity identity = Authentication.identity();
     answerWhen(
         reached.thenRunAsync(() -> answer(request.getUser(), identity, out), threads.points()),
+        SummaryReply.getDefaultInstance(),
         out);
   }
 
@@ -66,12 +74,42 @@ final class Reads {
     answerWhen(
         reach(request.getConsistency(), request.getMinLogIndex())
             .thenRunAsync(() -> scan(identity, readiness, out), threads.scans()),
+        SummaryReply.getDefaultInstance(),
         out);
   }
 
+  void query(QueryRequest request, ServerCallStreamObserver<QueryReply> out) {
+    out.setOnCancelHandler(() -> LOG.debug("a reader hung up"));
+    CompletableFuture<Void> reached =
+        MachineCalls.check(request.getCall())
+            .map(fault -> refused(Refusal.invalid(fault)))
+            .orElseGet(() -> reach(request.getConsistency(), request.getMinLogIndex()));
+    Identity identity = Authentication.identity();
+    answerWhen(
+        reached.thenRunAsync(() -> answerQuery(request.getCall(), identity, out), threads.points()),
+        QueryReply.getDefaultInstance(),
+        out);
+  }
+
+  private void answerQuery(
+      MachineCall call, Identity identity, ServerCallStreamObserver<QueryReply> out) {
+    try (StateView view = machine.view()) {
+      Identity asker = identity.in(view);
+      require(asker.refusal());
+      require(
+          view.applied().index() == 0 ? Refusal.unavailable("this node has no rows yet") : null);
+      out.onNext(
+          Replies.queryReply(
+              served.query(call, asker, view), view.applied(), ClusterLife.idIn(view)));
+    } catch (IllegalArgumentException e) {
+      require(Refusal.invalid(e.getMessage()));
+    }
+    out.onCompleted();
+  }
+
   /** Turns a read's failure into its reply, or into the call's status if it has none. */
-  private void answerWhen(
-      CompletableFuture<Void> read, ServerCallStreamObserver<SummaryReply> out) {
+  private <R extends Message> void answerWhen(
+      CompletableFuture<Void> read, R kind, ServerCallStreamObserver<R> out) {
     read.whenComplete(
         (ignored, failure) -> {
           if (failure == null) {
@@ -83,9 +121,7 @@ final class Reads {
             out.onError(Failures.status(failure).asException());
           } else {
             out.onNext(
-                Replies.summaryReply(refusal).toBuilder()
-                    .setClusterLife(machine.withMachine(TradingMachine::clusterLife))
-                    .build());
+                Replies.refusedRead(kind, refusal, machine.withMachine(Chassis::clusterLife)));
             out.onCompleted();
           }
         });
@@ -127,7 +163,7 @@ final class Reads {
   }
 
   private long appliedIndex() {
-    return machine.withMachine(TradingMachine::applied).index();
+    return machine.withMachine(Chassis::applied).index();
   }
 
   /** Completes when this node has applied the index; fails if that takes too long. */

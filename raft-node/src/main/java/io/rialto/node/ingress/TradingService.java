@@ -3,8 +3,8 @@ package io.rialto.node.ingress;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.rialto.node.machine.Result;
-import io.rialto.node.machine.TradingMachine;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
@@ -23,6 +23,8 @@ import io.rialto.proto.trading.EndSessionRequest;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.OpenSessionReply;
 import io.rialto.proto.trading.OpenSessionRequest;
+import io.rialto.proto.trading.QueryReply;
+import io.rialto.proto.trading.QueryRequest;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ReplyBatch;
 import io.rialto.proto.trading.ResolveReply;
@@ -45,6 +47,7 @@ final class TradingService extends TradingGrpc.TradingImplBase {
   private static final Logger LOG = LoggerFactory.getLogger(TradingService.class);
 
   private final ReplicatedMachine machine;
+  private final Served served;
   private final Sequencer sequencer;
   private final Responder responder;
   private final Reads reads;
@@ -54,16 +57,18 @@ final class TradingService extends TradingGrpc.TradingImplBase {
 
   TradingService(
       ReplicatedMachine machine,
+      Served served,
       Sequencer sequencer,
       Responder responder,
       Reads reads,
       ReadThreads threads) {
     this.machine = machine;
+    this.served = served;
     this.sequencer = sequencer;
     this.responder = responder;
     this.reads = reads;
     this.threads = threads;
-    this.watches = new Watches(machine, reads, threads);
+    this.watches = new Watches(machine, served, reads, threads);
   }
 
   @Override
@@ -80,7 +85,7 @@ final class TradingService extends TradingGrpc.TradingImplBase {
   }
 
   private long clusterLife() {
-    return machine.withMachine(TradingMachine::clusterLife);
+    return machine.withMachine(Chassis::clusterLife);
   }
 
   @Override
@@ -104,6 +109,7 @@ final class TradingService extends TradingGrpc.TradingImplBase {
     CommandStream[] opened = new CommandStream[1];
     CommandStream stream =
         new CommandStream(
+            served,
             new LastingLogIn(machine, Authentication.identity()),
             (ServerCallStreamObserver<ReplyBatch>) out,
             sequencer,
@@ -124,6 +130,9 @@ final class TradingService extends TradingGrpc.TradingImplBase {
   public void execute(ExecuteRequest request, StreamObserver<Reply> out) {
     ReplyTo replyTo = new UnaryReply<>(out, Replies::reply, Replies::reply);
     Refusal fault = Operations.fault(request);
+    if (fault == null) {
+      fault = served.fault(request.getCommand());
+    }
     if (fault == null) {
       sequencer.accept(
           List.of(Operations.requestCommand(Authentication.caller(), request, replyTo)));
@@ -155,6 +164,11 @@ final class TradingService extends TradingGrpc.TradingImplBase {
   @Override
   public void summaries(SummariesRequest request, StreamObserver<SummaryReply> out) {
     reads.summaries(request, (ServerCallStreamObserver<SummaryReply>) out);
+  }
+
+  @Override
+  public void query(QueryRequest request, StreamObserver<QueryReply> out) {
+    reads.query(request, (ServerCallStreamObserver<QueryReply>) out);
   }
 
   @Override
@@ -194,7 +208,8 @@ final class TradingService extends TradingGrpc.TradingImplBase {
       Reads.require(identity.in(view).mayDump(request.getUser()));
       long applied = view.applied().index();
       long upTo = request.getUpToLogIndex() == 0 ? applied : request.getUpToLogIndex();
-      new AuditDump(view, request.getUser(), request.getFromLogIndex(), upTo, readiness, call)
+      new AuditDump(
+              view, served, request.getUser(), request.getFromLogIndex(), upTo, readiness, call)
           .run();
     }
   }

@@ -2,8 +2,8 @@ package io.rialto.node.ingress;
 
 import com.google.protobuf.Message;
 import io.grpc.stub.StreamObserver;
-import io.rialto.node.machine.Result;
-import io.rialto.node.machine.TradingMachine;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.sequencer.Caller;
 import io.rialto.node.sequencer.Operations;
@@ -65,7 +65,7 @@ final class UserOrders {
       StreamObserver<R> out,
       R kind,
       Function<Result, R> settled) {
-    if (machine.withMachine(TradingMachine::rowForm) < TradingMachine.NEWEST_FORM) {
+    if (machine.withMachine(Chassis::rowForm) < Chassis.NEWEST_FORM) {
       refuse(
           out,
           kind,

@@ -1,11 +1,14 @@
 package io.rialto.node.ingress;
 
+import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
-import io.rialto.node.machine.EntryResult.AcceptedQuote;
+import io.rialto.node.machine.trading.AcceptedQuote;
 import io.rialto.node.ops.Limits;
 import io.rialto.proto.trading.LatestQuote;
 import io.rialto.proto.trading.Summary;
 import io.rialto.proto.trading.WatchReply;
+import io.rialto.proto.trading.WatchedRow;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Puts what one look shows a watcher into replies, as many as its size takes. Used once. */
@@ -52,6 +55,14 @@ final class WatchReplies {
             .build();
     reply.addQuotes(quote);
     return added(quote.getSerializedSize());
+  }
+
+  /** A row, or that it is gone; false if there is no use in going on. */
+  boolean add(String key, Optional<ByteString> value) {
+    WatchedRow.Builder row = WatchedRow.newBuilder().setKey(key);
+    value.ifPresent(row::setValue);
+    reply.addRows(row);
+    return added(row.build().getSerializedSize());
   }
 
   private boolean added(int more) {

@@ -2,13 +2,8 @@ package io.rialto.node.ingress;
 
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
-import io.rialto.node.machine.AccountReader;
-import io.rialto.node.machine.ChangeReader;
-import io.rialto.node.machine.ChangeReader.Changed;
-import io.rialto.node.machine.Summary;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.sequencer.Refusal;
-import io.rialto.node.sequencer.Replies;
 import io.rialto.proto.trading.WatchReply;
 import io.rialto.proto.trading.WatchRequest;
 import java.util.Objects;
@@ -17,7 +12,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 
 /**
  * One who watches. Nothing is kept for them between two looks but their place in the log: what they
@@ -81,9 +75,7 @@ final class Watcher {
     }
     return look.logIndex() - index > Limits.WATCH_AT_ONCE_MAX
         || (users.isEmpty()
-            && news(look)
-                .map(changed -> changed.users().size() > Limits.WATCH_AT_ONCE_MAX)
-                .orElse(true));
+            && news(look).map(changed -> changed.count() > Limits.WATCH_AT_ONCE_MAX).orElse(true));
   }
 
   /** Sends what is new, no faster than it is read; the thread may have to wait. */
@@ -102,9 +94,11 @@ final class Watcher {
       end(Failures.status(refusal));
       return;
     }
-    Optional<Changed> news = news(look);
+    Optional<Served.News> news = news(look);
     WatchReplies replies = new WatchReplies(look, news.isEmpty(), call, mayGoOn);
-    if (!add(look, news, replies)) {
+    boolean isWhole =
+        news.isPresent() ? news.get().tell(users, replies) : look.tellAll(users, replies);
+    if (!isWhole) {
       end(Readiness.stalled());
       return;
     }
@@ -136,33 +130,8 @@ final class Watcher {
   }
 
   /** What the watcher does not know yet; empty if that is everything. */
-  private Optional<Changed> news(Look look) {
+  private Optional<Served.News> news(Look look) {
     return wantsEverything(look) ? Optional.empty() : look.changedBehind(index);
-  }
-
-  private boolean add(Look look, Optional<Changed> news, WatchReplies replies) {
-    Predicate<String> account =
-        user -> {
-          Summary summary = AccountReader.summary(look.view(), user);
-          return summary == null || replies.add(Replies.summary(summary));
-        };
-    return addAccounts(look, news, account)
-        && news.map(Changed::quotes).orElseGet(() -> ChangeReader.quotes(look.view())).stream()
-            .allMatch(replies::add);
-  }
-
-  private boolean addAccounts(Look look, Optional<Changed> news, Predicate<String> account) {
-    if (!users.isEmpty()) {
-      return users.stream()
-          .filter(user -> news.isEmpty() || news.get().users().contains(user))
-          .allMatch(account);
-    }
-    if (news.isPresent()) {
-      return news.get().users().stream().allMatch(account);
-    }
-    boolean[] goesOn = {true};
-    AccountReader.users(look.view(), user -> goesOn[0] = account.test(user));
-    return goesOn[0];
   }
 
   /** Ends the call, if it is not over. */

@@ -7,7 +7,6 @@ import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Refusal;
-import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.trading.WatchReply;
 import io.rialto.proto.trading.WatchRequest;
 import java.util.Collection;
@@ -32,6 +31,7 @@ final class Watches implements AutoCloseable {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(Limits.WATCH_PAUSE_MILLIS);
 
   private final ReplicatedMachine machine;
+  private final Served served;
   private final Reads reads;
   private final ReadThreads threads;
   private final ScheduledExecutorService looking =
@@ -41,15 +41,16 @@ final class Watches implements AutoCloseable {
   private final Set<Watcher> watchers = new HashSet<>();
   private boolean isLooking;
 
-  Watches(ReplicatedMachine machine, Reads reads, ReadThreads threads) {
+  Watches(ReplicatedMachine machine, Served served, Reads reads, ReadThreads threads) {
     this.machine = machine;
+    this.served = served;
     this.reads = reads;
     this.threads = threads;
   }
 
   void watch(WatchRequest request, ServerCallStreamObserver<WatchReply> call) {
     Watcher watcher = new Watcher(request, Authentication.identity(), call);
-    Optional<String> fault = fault(request);
+    Optional<String> fault = served.fault(request);
     if (fault.isPresent()) {
       watcher.end(Failures.status(Refusal.invalid(fault.get())));
       return;
@@ -68,17 +69,6 @@ final class Watches implements AutoCloseable {
               add(watcher);
             },
             looking);
-  }
-
-  private static Optional<String> fault(WatchRequest request) {
-    if (request.getUsersCount() > Limits.WATCH_USERS_MAX) {
-      return Optional.of(
-          request.getUsersCount() + " users, more than " + Limits.WATCH_USERS_MAX + " at once");
-    }
-    return request.getUsersList().stream()
-        .map(CommandShape::checkUser)
-        .flatMap(Optional::stream)
-        .findFirst();
   }
 
   private void add(Watcher watcher) {
@@ -117,7 +107,7 @@ final class Watches implements AutoCloseable {
   /** Returns the log index of what was shown; 0 while there is no state. */
   private long tell(Collection<Watcher> some) {
     try (StateView view = machine.view()) {
-      Look look = new Look(view);
+      Look look = new Look(view, served);
       some.stream()
           .filter(watcher -> !watcher.isOver() && watcher.isReady())
           .forEach(watcher -> tell(watcher, look));
@@ -146,7 +136,7 @@ final class Watches implements AutoCloseable {
         .execute(
             () -> {
               try (StateView view = machine.view()) {
-                watcher.tellPatiently(new Look(view));
+                watcher.tellPatiently(new Look(view, served));
               } catch (RuntimeException e) {
                 fail(watcher, e);
               } finally {

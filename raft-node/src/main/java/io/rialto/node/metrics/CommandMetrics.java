@@ -23,9 +23,7 @@ final class CommandMetrics implements MeterBinder {
   public void bindTo(MeterRegistry registry) {
     for (CommandKind kind : known(CommandKind.class, CommandKind.UNRECOGNIZED)) {
       for (Fate fate : Fate.values()) {
-        if (kind != CommandKind.COMMAND_KIND_UNSPECIFIED) {
-          addCommands(registry, kind, fate);
-        }
+        addCommands(registry, kind, fate);
       }
     }
     for (ResultCode code : known(ResultCode.class, ResultCode.UNRECOGNIZED)) {
@@ -46,7 +44,7 @@ final class CommandMetrics implements MeterBinder {
     AnswerCounts counts = answered.counts();
     FunctionCounter.builder("rialto.commands", counts, all -> all.commands(kind, fate))
         .description("Commands that this node answered: done, rejected, to be retried, unknown.")
-        .tag("kind", kind.name())
+        .tag("kind", kind == CommandKind.COMMAND_KIND_UNSPECIFIED ? "CALL" : kind.name())
         .tag("result", fate.name().toLowerCase(Locale.ROOT))
         .register(registry);
   }

@@ -1,7 +1,7 @@
 package io.rialto.node.raft;
 
-import io.rialto.node.machine.Operation;
-import io.rialto.node.machine.Role;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.Role;
 import io.rialto.proto.log.LogIn;
 import io.rialto.proto.log.LoggedOperation;
 import io.rialto.proto.log.PutUser;

@@ -1,7 +1,7 @@
 package io.rialto.node.raft;
 
-import io.rialto.node.machine.AppliedMark;
-import io.rialto.node.machine.EntryResult;
+import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.EntryResult;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -1,7 +1,7 @@
 package io.rialto.node.raft;
 
 import com.google.protobuf.ByteString;
-import io.rialto.node.machine.AppliedMark;
+import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.store.CheckpointMark;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;

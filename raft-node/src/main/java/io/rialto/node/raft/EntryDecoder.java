@@ -1,11 +1,14 @@
 package io.rialto.node.raft;
 
-import io.rialto.node.machine.ClusterLife;
-import io.rialto.node.machine.Command;
-import io.rialto.node.machine.CommandKind;
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.Operation;
-import io.rialto.node.machine.Quote;
+import io.rialto.node.machine.chassis.ClusterLife;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.MachineCommand;
+import io.rialto.node.machine.chassis.MachineMark;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.trading.Command;
+import io.rialto.node.machine.trading.CommandKind;
+import io.rialto.node.machine.trading.Quote;
+import io.rialto.node.plugged.PluggedCommand;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.log.LoggedOperation;
 import io.rialto.proto.log.LoggedQuote;
@@ -48,6 +51,9 @@ final class EntryDecoder {
         index,
         term,
         logged.hasLife() ? life(logged.getLife()) : null,
+        logged.getMachineVersion() == 0
+            ? null
+            : new MachineMark(logged.getMachine(), logged.getMachineVersion()),
         logged.getServer(),
         logged.getStampMillis(),
         quotes,
@@ -146,7 +152,10 @@ final class EntryDecoder {
         command(logged.getCommand()));
   }
 
-  private Command command(io.rialto.proto.trading.Command logged) {
+  private MachineCommand command(io.rialto.proto.trading.Command logged) {
+    if (logged.hasCall()) {
+      return new PluggedCommand(logged.getUser(), logged.getNumber(), logged.getCall());
+    }
     return new Command(
         CommandKind.of(logged.getKindValue()),
         logged.getUser(),

@@ -1,6 +1,6 @@
 package io.rialto.node.raft;
 
-import io.rialto.node.machine.EntryResult;
+import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.proto.log.LogEntry;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.Message;

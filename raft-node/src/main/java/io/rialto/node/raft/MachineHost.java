@@ -1,10 +1,11 @@
 package io.rialto.node.raft;
 
-import io.rialto.node.machine.AppliedMark;
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.MachineLimits;
-import io.rialto.node.machine.TradingMachine;
+import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.OtherMachineException;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Membership;
@@ -62,7 +63,7 @@ final class MachineHost extends BaseStateMachine {
   private final SnapshotMaker maker = new SnapshotMaker(snapshots);
   private final LiveDirectory live;
   private final StoreOptions storeOptions;
-  private final MachineLimits machineLimits;
+  private final Blueprint blueprint;
   private final FailStop failStop;
   private final Runnable leadershipChanged;
   private final Membership membership;
@@ -90,7 +91,7 @@ final class MachineHost extends BaseStateMachine {
   MachineHost(
       LiveDirectory live,
       StoreOptions storeOptions,
-      MachineLimits machineLimits,
+      Blueprint blueprint,
       Membership membership,
       Upkeep upkeep,
       FailStop failStop,
@@ -100,7 +101,7 @@ final class MachineHost extends BaseStateMachine {
       Runnable leadershipChanged) {
     this.live = live;
     this.storeOptions = storeOptions;
-    this.machineLimits = machineLimits;
+    this.blueprint = blueprint;
     this.membership = membership;
     this.jury = new HashJury(membership.nodeId(), membership::ids);
     this.upkeep = upkeep;
@@ -130,6 +131,9 @@ final class MachineHost extends BaseStateMachine {
               IOException.class);
     } catch (SnapshotDamagedException e) {
       failStop.halt(ExitCode.SNAPSHOT, e.getMessage(), e);
+      throw e;
+    } catch (OtherMachineException e) {
+      failStop.halt(ExitCode.IDENTITY, e.getMessage(), null);
       throw e;
     } catch (IOException | StoreException | IllegalStateException e) {
       failStop.halt(ExitCode.STORE, "the state cannot be opened: " + e.getMessage(), e);
@@ -178,8 +182,7 @@ final class MachineHost extends BaseStateMachine {
       before.close();
     }
     StoredSnapshot newest = snapshots.rescan();
-    MachineState opened =
-        MachineState.open(live, newest, storeOptions, machineLimits, this::damaged);
+    MachineState opened = MachineState.open(live, newest, storeOptions, blueprint, this::damaged);
     AppliedMark mark = opened.applied();
     boolean newestIsOfEarlierForm =
         newest != null && opened.wasUpgraded() && newest.index() < mark.index();
@@ -204,6 +207,10 @@ final class MachineHost extends BaseStateMachine {
    */
   void closing() {
     closing = true;
+  }
+
+  Blueprint blueprint() {
+    return blueprint;
   }
 
   @Override
@@ -501,7 +508,7 @@ final class MachineHost extends BaseStateMachine {
     }
   }
 
-  <T> T withMachine(Function<TradingMachine, T> reader) {
+  <T> T withMachine(Function<Chassis, T> reader) {
     lock.lock();
     try {
       return reader.apply(running().machine());

@@ -1,11 +1,10 @@
 package io.rialto.node.raft;
 
-import io.rialto.node.machine.AppliedMark;
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.MachineLimits;
-import io.rialto.node.machine.RowsUpgrade;
-import io.rialto.node.machine.TradingMachine;
+import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.store.CheckpointMark;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.SnapshotDamagedException;
@@ -26,18 +25,18 @@ import java.util.function.Consumer;
  */
 final class MachineState implements AutoCloseable {
   private final StateStore store;
-  private final TradingMachine machine;
+  private final Chassis machine;
   private final boolean wasUpgraded;
   private long writeNanos;
 
-  private MachineState(StateStore store, MachineLimits limits) {
+  private MachineState(StateStore store, Blueprint blueprint) {
     this.store = store;
-    this.wasUpgraded = RowsUpgrade.run(store.reader(), store::write);
+    this.wasUpgraded = blueprint.convert(store.reader(), store::write);
     if (wasUpgraded) {
       // What the upgrade deleted must not meet what entries put in its place.
       store.flush();
     }
-    this.machine = new TradingMachine(store.reader(), limits);
+    this.machine = new Chassis(store.reader(), blueprint);
   }
 
   /**
@@ -51,7 +50,7 @@ final class MachineState implements AutoCloseable {
       LiveDirectory live,
       StoredSnapshot snapshot,
       StoreOptions options,
-      MachineLimits limits,
+      Blueprint blueprint,
       Consumer<StoreException> failed)
       throws IOException {
     live.deleteOthers();
@@ -59,7 +58,7 @@ final class MachineState implements AutoCloseable {
     if (current != null) {
       StateStore store = StateStore.open(current, options, failed);
       if (snapshot == null || isAt(store, snapshot.index())) {
-        return new MachineState(store, limits);
+        return on(store, blueprint);
       }
       store.close();
     }
@@ -67,7 +66,16 @@ final class MachineState implements AutoCloseable {
         snapshot == null
             ? StateStore.open(live.create(), options, failed)
             : openFrom(live, snapshot, options, failed);
-    return new MachineState(store, limits);
+    return on(store, blueprint);
+  }
+
+  private static MachineState on(StateStore store, Blueprint blueprint) {
+    try {
+      return new MachineState(store, blueprint);
+    } catch (RuntimeException e) {
+      store.close();
+      throw e;
+    }
   }
 
   private static boolean isAt(StateStore store, long index) {
@@ -115,7 +123,7 @@ final class MachineState implements AutoCloseable {
     return machine.applied();
   }
 
-  TradingMachine machine() {
+  Chassis machine() {
     return machine;
   }
 

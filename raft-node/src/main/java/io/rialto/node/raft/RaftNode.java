@@ -1,9 +1,9 @@
 package io.rialto.node.raft;
 
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.MachineLimits;
-import io.rialto.node.machine.TradingMachine;
+import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
@@ -80,7 +80,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
       Membership membership,
       RaftSettings settings,
       StoreOptions storeOptions,
-      MachineLimits machineLimits,
+      Blueprint blueprint,
       FailStop failStop,
       UnaryOperator<Entry> received)
       throws IOException {
@@ -104,7 +104,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
         new MachineHost(
             new LiveDirectory(live),
             storeOptions,
-            machineLimits,
+            blueprint,
             membership,
             upkeep,
             failStop,
@@ -337,7 +337,12 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
   }
 
   @Override
-  public <T> T withMachine(Function<TradingMachine, T> reader) {
+  public Blueprint blueprint() {
+    return host.blueprint();
+  }
+
+  @Override
+  public <T> T withMachine(Function<Chassis, T> reader) {
     return host.withMachine(reader);
   }
 
@@ -431,7 +436,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
   public boolean isBlank() throws IOException {
     return division().getRaftLog().getLastEntryTermIndex() == null
         && host.snapshotIndex() == 0
-        && withMachine(TradingMachine::applied).index() == 0;
+        && withMachine(Chassis::applied).index() == 0;
   }
 
   private boolean isFollower() {

@@ -1,7 +1,7 @@
 package io.rialto.node.raft;
 
-import io.rialto.node.machine.AppliedMark;
-import io.rialto.node.machine.MachineLimits;
+import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.SnapshotDirectory;
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
@@ -61,8 +61,8 @@ public final class ReplayedState implements AutoCloseable {
    * @param index of that entry
    * @throws io.rialto.node.store.SnapshotDamagedException if a block is damaged
    */
-  public static ReplayedState open(Path work, Path checkpoint, long term, long index)
-      throws IOException {
+  public static ReplayedState open(
+      Blueprint machine, Path work, Path checkpoint, long term, long index) throws IOException {
     List<Path> files;
     try (Stream<Path> inside = Files.list(checkpoint)) {
       files = inside.sorted().toList();
@@ -70,11 +70,7 @@ public final class ReplayedState implements AutoCloseable {
     StoredSnapshot snapshot = new StoredSnapshot(term, index, checkpoint, files);
     MachineState state =
         MachineState.open(
-            new LiveDirectory(work),
-            snapshot,
-            StoreOptions.standard(),
-            MachineLimits.ofHeap(Runtime.getRuntime().maxMemory()),
-            failure -> {});
+            new LiveDirectory(work), snapshot, StoreOptions.standard(), machine, failure -> {});
     return new ReplayedState(state, snapshot);
   }
 

@@ -1,7 +1,8 @@
 package io.rialto.node.raft;
 
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.TradingMachine;
+import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.proto.log.LogEntry;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -19,6 +20,9 @@ public interface ReplicatedMachine {
    * still be applied. It completes on the apply thread: dependents do nothing there but hand over.
    */
   CompletableFuture<EntryResult> submit(LogEntry entry);
+
+  /** Which machine it is. */
+  Blueprint blueprint();
 
   Leadership leadership();
 
@@ -50,5 +54,5 @@ public interface ReplicatedMachine {
   long lastLogIndex();
 
   /** Runs between two entries, with the machine to itself; must be quick. */
-  <T> T withMachine(Function<TradingMachine, T> reader);
+  <T> T withMachine(Function<Chassis, T> reader);
 }

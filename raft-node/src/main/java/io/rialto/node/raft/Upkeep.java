@@ -1,6 +1,6 @@
 package io.rialto.node.raft;
 
-import io.rialto.node.machine.EntryResult;
+import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.raft.RaftSettings.UpkeepSettings;
 import java.time.Duration;
 

@@ -1,6 +1,7 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.machine.Reply;
+import io.rialto.node.machine.chassis.Reply;
+import io.rialto.node.machine.trading.Figures;
 import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.ResultCode;
 import java.util.EnumMap;
@@ -38,9 +39,9 @@ public final class AnswerCounts {
 
   /** A price may count from a time that the log had not reached yet: it is new then. */
   void answered(Reply reply) {
-    if (reply.quoteTimeMillis() > 0) {
+    if (reply.body() instanceof Figures figures && figures.quoteTimeMillis() > 0) {
       priced.increment();
-      priceAgeMillis.add(Math.max(0, reply.logTimeMillis() - reply.quoteTimeMillis()));
+      priceAgeMillis.add(Math.max(0, reply.logTimeMillis() - figures.quoteTimeMillis()));
     }
   }
 

@@ -1,7 +1,7 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.Result;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.ops.Limits;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.TradingMachine.ArmedSymbol;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.quotes.QuoteAsk;
 import io.rialto.node.quotes.QuoteUnavailableException;

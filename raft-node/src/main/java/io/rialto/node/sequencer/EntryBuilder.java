@@ -1,11 +1,13 @@
 package io.rialto.node.sequencer;
 
+import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.ops.Limits;
 import io.rialto.proto.log.ClusterLife;
 import io.rialto.proto.log.HashReport;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.log.LoggedQuote;
 import io.rialto.proto.quotes.SignedQuote;
+import io.rialto.proto.shape.ShapeLimits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -18,8 +20,8 @@ final class EntryBuilder {
   private static final int FOURTH_FORM_VERSION = 1;
   private static final int FIFTH_FORM_VERSION = 2;
 
-  /** More than any checked operation takes: 64 + 255 + 64 characters, numbers and tags. */
-  private static final int OPERATION_BYTES_MAX = 1_024;
+  /** More than any checked operation takes: a call, 64 + 255 + 64 characters, numbers and tags. */
+  private static final int OPERATION_BYTES_MAX = ShapeLimits.CALL_BYTES_MAX + 1_024;
 
   private final LogEntry.Builder entry;
 
@@ -45,7 +47,8 @@ final class EntryBuilder {
     return count == 0
         && entry.getQuotesCount() == 0
         && entry.getHashReportsCount() == 0
-        && !entry.hasLife();
+        && !entry.hasLife()
+        && entry.getMachineVersion() == 0;
   }
 
   /** Rows have the fifth form when the entry is applied, or get it with this one. */
@@ -56,6 +59,11 @@ final class EntryBuilder {
   /** A life of the cluster begins with the entry. */
   void begin(ClusterLife life) {
     entry.setLife(life);
+  }
+
+  /** The rows are this machine's from the entry on. */
+  void name(MachineMark machine) {
+    entry.setMachine(machine.name()).setMachineVersion(machine.version());
   }
 
   boolean hasRoom() {

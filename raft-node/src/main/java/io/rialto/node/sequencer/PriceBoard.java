@@ -1,6 +1,7 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.machine.EntryResult;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.trading.AcceptedQuote;
 import io.rialto.node.ops.Limits;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,7 +33,7 @@ final class PriceBoard {
   /** Sees each applied entry. */
   void applied(EntryResult result) {
     logTimeMillis.accumulateAndGet(result.logTimeMillis(), Math::max);
-    for (EntryResult.AcceptedQuote quote : result.acceptedQuotes()) {
+    for (AcceptedQuote quote : AcceptedQuote.in(result)) {
       appliedTimes.merge(quote.symbol(), quote.timeMillis(), Math::max);
     }
   }

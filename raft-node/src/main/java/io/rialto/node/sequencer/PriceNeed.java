@@ -1,8 +1,8 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.machine.AccountReader;
-import io.rialto.node.machine.AnswerReader;
-import io.rialto.node.machine.StateReader;
+import io.rialto.node.machine.chassis.AnswerReader;
+import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.proto.log.LoggedOperation;

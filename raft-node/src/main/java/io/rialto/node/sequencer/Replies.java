@@ -1,19 +1,23 @@
 package io.rialto.node.sequencer;
 
 import com.google.protobuf.Message;
-import io.rialto.node.machine.Outcome;
-import io.rialto.node.machine.Result;
+import io.rialto.node.machine.chassis.Answer;
+import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.Outcome;
+import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.machine.trading.Figures;
 import io.rialto.node.ops.Limits;
+import io.rialto.node.plugged.PluggedReply;
 import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.EndSessionReply;
 import io.rialto.proto.trading.Holding;
 import io.rialto.proto.trading.OpenSessionReply;
 import io.rialto.proto.trading.PendingOrder;
+import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.StandingOrder;
 import io.rialto.proto.trading.Summary;
-import io.rialto.proto.trading.SummaryReply;
 import io.rialto.proto.trading.Transaction;
 
 /** Turns what the machine and the ingress answer into the contract's messages. */
@@ -22,7 +26,8 @@ public final class Replies {
   private Replies() {}
 
   public static Reply reply(Result result) {
-    io.rialto.node.machine.Reply reply = result.reply();
+    io.rialto.node.machine.chassis.Reply reply = result.reply();
+    Figures figures = Figures.in(reply);
     Reply.Builder message =
         Reply.newBuilder()
             .setCode(code(reply.outcome()))
@@ -32,18 +37,21 @@ public final class Replies {
             .setLogTimeMillis(reply.logTimeMillis())
             .setNumber(reply.number())
             .setDuplicate(result.duplicate())
-            .setSymbol(reply.symbol())
-            .setPriceCents(reply.priceCents())
-            .setShares(reply.shares())
-            .setAmountCents(reply.amountCents())
-            .setExpiresAtMillis(reply.expiresAtMillis())
-            .setQuoteTimeMillis(reply.quoteTimeMillis())
-            .setCryptokey(reply.cryptokey())
-            .setNeeded(reply.needed())
-            .setAvailable(reply.available())
+            .setSymbol(figures.symbol())
+            .setPriceCents(figures.priceCents())
+            .setShares(figures.shares())
+            .setAmountCents(figures.amountCents())
+            .setExpiresAtMillis(figures.expiresAtMillis())
+            .setQuoteTimeMillis(figures.quoteTimeMillis())
+            .setCryptokey(figures.cryptokey())
+            .setNeeded(figures.needed())
+            .setAvailable(figures.available())
             .setRetryAfterMillis(retryAfterMillis(reply.outcome()));
-    if (result.summary() != null) {
-      message.setSummary(summary(result.summary()));
+    if (result.shown() instanceof io.rialto.node.machine.trading.Summary shown) {
+      message.setSummary(summary(shown));
+    }
+    if (reply.body() instanceof PluggedReply own) {
+      message.setBody(own.bytes());
     }
     return message.build();
   }
@@ -61,7 +69,7 @@ public final class Replies {
   }
 
   public static OpenSessionReply openSessionReply(Result result) {
-    io.rialto.node.machine.Reply reply = result.reply();
+    io.rialto.node.machine.chassis.Reply reply = result.reply();
     return OpenSessionReply.newBuilder()
         .setCode(code(reply.outcome()))
         .setMessage(reply.message())
@@ -80,8 +88,24 @@ public final class Replies {
     return refused(EndSessionReply.newBuilder(), refusal).build();
   }
 
-  public static SummaryReply summaryReply(Refusal refusal) {
-    return refused(SummaryReply.newBuilder(), refusal).build();
+  public static QueryReply queryReply(Answer answer, AppliedMark read, long clusterLife) {
+    return QueryReply.newBuilder()
+        .setCode(code(answer.outcome()))
+        .setMessage(answer.message())
+        .setBody(PluggedReply.bytesOf(answer.body()))
+        .setLogIndex(read.index())
+        .setTerm(read.term())
+        .setLogTimeMillis(read.logTimeMillis())
+        .setClusterLife(clusterLife)
+        .build();
+  }
+
+  /** A read's refusal, of a kind of reply, names the cluster's life. */
+  @SuppressWarnings("unchecked")
+  public static <R extends Message> R refusedRead(R kind, Refusal refusal, long clusterLife) {
+    Message.Builder reply = refused(kind.newBuilderForType(), refusal);
+    set(reply, "cluster_life", clusterLife);
+    return (R) reply.build();
   }
 
   /** Sets what each reply of the contract has for refusals, by the fields' names. */
@@ -117,7 +141,7 @@ public final class Replies {
     return ResultCode.forNumber(outcome.number());
   }
 
-  public static Summary summary(io.rialto.node.machine.Summary summary) {
+  public static Summary summary(io.rialto.node.machine.trading.Summary summary) {
     Summary.Builder message =
         Summary.newBuilder()
             .setUser(summary.user())
@@ -133,7 +157,7 @@ public final class Replies {
     return message.build();
   }
 
-  private static Holding holding(io.rialto.node.machine.Summary.HoldingLine line) {
+  private static Holding holding(io.rialto.node.machine.trading.Summary.HoldingLine line) {
     return Holding.newBuilder()
         .setSymbol(line.symbol())
         .setShares(line.shares())
@@ -142,7 +166,7 @@ public final class Replies {
         .build();
   }
 
-  private static PendingOrder pending(io.rialto.node.machine.Summary.PendingLine line) {
+  private static PendingOrder pending(io.rialto.node.machine.trading.Summary.PendingLine line) {
     return PendingOrder.newBuilder()
         .setSymbol(line.symbol())
         .setShares(line.shares())
@@ -152,7 +176,7 @@ public final class Replies {
         .build();
   }
 
-  private static StandingOrder standing(io.rialto.node.machine.Summary.StandingLine line) {
+  private static StandingOrder standing(io.rialto.node.machine.trading.Summary.StandingLine line) {
     StandingOrder.Builder message =
         StandingOrder.newBuilder()
             .setSymbol(line.symbol())
@@ -164,7 +188,8 @@ public final class Replies {
     return message.build();
   }
 
-  private static Transaction transaction(io.rialto.node.machine.Summary.TransactionLine line) {
+  private static Transaction transaction(
+      io.rialto.node.machine.trading.Summary.TransactionLine line) {
     return Transaction.newBuilder()
         .setLogIndex(line.index())
         .setLogTimeMillis(line.logTimeMillis())

@@ -1,6 +1,6 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.machine.Result;
+import io.rialto.node.machine.chassis.Result;
 
 /**
  * Who waits for an operation's answer. Exactly one of the two is called, once, by the responder.

@@ -1,8 +1,9 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.TradingMachine;
-import io.rialto.node.machine.TradingMachine.ArmedSymbol;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.trading.Trading;
+import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Limits;
@@ -308,7 +309,7 @@ public final class Sequencer implements AutoCloseable {
       term = now.term();
       stamps.elected();
       pace.elected();
-      assembly.know(machine.withMachine(TradingMachine::quoteTimes));
+      assembly.know(machine.withMachine(Trading::quoteTimes));
       lookAtLife();
       leading = true;
       LOG.info("leads in term {}", term);
@@ -318,7 +319,8 @@ public final class Sequencer implements AutoCloseable {
   private void lookAtLife() {
     lives.elected(
         machine.withMachine(state -> state.applied().index() == 0),
-        machine.withMachine(TradingMachine::clusterLife));
+        machine.withMachine(Chassis::clusterLife),
+        machine.withMachine(Chassis::newerMark));
   }
 
   private void sendBackAllWaiting() {

@@ -1,6 +1,6 @@
 package io.rialto.node.store;
 
-import io.rialto.node.machine.AppliedMark;
+import io.rialto.node.machine.chassis.AppliedMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

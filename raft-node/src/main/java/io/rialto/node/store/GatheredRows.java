@@ -1,7 +1,7 @@
 package io.rialto.node.store;
 
-import io.rialto.node.machine.Changes;
-import io.rialto.node.machine.Table;
+import io.rialto.node.machine.chassis.Changes;
+import io.rialto.node.machine.chassis.Table;
 
 /**
  * All rows that have not reached the database: those that entries go on changing, and those that

@@ -1,6 +1,6 @@
 package io.rialto.node.store;
 
-import io.rialto.node.machine.Table;
+import io.rialto.node.machine.chassis.Table;
 
 /** Stored keys: the table's id, then the row's key. */
 final class RowKeys {

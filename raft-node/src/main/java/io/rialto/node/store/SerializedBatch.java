@@ -1,6 +1,6 @@
 package io.rialto.node.store;
 
-import io.rialto.node.machine.Table;
+import io.rialto.node.machine.chassis.Table;
 import java.util.Arrays;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;

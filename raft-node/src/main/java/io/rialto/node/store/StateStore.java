@@ -1,8 +1,8 @@
 package io.rialto.node.store;
 
-import io.rialto.node.machine.Changes;
-import io.rialto.node.machine.StateReader;
-import io.rialto.node.machine.Table;
+import io.rialto.node.machine.chassis.Changes;
+import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.chassis.Table;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -401,7 +401,9 @@ public final class StateStore implements AutoCloseable {
           ROUNDS,
           USER_SLOTS,
           USERS,
-          LOG_INS ->
+          LOG_INS,
+          PLUGGED,
+          FACTS ->
           state;
     };
   }

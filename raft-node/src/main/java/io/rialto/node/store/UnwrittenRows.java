@@ -1,7 +1,7 @@
 package io.rialto.node.store;
 
-import io.rialto.node.machine.Changes;
-import io.rialto.node.machine.Table;
+import io.rialto.node.machine.chassis.Changes;
+import io.rialto.node.machine.chassis.Table;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

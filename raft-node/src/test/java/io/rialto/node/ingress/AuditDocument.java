@@ -1,8 +1,9 @@
 package io.rialto.node.ingress;
 
-import io.rialto.node.machine.AuditBlocks;
-import io.rialto.node.machine.StateReader;
-import io.rialto.node.machine.Table;
+import io.rialto.node.machine.chassis.AuditBlock;
+import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.trading.AuditBlocks;
 
 /** Everyone's audit log as a dump has it, for tests of other packages. */
 public final class AuditDocument {
@@ -17,7 +18,7 @@ public final class AuditDocument {
         new byte[0],
         null,
         (key, block) -> {
-          AuditBlocks.decode(block).forEach(xml::write);
+          AuditBlocks.decode(AuditBlock.open(block)).forEach(xml::write);
           return true;
         });
     return text.append(AuditXml.FOOT).toString();

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.rialto.node.machine.AuditEvent;
+import io.rialto.node.machine.trading.AuditEvent;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.DumpLogChunk;
@@ -215,13 +215,20 @@ class AuditDumpTest {
     AuditXml xml = new AuditXml(text);
     xml.write(
         new AuditEvent.UserCommand(
-            1, "n1", 1, io.rialto.node.machine.CommandKind.DUMPLOG, "<a&b>", "", "\"x\"]]>", 0));
+            1,
+            "n1",
+            1,
+            io.rialto.node.machine.trading.CommandKind.DUMPLOG,
+            "<a&b>",
+            "",
+            "\"x\"]]>",
+            0));
     xml.write(
         new AuditEvent.ErrorEvent(
             1,
             "n1",
             2,
-            io.rialto.node.machine.CommandKind.BUY,
+            io.rialto.node.machine.trading.CommandKind.BUY,
             "alice",
             "ABC",
             "",
@@ -229,7 +236,7 @@ class AuditDumpTest {
             "control \u0001 and \ud800"));
     xml.write(
         new AuditEvent.SystemEvent(
-            1, "n1", 3, io.rialto.node.machine.CommandKind.BUY, "alice", "ABC", 1_05));
+            1, "n1", 3, io.rialto.node.machine.trading.CommandKind.BUY, "alice", "ABC", 1_05));
     text.append(AuditXml.FOOT);
 
     assertThat(text)

@@ -5,7 +5,7 @@ import static io.rialto.node.ingress.TestNode.add;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rialto.node.machine.ClusterLife;
+import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.EndSessionRequest;

@@ -2,6 +2,7 @@ package io.rialto.node.ingress;
 
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.quotes.QuoteKeys;
 import io.rialto.node.quotes.ScriptedQuoteProxy;
 import io.rialto.node.raft.LocalMachine;
@@ -75,7 +76,28 @@ public final class TestNode implements AutoCloseable {
       InstantSource clock,
       Collection<LogEntry> restored,
       long recoveredFor) {
-    machine = new LocalMachine(nodeId);
+    this(new LocalMachine(nodeId), nodeId, endpoints, clock, restored, recoveredFor);
+  }
+
+  /** A node that leads, with another machine. */
+  TestNode(Blueprint blueprint, Collection<LogEntry> restored) {
+    this(
+        new LocalMachine("n1", blueprint),
+        "n1",
+        new ConcurrentHashMap<>(),
+        InstantSource.system(),
+        restored,
+        0);
+  }
+
+  private TestNode(
+      LocalMachine machine,
+      String nodeId,
+      Map<String, String> endpoints,
+      InstantSource clock,
+      Collection<LogEntry> restored,
+      long recoveredFor) {
+    this.machine = machine;
     restored.forEach(entry -> machine.submit(entry).join());
     try {
       Path keys = Files.createTempFile("quote-keys", ".txt");

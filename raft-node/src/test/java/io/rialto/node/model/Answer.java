@@ -1,6 +1,6 @@
 package io.rialto.node.model;
 
-import io.rialto.node.machine.Outcome;
+import io.rialto.node.machine.chassis.Outcome;
 
 /** What a rule says of a command: its outcome and figures. A figure that it does not have is 0. */
 record Answer(

@@ -1,10 +1,10 @@
 package io.rialto.node.model;
 
-import io.rialto.node.machine.AuditEvent;
-import io.rialto.node.machine.AuditEvent.AccountTransaction;
-import io.rialto.node.machine.AuditEvent.SystemEvent;
-import io.rialto.node.machine.AuditEvent.UserCommand;
-import io.rialto.node.machine.CommandKind;
+import io.rialto.node.machine.trading.AuditEvent;
+import io.rialto.node.machine.trading.AuditEvent.AccountTransaction;
+import io.rialto.node.machine.trading.AuditEvent.SystemEvent;
+import io.rialto.node.machine.trading.AuditEvent.UserCommand;
+import io.rialto.node.machine.trading.CommandKind;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -2,16 +2,17 @@ package io.rialto.node.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.machine.Command;
-import io.rialto.node.machine.CommandKind;
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.MachineLimits;
-import io.rialto.node.machine.Operation;
-import io.rialto.node.machine.Operation.OpenSession;
-import io.rialto.node.machine.Operation.RequestCommand;
-import io.rialto.node.machine.Operation.SessionCommand;
-import io.rialto.node.machine.Outcome;
-import io.rialto.node.machine.Quote;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.Operation.OpenSession;
+import io.rialto.node.machine.chassis.Operation.RequestCommand;
+import io.rialto.node.machine.chassis.Operation.SessionCommand;
+import io.rialto.node.machine.chassis.Outcome;
+import io.rialto.node.machine.trading.Command;
+import io.rialto.node.machine.trading.CommandKind;
+import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.Quote;
+import io.rialto.node.machine.trading.Trading;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,7 +64,7 @@ class MachineAgreesAtTheLimitsTest {
     execute(CommandKind.SET_SELL_TRIGGER, "B", 100);
     execute(CommandKind.ADD, "", MONEY_MAX - 9_007 * AMOUNT_MAX - 100 + beyond);
     quote("B", 100);
-    assertThat(both.machine().armedSymbols()).hasSize(beyond > 0 ? 1 : 0);
+    assertThat(Trading.armedSymbols(both.machine())).hasSize(beyond > 0 ? 1 : 0);
   }
 
   @ParameterizedTest
@@ -83,7 +84,7 @@ class MachineAgreesAtTheLimitsTest {
     execute(CommandKind.ADD, "", AMOUNT_MAX);
     execute(CommandKind.SET_BUY_AMOUNT, "A", SHARES_MAX - AMOUNT_MAX + beyond);
     execute(CommandKind.SET_BUY_TRIGGER, "A", 1);
-    assertThat(both.machine().armedSymbols()).hasSize(beyond > 0 ? 1 : 0);
+    assertThat(Trading.armedSymbols(both.machine())).hasSize(beyond > 0 ? 1 : 0);
   }
 
   @ParameterizedTest

@@ -1,7 +1,8 @@
 package io.rialto.node.model;
 
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.EntryResult;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.trading.Quote;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -112,7 +113,7 @@ class MachineAgreesWithTheNaiveModelTest {
     for (Entry entry : shrunk) {
       text.append("\n  ").append(entry.index()).append(" on ").append(entry.server());
       text.append(" at ").append(entry.stampMillis());
-      entry.quotes().forEach(quote -> text.append("\n    ").append(quote));
+      Quote.in(entry).forEach(quote -> text.append("\n    ").append(quote));
       entry.operations().forEach(operation -> text.append("\n    ").append(operation));
     }
     return text.toString();

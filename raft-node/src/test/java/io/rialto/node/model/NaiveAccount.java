@@ -1,10 +1,10 @@
 package io.rialto.node.model;
 
-import io.rialto.node.machine.Summary;
-import io.rialto.node.machine.Summary.HoldingLine;
-import io.rialto.node.machine.Summary.PendingLine;
-import io.rialto.node.machine.Summary.StandingLine;
-import io.rialto.node.machine.Summary.TransactionLine;
+import io.rialto.node.machine.trading.Summary;
+import io.rialto.node.machine.trading.Summary.HoldingLine;
+import io.rialto.node.machine.trading.Summary.PendingLine;
+import io.rialto.node.machine.trading.Summary.StandingLine;
+import io.rialto.node.machine.trading.Summary.TransactionLine;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;

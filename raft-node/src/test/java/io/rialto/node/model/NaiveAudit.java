@@ -1,14 +1,14 @@
 package io.rialto.node.model;
 
-import io.rialto.node.machine.AuditEvent;
-import io.rialto.node.machine.AuditEvent.AccountTransaction;
-import io.rialto.node.machine.AuditEvent.ErrorEvent;
-import io.rialto.node.machine.AuditEvent.QuoteServer;
-import io.rialto.node.machine.AuditEvent.SystemEvent;
-import io.rialto.node.machine.AuditEvent.UserCommand;
-import io.rialto.node.machine.Command;
-import io.rialto.node.machine.CommandKind;
-import io.rialto.node.machine.Quote;
+import io.rialto.node.machine.trading.AuditEvent;
+import io.rialto.node.machine.trading.AuditEvent.AccountTransaction;
+import io.rialto.node.machine.trading.AuditEvent.ErrorEvent;
+import io.rialto.node.machine.trading.AuditEvent.QuoteServer;
+import io.rialto.node.machine.trading.AuditEvent.SystemEvent;
+import io.rialto.node.machine.trading.AuditEvent.UserCommand;
+import io.rialto.node.machine.trading.Command;
+import io.rialto.node.machine.trading.CommandKind;
+import io.rialto.node.machine.trading.Quote;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.rialto.node.model;
 
-import static io.rialto.node.machine.CommandKind.SET_BUY_TRIGGER;
-import static io.rialto.node.machine.CommandKind.SET_SELL_TRIGGER;
+import static io.rialto.node.machine.trading.CommandKind.SET_BUY_TRIGGER;
+import static io.rialto.node.machine.trading.CommandKind.SET_SELL_TRIGGER;
 
 import java.math.BigInteger;
 

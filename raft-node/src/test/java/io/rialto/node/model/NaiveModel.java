@@ -1,27 +1,28 @@
 package io.rialto.node.model;
 
-import io.rialto.node.machine.AuditEvent;
-import io.rialto.node.machine.Command;
-import io.rialto.node.machine.CommandKind;
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.EntryResult.AcceptedQuote;
-import io.rialto.node.machine.MachineLimits;
-import io.rialto.node.machine.Operation;
-import io.rialto.node.machine.Operation.AccessNote;
-import io.rialto.node.machine.Operation.AccessOrder;
-import io.rialto.node.machine.Operation.ByUser;
-import io.rialto.node.machine.Operation.EndSession;
-import io.rialto.node.machine.Operation.OpenSession;
-import io.rialto.node.machine.Operation.RequestCommand;
-import io.rialto.node.machine.Operation.Resolve;
-import io.rialto.node.machine.Operation.SessionCommand;
-import io.rialto.node.machine.Outcome;
-import io.rialto.node.machine.Quote;
-import io.rialto.node.machine.Reply;
-import io.rialto.node.machine.Result;
-import io.rialto.node.machine.Summary;
-import io.rialto.node.machine.Summary.TransactionLine;
-import io.rialto.node.machine.TradingMachine.ArmedSymbol;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.Operation.AccessNote;
+import io.rialto.node.machine.chassis.Operation.AccessOrder;
+import io.rialto.node.machine.chassis.Operation.ByUser;
+import io.rialto.node.machine.chassis.Operation.EndSession;
+import io.rialto.node.machine.chassis.Operation.OpenSession;
+import io.rialto.node.machine.chassis.Operation.RequestCommand;
+import io.rialto.node.machine.chassis.Operation.Resolve;
+import io.rialto.node.machine.chassis.Operation.SessionCommand;
+import io.rialto.node.machine.chassis.Outcome;
+import io.rialto.node.machine.chassis.Reply;
+import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.machine.trading.AcceptedQuote;
+import io.rialto.node.machine.trading.AuditEvent;
+import io.rialto.node.machine.trading.Command;
+import io.rialto.node.machine.trading.CommandKind;
+import io.rialto.node.machine.trading.Figures;
+import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.Quote;
+import io.rialto.node.machine.trading.Summary;
+import io.rialto.node.machine.trading.Summary.TransactionLine;
+import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -88,7 +89,7 @@ final class NaiveModel {
     settlement.pass(now, audit);
     List<AcceptedQuote> accepted = new ArrayList<>();
     reservedNumbers.clear();
-    for (Quote quote : entry.quotes()) {
+    for (Quote quote : Quote.in(entry)) {
       take(quote, accepted);
     }
     List<Result> results = new ArrayList<>();
@@ -162,10 +163,10 @@ final class NaiveModel {
       return command(by.operation());
     }
     if (operation instanceof SessionCommand sessionCommand) {
-      return sessionCommand.command();
+      return (Command) sessionCommand.command();
     }
     if (operation instanceof RequestCommand requestCommand) {
-      return requestCommand.command();
+      return (Command) requestCommand.command();
     }
     throw new IllegalArgumentException("a quote is for a command, not for " + operation);
   }
@@ -209,11 +210,11 @@ final class NaiveModel {
     boolean settled = audit.events().size() > settledBefore;
     NaiveSessions.Ruling ruling;
     if (operation instanceof SessionCommand session) {
-      Command command = session.command();
+      Command command = (Command) session.command();
       String caller = caller(actor, command, session.caller());
       ruling = sessions.command(session, owner, () -> execute(command, caller, position));
     } else if (operation instanceof RequestCommand request) {
-      Command command = request.command();
+      Command command = (Command) request.command();
       String caller = caller(actor, command, request.caller());
       ruling = sessions.request(request, owner, () -> execute(command, caller, position));
     } else {
@@ -307,15 +308,17 @@ final class NaiveModel {
         entry.term(),
         now,
         number,
-        answer.symbol(),
-        answer.priceCents(),
-        answer.shares(),
-        answer.amountCents(),
-        answer.expiresAtMillis(),
-        answer.quoteTimeMillis(),
-        answer.cryptokey(),
-        answer.needed(),
-        answer.available(),
+        new Figures(
+                answer.symbol(),
+                answer.priceCents(),
+                answer.shares(),
+                answer.amountCents(),
+                answer.expiresAtMillis(),
+                answer.quoteTimeMillis(),
+                answer.cryptokey(),
+                answer.needed(),
+                answer.available())
+            .orNone(),
         0);
   }
 }

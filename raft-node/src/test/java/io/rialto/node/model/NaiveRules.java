@@ -1,12 +1,12 @@
 package io.rialto.node.model;
 
-import static io.rialto.node.machine.CommandKind.BUY;
-import static io.rialto.node.machine.CommandKind.SET_BUY_TRIGGER;
-import static io.rialto.node.machine.CommandKind.SET_SELL_TRIGGER;
+import static io.rialto.node.machine.trading.CommandKind.BUY;
+import static io.rialto.node.machine.trading.CommandKind.SET_BUY_TRIGGER;
+import static io.rialto.node.machine.trading.CommandKind.SET_SELL_TRIGGER;
 
-import io.rialto.node.machine.Command;
-import io.rialto.node.machine.CommandKind;
-import io.rialto.node.machine.Outcome;
+import io.rialto.node.machine.chassis.Outcome;
+import io.rialto.node.machine.trading.Command;
+import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.model.StandingOrder.Arming;
 import java.math.BigInteger;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.rialto.node.model;
 
-import io.rialto.node.machine.ClusterLife;
-import io.rialto.node.machine.Command;
-import io.rialto.node.machine.MachineLimits;
-import io.rialto.node.machine.Operation.RequestCommand;
-import io.rialto.node.machine.Operation.Resolve;
-import io.rialto.node.machine.Operation.SessionCommand;
-import io.rialto.node.machine.Outcome;
-import io.rialto.node.machine.Reply;
+import io.rialto.node.machine.chassis.ClusterLife;
+import io.rialto.node.machine.chassis.Operation.RequestCommand;
+import io.rialto.node.machine.chassis.Operation.Resolve;
+import io.rialto.node.machine.chassis.Operation.SessionCommand;
+import io.rialto.node.machine.chassis.Outcome;
+import io.rialto.node.machine.chassis.Reply;
+import io.rialto.node.machine.trading.Command;
+import io.rialto.node.machine.trading.MachineLimits;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
@@ -130,7 +130,7 @@ final class NaiveSessions {
     }
     Settled settled = session.settled.get(sequence);
     if (settled != null) {
-      return again(settled, operation.command());
+      return again(settled, (Command) operation.command());
     }
     if (sequence - lowest >= limits.sequenceWindow()) {
       return refused(Outcome.OVERLOADED);
@@ -143,25 +143,25 @@ final class NaiveSessions {
     // nothing changes.
     session.forgetBelow(lowest);
     Reply reply = execution.get();
-    session.settled.put(sequence, new Settled(operation.command(), reply, now));
-    return new Ruling(reply, false, operation.command());
+    session.settled.put(sequence, new Settled((Command) operation.command(), reply, now));
+    return new Ruling(reply, false, (Command) operation.command());
   }
 
   Ruling request(RequestCommand operation, String owner, Supplier<Reply> execution) {
     String id = owner + " " + operation.requestId();
     if (operation.requestId().isEmpty()) {
-      return new Ruling(execution.get(), false, operation.command());
+      return new Ruling(execution.get(), false, (Command) operation.command());
     }
     Settled settled = requests.get(id);
     if (settled != null) {
-      return again(settled, operation.command());
+      return again(settled, (Command) operation.command());
     }
     if (requests.size() >= limits.requestsMax()) {
       return refused(Outcome.OVERLOADED);
     }
     Reply reply = execution.get();
-    requests.put(id, new Settled(operation.command(), reply, now));
-    return new Ruling(reply, false, operation.command());
+    requests.put(id, new Settled((Command) operation.command(), reply, now));
+    return new Ruling(reply, false, (Command) operation.command());
   }
 
   Ruling resolve(Resolve operation, String owner) {

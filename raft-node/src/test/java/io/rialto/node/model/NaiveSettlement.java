@@ -1,8 +1,8 @@
 package io.rialto.node.model;
 
-import static io.rialto.node.machine.CommandKind.BUY;
+import static io.rialto.node.machine.trading.CommandKind.BUY;
 
-import io.rialto.node.machine.AuditEvent;
+import io.rialto.node.machine.trading.AuditEvent;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.rialto.node.model;
 
-import io.rialto.node.machine.CommandKind;
-import io.rialto.node.machine.Summary.PendingLine;
+import io.rialto.node.machine.trading.CommandKind;
+import io.rialto.node.machine.trading.Summary.PendingLine;
 
 /**
  * A BUY or SELL that waits for its COMMIT or CANCEL.

@@ -1,6 +1,6 @@
 package io.rialto.node.model;
 
-import io.rialto.node.machine.Quote;
+import io.rialto.node.machine.trading.Quote;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;

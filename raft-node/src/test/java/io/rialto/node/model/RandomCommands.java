@@ -1,7 +1,7 @@
 package io.rialto.node.model;
 
-import io.rialto.node.machine.Command;
-import io.rialto.node.machine.CommandKind;
+import io.rialto.node.machine.trading.Command;
+import io.rialto.node.machine.trading.CommandKind;
 import java.util.List;
 import java.util.Random;
 

@@ -1,13 +1,13 @@
 package io.rialto.node.model;
 
-import io.rialto.node.machine.ClusterLife;
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.MachineLimits;
-import io.rialto.node.machine.Operation;
-import io.rialto.node.machine.Operation.ByUser;
-import io.rialto.node.machine.Operation.RequestCommand;
-import io.rialto.node.machine.Operation.SessionCommand;
-import io.rialto.node.machine.Quote;
+import io.rialto.node.machine.chassis.ClusterLife;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.Operation.ByUser;
+import io.rialto.node.machine.chassis.Operation.RequestCommand;
+import io.rialto.node.machine.chassis.Operation.SessionCommand;
+import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.Quote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

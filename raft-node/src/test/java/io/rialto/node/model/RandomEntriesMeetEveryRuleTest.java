@@ -2,17 +2,19 @@ package io.rialto.node.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.machine.AuditEvent;
-import io.rialto.node.machine.AuditEvent.SystemEvent;
-import io.rialto.node.machine.CommandKind;
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.Operation;
-import io.rialto.node.machine.Operation.ByUser;
-import io.rialto.node.machine.Operation.OpenSession;
-import io.rialto.node.machine.Operation.RequestCommand;
-import io.rialto.node.machine.Operation.SessionCommand;
-import io.rialto.node.machine.Outcome;
-import io.rialto.node.machine.Result;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.Operation.ByUser;
+import io.rialto.node.machine.chassis.Operation.OpenSession;
+import io.rialto.node.machine.chassis.Operation.RequestCommand;
+import io.rialto.node.machine.chassis.Operation.SessionCommand;
+import io.rialto.node.machine.chassis.Outcome;
+import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.machine.trading.AuditEvent;
+import io.rialto.node.machine.trading.AuditEvent.SystemEvent;
+import io.rialto.node.machine.trading.Command;
+import io.rialto.node.machine.trading.CommandKind;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,7 +40,7 @@ class RandomEntriesMeetEveryRuleTest {
 
   @Test
   void everyCommandSucceedsAndEveryOutcomeAndFiringHappens() {
-    for (Outcome outcome : Outcome.values()) {
+    for (Outcome outcome : EnumSet.complementOf(EnumSet.of(Outcome.RULE_FAILED))) {
       assertThat(met).containsKey(outcome.name());
     }
     for (CommandKind kind : CommandKind.values()) {
@@ -137,9 +139,9 @@ class RandomEntriesMeetEveryRuleTest {
     if (result.duplicate()) {
       met.merge("duplicate", 1, Integer::sum);
     } else if (outcome == Outcome.OK && operation instanceof SessionCommand session) {
-      met.merge(session.command().kind() + " done", 1, Integer::sum);
+      met.merge(((Command) session.command()).kind() + " done", 1, Integer::sum);
     } else if (outcome == Outcome.OK && operation instanceof RequestCommand request) {
-      met.merge(request.command().kind() + " done", 1, Integer::sum);
+      met.merge(((Command) request.command()).kind() + " done", 1, Integer::sum);
     }
   }
 }

@@ -1,14 +1,14 @@
 package io.rialto.node.model;
 
-import io.rialto.node.machine.Command;
-import io.rialto.node.machine.CommandKind;
-import io.rialto.node.machine.MachineLimits;
-import io.rialto.node.machine.Operation;
-import io.rialto.node.machine.Operation.EndSession;
-import io.rialto.node.machine.Operation.OpenSession;
-import io.rialto.node.machine.Operation.RequestCommand;
-import io.rialto.node.machine.Operation.Resolve;
-import io.rialto.node.machine.Operation.SessionCommand;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.Operation.EndSession;
+import io.rialto.node.machine.chassis.Operation.OpenSession;
+import io.rialto.node.machine.chassis.Operation.RequestCommand;
+import io.rialto.node.machine.chassis.Operation.Resolve;
+import io.rialto.node.machine.chassis.Operation.SessionCommand;
+import io.rialto.node.machine.trading.Command;
+import io.rialto.node.machine.trading.CommandKind;
+import io.rialto.node.machine.trading.MachineLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -131,7 +131,7 @@ final class RandomSessions {
     }
     int back = random.nextInt(random.nextInt(5) == 0 ? client.sent.size() : 12);
     SessionCommand old = client.sent.get(Math.max(0, client.sent.size() - 1 - back));
-    Command command = random.nextInt(5) == 0 ? commands.next() : old.command();
+    Command command = random.nextInt(5) == 0 ? commands.next() : (Command) old.command();
     long lowest =
         random.nextBoolean() ? Math.min(old.sequence(), client.lowest) : old.lowestUnanswered();
     return new SessionCommand(
@@ -153,7 +153,7 @@ final class RandomSessions {
   private Operation resolveSummary(Client client) {
     for (int i = client.sent.size() - 1; i >= 0; i--) {
       SessionCommand sent = client.sent.get(i);
-      if (sent.command().kind() == CommandKind.DISPLAY_SUMMARY) {
+      if (((Command) sent.command()).kind() == CommandKind.DISPLAY_SUMMARY) {
         return new Resolve(sent.session(), sent.sequence(), 1);
       }
     }

@@ -1,20 +1,20 @@
 package io.rialto.node.model;
 
-import io.rialto.node.machine.Operation;
-import io.rialto.node.machine.Operation.AccessOrder;
-import io.rialto.node.machine.Operation.ByUser;
-import io.rialto.node.machine.Operation.Close;
-import io.rialto.node.machine.Operation.LogIn;
-import io.rialto.node.machine.Operation.LogInUsed;
-import io.rialto.node.machine.Operation.LogInsRefused;
-import io.rialto.node.machine.Operation.LogOut;
-import io.rialto.node.machine.Operation.PutUser;
-import io.rialto.node.machine.Operation.RecoverAccess;
-import io.rialto.node.machine.Operation.SetAccess;
-import io.rialto.node.machine.Operation.SetCode;
-import io.rialto.node.machine.Operation.SetPassword;
-import io.rialto.node.machine.Operation.SignUp;
-import io.rialto.node.machine.Role;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.Operation.AccessOrder;
+import io.rialto.node.machine.chassis.Operation.ByUser;
+import io.rialto.node.machine.chassis.Operation.Close;
+import io.rialto.node.machine.chassis.Operation.LogIn;
+import io.rialto.node.machine.chassis.Operation.LogInUsed;
+import io.rialto.node.machine.chassis.Operation.LogInsRefused;
+import io.rialto.node.machine.chassis.Operation.LogOut;
+import io.rialto.node.machine.chassis.Operation.PutUser;
+import io.rialto.node.machine.chassis.Operation.RecoverAccess;
+import io.rialto.node.machine.chassis.Operation.SetAccess;
+import io.rialto.node.machine.chassis.Operation.SetCode;
+import io.rialto.node.machine.chassis.Operation.SetPassword;
+import io.rialto.node.machine.chassis.Operation.SignUp;
+import io.rialto.node.machine.chassis.Role;
 import java.util.List;
 import java.util.Random;
 

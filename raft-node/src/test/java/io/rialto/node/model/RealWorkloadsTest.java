@@ -3,16 +3,17 @@ package io.rialto.node.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.rialto.node.machine.Command;
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.MachineLimits;
-import io.rialto.node.machine.Operation;
-import io.rialto.node.machine.Operation.OpenSession;
-import io.rialto.node.machine.Operation.SessionCommand;
-import io.rialto.node.machine.Outcome;
-import io.rialto.node.machine.Quote;
-import io.rialto.node.machine.TradingMachine.ArmedSymbol;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.Operation.OpenSession;
+import io.rialto.node.machine.chassis.Operation.SessionCommand;
+import io.rialto.node.machine.chassis.Outcome;
+import io.rialto.node.machine.trading.Command;
+import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.Quote;
+import io.rialto.node.machine.trading.Trading;
+import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -114,7 +115,7 @@ class RealWorkloadsTest {
     private void apply(List<Command> commands) {
       now += commands.size() * (long) random.nextInt(40);
       List<Quote> quotes = new ArrayList<>();
-      for (ArmedSymbol armed : both.machine().armedSymbols()) {
+      for (ArmedSymbol armed : Trading.armedSymbols(both.machine())) {
         fetch(quotes, armed.symbol(), armed.user(), armed.number());
       }
       List<Operation> operations = new ArrayList<>();

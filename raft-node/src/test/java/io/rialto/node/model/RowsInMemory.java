@@ -1,8 +1,8 @@
 package io.rialto.node.model;
 
-import io.rialto.node.machine.Changes;
-import io.rialto.node.machine.StateReader;
-import io.rialto.node.machine.Table;
+import io.rialto.node.machine.chassis.Changes;
+import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.chassis.Table;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;

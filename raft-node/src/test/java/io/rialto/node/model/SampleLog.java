@@ -1,21 +1,25 @@
 package io.rialto.node.model;
 
-import io.rialto.node.machine.AuditBlocks;
-import io.rialto.node.machine.AuditEvent;
-import io.rialto.node.machine.AuditEvent.SystemEvent;
-import io.rialto.node.machine.CommandKind;
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.MachineLimits;
-import io.rialto.node.machine.Operation;
-import io.rialto.node.machine.Operation.ByUser;
-import io.rialto.node.machine.Operation.RequestCommand;
-import io.rialto.node.machine.Operation.SessionCommand;
-import io.rialto.node.machine.Outcome;
-import io.rialto.node.machine.Result;
-import io.rialto.node.machine.Table;
-import io.rialto.node.machine.TradingMachine;
+import io.rialto.node.machine.chassis.AuditBlock;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.Operation.ByUser;
+import io.rialto.node.machine.chassis.Operation.RequestCommand;
+import io.rialto.node.machine.chassis.Operation.SessionCommand;
+import io.rialto.node.machine.chassis.Outcome;
+import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.trading.AuditBlocks;
+import io.rialto.node.machine.trading.AuditEvent;
+import io.rialto.node.machine.trading.AuditEvent.SystemEvent;
+import io.rialto.node.machine.trading.Command;
+import io.rialto.node.machine.trading.CommandKind;
+import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.Trading;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -52,7 +56,7 @@ public record SampleLog(long seed, List<Entry> entries, Set<String> reached) {
 
   private static Set<String> everything() {
     Set<String> names = new TreeSet<>();
-    for (Outcome outcome : Outcome.values()) {
+    for (Outcome outcome : EnumSet.complementOf(EnumSet.of(Outcome.RULE_FAILED))) {
       names.add(outcome.name());
     }
     for (CommandKind kind : CommandKind.values()) {
@@ -72,7 +76,7 @@ public record SampleLog(long seed, List<Entry> entries, Set<String> reached) {
   public static SampleLog of(long seed, int count) {
     RandomEntries random = new RandomEntries(seed);
     RowsInMemory rows = new RowsInMemory();
-    TradingMachine machine = new TradingMachine(rows, LIMITS);
+    Chassis machine = Trading.chassis(rows, LIMITS);
     SampleLog log = new SampleLog(seed, new ArrayList<>(), new TreeSet<>());
     while (log.entries.size() < count) {
       Entry entry = random.next();
@@ -93,7 +97,10 @@ public record SampleLog(long seed, List<Entry> entries, Set<String> reached) {
       }
     }
     rows.scan(
-        Table.AUDIT, new byte[0], null, (key, block) -> log.countEnds(AuditBlocks.decode(block)));
+        Table.AUDIT,
+        new byte[0],
+        null,
+        (key, block) -> log.countEnds(AuditBlocks.decode(AuditBlock.open(block))));
     return log;
   }
 
@@ -107,9 +114,9 @@ public record SampleLog(long seed, List<Entry> entries, Set<String> reached) {
     if (result.duplicate()) {
       reached.add("duplicate");
     } else if (outcome == Outcome.OK && operation instanceof SessionCommand session) {
-      reached.add(session.command().kind() + " done");
+      reached.add(((Command) session.command()).kind() + " done");
     } else if (outcome == Outcome.OK && operation instanceof RequestCommand request) {
-      reached.add(request.command().kind() + " done");
+      reached.add(((Command) request.command()).kind() + " done");
     }
   }
 

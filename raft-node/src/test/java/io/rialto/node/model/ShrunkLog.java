@@ -1,8 +1,8 @@
 package io.rialto.node.model;
 
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.Operation;
-import io.rialto.node.machine.Quote;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.trading.Quote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -42,13 +42,13 @@ final class ShrunkLog {
     for (int i = log.get(position).operations().size() - 1; i >= 0; i--) {
       Entry entry = log.get(position);
       // Quotes name operations by their place; an entry with such quotes keeps its operations.
-      if (entry.quotes().stream().noneMatch(quote -> quote.forOperation() > 0)) {
-        tryInstead(log, position, with(entry, entry.quotes(), without(entry.operations(), i)));
+      if (Quote.in(entry).stream().noneMatch(quote -> quote.forOperation() > 0)) {
+        tryInstead(log, position, with(entry, Quote.in(entry), without(entry.operations(), i)));
       }
     }
-    for (int i = log.get(position).quotes().size() - 1; i >= 0; i--) {
+    for (int i = Quote.in(log.get(position)).size() - 1; i >= 0; i--) {
       Entry entry = log.get(position);
-      tryInstead(log, position, with(entry, without(entry.quotes(), i), entry.operations()));
+      tryInstead(log, position, with(entry, without(Quote.in(entry), i), entry.operations()));
     }
   }
 

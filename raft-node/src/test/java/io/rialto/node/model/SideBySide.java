@@ -1,21 +1,25 @@
 package io.rialto.node.model;
 
-import io.rialto.node.machine.AccountReader;
-import io.rialto.node.machine.AuditBlocks;
-import io.rialto.node.machine.AuditEvent;
-import io.rialto.node.machine.AuditReader;
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.MachineLimits;
-import io.rialto.node.machine.Operation;
-import io.rialto.node.machine.Operation.ByUser;
-import io.rialto.node.machine.Operation.OpenSession;
-import io.rialto.node.machine.Outcome;
-import io.rialto.node.machine.Reply;
-import io.rialto.node.machine.Result;
-import io.rialto.node.machine.Summary;
-import io.rialto.node.machine.Table;
-import io.rialto.node.machine.TradingMachine;
+import io.rialto.node.machine.chassis.AuditBlock;
+import io.rialto.node.machine.chassis.AuditReader;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.Operation.ByUser;
+import io.rialto.node.machine.chassis.Operation.OpenSession;
+import io.rialto.node.machine.chassis.Outcome;
+import io.rialto.node.machine.chassis.Reply;
+import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.trading.AcceptedQuote;
+import io.rialto.node.machine.trading.AccountReader;
+import io.rialto.node.machine.trading.AuditBlocks;
+import io.rialto.node.machine.trading.AuditEvent;
+import io.rialto.node.machine.trading.Figures;
+import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.Summary;
+import io.rialto.node.machine.trading.Trading;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,8 +44,8 @@ public final class SideBySide {
   private final MachineLimits limits;
   private final RowsInMemory rows = new RowsInMemory();
   private final RowsInMemory secondRows = new RowsInMemory();
-  private final TradingMachine machine;
-  private TradingMachine second;
+  private final Chassis machine;
+  private Chassis second;
   private final NaiveModel model;
   private final AuditReplay auditReplay = new AuditReplay();
   private final Map<String, Integer> eventsByUser = new TreeMap<>();
@@ -50,12 +54,12 @@ public final class SideBySide {
 
   public SideBySide(MachineLimits limits) {
     this.limits = limits;
-    machine = new TradingMachine(rows, limits);
-    second = new TradingMachine(secondRows, limits);
+    machine = Trading.chassis(rows, limits);
+    second = Trading.chassis(secondRows, limits);
     model = new NaiveModel(limits);
   }
 
-  TradingMachine machine() {
+  Chassis machine() {
     return machine;
   }
 
@@ -71,7 +75,7 @@ public final class SideBySide {
         model.apply(entry, position -> actual.results().get(position - 1).reply().session());
     rows.write(actual.changes());
     if (applied++ % RESTART_INTERVAL == 0) {
-      second = new TradingMachine(secondRows, limits);
+      second = Trading.chassis(secondRows, limits);
     }
     EntryResult again = second.apply(entry, false);
     secondRows.write(again.changes());
@@ -79,10 +83,10 @@ public final class SideBySide {
     check("term", entry.term(), actual.term());
     check("log time", expected.logTimeMillis(), actual.logTimeMillis());
     checkResults(entry, expected.results(), actual.results());
-    check("accepted quotes", expected.acceptedQuotes(), actual.acceptedQuotes());
+    check("accepted quotes", expected.acceptedQuotes(), AcceptedQuote.in(actual));
     check("whether more is due", expected.moreIsDue(), actual.moreIsDue());
     checkEvents(entry.index(), expected.events());
-    check("armed symbols", model.armedSymbols(), machine.armedSymbols());
+    check("armed symbols", model.armedSymbols(), Trading.armedSymbols(machine));
     checkSecond(actual, again);
     return actual;
   }
@@ -124,18 +128,20 @@ public final class SideBySide {
             reply.term(),
             reply.logTimeMillis(),
             executed ? reply.number() : 0,
-            done ? reply.symbol() : "",
-            done ? reply.priceCents() : 0,
-            done ? reply.shares() : 0,
-            done ? reply.amountCents() : 0,
-            done ? reply.expiresAtMillis() : 0,
-            done ? reply.quoteTimeMillis() : 0,
-            done ? reply.cryptokey() : "",
-            lacking ? reply.needed() : 0,
-            lacking ? reply.available() : 0,
+            new Figures(
+                    done ? Figures.in(reply).symbol() : "",
+                    done ? Figures.in(reply).priceCents() : 0,
+                    done ? Figures.in(reply).shares() : 0,
+                    done ? Figures.in(reply).amountCents() : 0,
+                    done ? Figures.in(reply).expiresAtMillis() : 0,
+                    done ? Figures.in(reply).quoteTimeMillis() : 0,
+                    done ? Figures.in(reply).cryptokey() : "",
+                    lacking ? Figures.in(reply).needed() : 0,
+                    lacking ? Figures.in(reply).available() : 0)
+                .orNone(),
             0),
         result.duplicate(),
-        result.summary());
+        Summary.in(result));
   }
 
   /** Answers that sessions give without any command being executed. */
@@ -164,6 +170,7 @@ public final class SideBySide {
           NO_BUY_AMOUNT,
           NO_SELL_AMOUNT,
           UNKNOWN_USER,
+          RULE_FAILED,
           NO_VALID_QUOTE ->
           false;
     };
@@ -173,7 +180,8 @@ public final class SideBySide {
     byte[] key = ByteBuffer.allocate(Long.BYTES).putLong(index).array();
     byte[] block = rows.get(Table.AUDIT, key);
     List<AuditEvent> actual = new ArrayList<>();
-    for (AuditEvent event : block == null ? List.<AuditEvent>of() : AuditBlocks.decode(block)) {
+    for (AuditEvent event :
+        block == null ? List.<AuditEvent>of() : AuditBlocks.decode(AuditBlock.open(block))) {
       auditReplay.see(event);
       actual.add(normal(event));
     }
@@ -196,7 +204,8 @@ public final class SideBySide {
               rows,
               user,
               Long.MAX_VALUE - 1,
-              events -> {
+              block -> {
+                List<AuditEvent> events = AuditBlocks.decode(block);
                 found[0] += (int) events.stream().filter(e -> e.user().equals(user)).count();
                 return true;
               });

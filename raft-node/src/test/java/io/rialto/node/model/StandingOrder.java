@@ -1,7 +1,7 @@
 package io.rialto.node.model;
 
-import io.rialto.node.machine.CommandKind;
-import io.rialto.node.machine.Summary.StandingLine;
+import io.rialto.node.machine.trading.CommandKind;
+import io.rialto.node.machine.trading.Summary.StandingLine;
 import java.util.Comparator;
 
 /**

@@ -1,6 +1,6 @@
 package io.rialto.node.raft;
 
-import io.rialto.node.machine.Operation;
+import io.rialto.node.machine.chassis.Operation;
 import io.rialto.proto.log.Close;
 import io.rialto.proto.log.LogIn;
 import io.rialto.proto.log.LogInUsed;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.rialto.node.machine.AccountReader;
-import io.rialto.node.machine.EntryResult;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.raft.RaftSettings.UpkeepSettings;
 import io.rialto.node.store.Directories;
 import java.io.IOException;

@@ -3,10 +3,11 @@ package io.rialto.node.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rialto.node.machine.Command;
-import io.rialto.node.machine.CommandKind;
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.Operation;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.trading.Command;
+import io.rialto.node.machine.trading.CommandKind;
+import io.rialto.node.machine.trading.Quote;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.log.LoggedOperation;
 import io.rialto.proto.log.LoggedQuote;
@@ -89,7 +90,7 @@ class EntryDecoderTest {
   }
 
   private static String symbolOf(Entry entry) {
-    return ((Operation.SessionCommand) entry.operations().get(0)).command().symbol();
+    return ((Command) ((Operation.SessionCommand) entry.operations().get(0)).command()).symbol();
   }
 
   @Test
@@ -107,7 +108,7 @@ class EntryDecoderTest {
                     .setSignature(com.google.protobuf.ByteString.copyFromUtf8("signed")))
             .build();
 
-    assertThat(new EntryDecoder().decode(1, 1, logged).quotes())
+    assertThat(Quote.in(new EntryDecoder().decode(1, 1, logged)))
         .singleElement()
         .satisfies(
             quote -> {

@@ -1,10 +1,10 @@
 package io.rialto.node.raft;
 
 import com.google.protobuf.ByteString;
-import io.rialto.node.machine.Command;
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.Operation;
-import io.rialto.node.machine.Quote;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.trading.Command;
+import io.rialto.node.machine.trading.Quote;
 import io.rialto.proto.log.ClusterLife;
 import io.rialto.proto.log.EndSession;
 import io.rialto.proto.log.LogEntry;
@@ -33,7 +33,7 @@ final class EntryEncoder {
               .setFirstSession(entry.life().firstSession())
               .setEndsSessions(entry.life().endsSessions()));
     }
-    entry.quotes().forEach(quote -> logged.addQuotes(quote(quote)));
+    Quote.in(entry).forEach(quote -> logged.addQuotes(quote(quote)));
     entry.operations().forEach(operation -> logged.addOperations(operation(operation)));
     return logged.build();
   }
@@ -71,14 +71,14 @@ final class EntryEncoder {
                   .setSequence(session.sequence())
                   .setLowestUnanswered(session.lowestUnanswered())
                   .setPredecessor(session.predecessor())
-                  .setCommand(command(session.command())));
+                  .setCommand(command((Command) session.command())));
     } else if (operation instanceof Operation.RequestCommand request) {
       logged
           .setCaller(request.caller())
           .setRequestCommand(
               RequestCommand.newBuilder()
                   .setRequestId(request.requestId())
-                  .setCommand(command(request.command())));
+                  .setCommand(command((Command) request.command())));
     } else if (operation instanceof Operation.Resolve resolve) {
       logged.setResolve(
           Resolve.newBuilder()

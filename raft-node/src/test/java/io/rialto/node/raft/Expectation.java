@@ -1,8 +1,8 @@
 package io.rialto.node.raft;
 
-import io.rialto.node.machine.AppliedMark;
-import io.rialto.node.machine.ClusterLife;
-import io.rialto.node.machine.MachineLimits;
+import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.ClusterLife;
+import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.model.SampleLog;
 import java.io.IOException;
 import java.io.Writer;

@@ -3,12 +3,13 @@ package io.rialto.node.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.rialto.node.machine.Command;
-import io.rialto.node.machine.CommandKind;
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.Operation;
-import io.rialto.node.machine.Table;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.trading.Command;
+import io.rialto.node.machine.trading.CommandKind;
+import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.model.SampleLog;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.store.LiveDirectory;
@@ -52,7 +53,8 @@ class FixtureWriter {
     LogFile.write(base.resolveSibling(base.getFileName() + ".entries.gz"), log.entries());
     LiveDirectory live = new LiveDirectory(work.resolve(base.getFileName()));
     try (MachineState state =
-        MachineState.open(live, null, StoreOptions.standard(), SampleLog.LIMITS, failure -> {})) {
+        MachineState.open(
+            live, null, StoreOptions.standard(), new Trading(SampleLog.LIMITS), failure -> {})) {
       log.entries().forEach(entry -> state.apply(entry, false));
       try (StateView view = state.view()) {
         assertThat(hasIndexedAuditLog(view)).as("a stretch of the audit log has ended").isTrue();

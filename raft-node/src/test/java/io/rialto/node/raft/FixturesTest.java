@@ -2,13 +2,15 @@ package io.rialto.node.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.machine.AccountReader;
-import io.rialto.node.machine.AuditEvent;
-import io.rialto.node.machine.AuditReader;
-import io.rialto.node.machine.Command;
-import io.rialto.node.machine.CommandKind;
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.Operation;
+import io.rialto.node.machine.chassis.AuditReader;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.trading.AccountReader;
+import io.rialto.node.machine.trading.AuditBlocks;
+import io.rialto.node.machine.trading.AuditEvent;
+import io.rialto.node.machine.trading.Command;
+import io.rialto.node.machine.trading.CommandKind;
+import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.LiveDirectory;
@@ -62,7 +64,8 @@ class FixturesTest {
     LiveDirectory live = new LiveDirectory(work);
     Expectation expected = expected(log);
     try (MachineState state =
-        MachineState.open(live, null, StoreOptions.standard(), expected.limits(), failure -> {})) {
+        MachineState.open(
+            live, null, StoreOptions.standard(), new Trading(expected.limits()), failure -> {})) {
       LogFile.read(log).forEach(entry -> state.apply(entry, false));
       try (StateView view = state.view()) {
         assertThat(Expectation.of(view).figures()).containsAllEntriesOf(expected.comparable());
@@ -155,9 +158,9 @@ class FixturesTest {
   private static void assertFindsAuditLogOf(String user, StateView view) {
     long index = view.applied().index();
     List<AuditEvent> all = new ArrayList<>();
-    AuditReader.everyone(view, 0, index, all::addAll);
+    AuditReader.everyone(view, 0, index, block -> all.addAll(AuditBlocks.decode(block)));
     List<AuditEvent> found = new ArrayList<>();
-    AuditReader.ofUser(view, user, index, found::addAll);
+    AuditReader.ofUser(view, user, index, block -> found.addAll(AuditBlocks.decode(block)));
     assertThat(ofUser(user, found)).isNotEmpty().isEqualTo(ofUser(user, all));
   }
 

@@ -5,11 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import io.rialto.node.FreePorts;
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.MachineLimits;
-import io.rialto.node.machine.Operation;
-import io.rialto.node.machine.TradingMachine;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.Quote;
+import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.store.StoreOptions;
@@ -64,7 +66,7 @@ final class InProcessCluster implements AutoCloseable {
               new Membership("test", id, members),
               settings,
               StoreOptions.standard(),
-              MachineLimits.standard(),
+              new Trading(MachineLimits.standard()),
               (code, reason, cause) -> halts.add(id + ": " + code + " " + reason + " " + cause),
               entry -> onItsWay(id, entry));
       // What the service ports of real nodes carry.
@@ -108,7 +110,9 @@ final class InProcessCluster implements AutoCloseable {
       operations.add(
           operation instanceof Operation.RequestCommand request
               ? new Operation.RequestCommand(
-                  request.requestId(), request.caller(), corrupt(request.command()))
+                  request.requestId(),
+                  request.caller(),
+                  corrupt((io.rialto.node.machine.trading.Command) request.command()))
               : operation);
     }
     return new Entry(
@@ -116,12 +120,13 @@ final class InProcessCluster implements AutoCloseable {
         entry.term(),
         entry.server(),
         entry.stampMillis(),
-        entry.quotes(),
+        Quote.in(entry),
         operations);
   }
 
-  private static io.rialto.node.machine.Command corrupt(io.rialto.node.machine.Command command) {
-    return new io.rialto.node.machine.Command(
+  private static io.rialto.node.machine.trading.Command corrupt(
+      io.rialto.node.machine.trading.Command command) {
+    return new io.rialto.node.machine.trading.Command(
         command.kind(),
         command.user(),
         command.symbol(),
@@ -241,7 +246,7 @@ final class InProcessCluster implements AutoCloseable {
           .until(
               () -> {
                 tick();
-                return node.withMachine(TradingMachine::applied).index() >= index;
+                return node.withMachine(Chassis::applied).index() >= index;
               });
     }
   }

@@ -1,11 +1,13 @@
 package io.rialto.node.raft;
 
-import io.rialto.node.machine.Changes;
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.MachineLimits;
-import io.rialto.node.machine.StateReader;
-import io.rialto.node.machine.Table;
-import io.rialto.node.machine.TradingMachine;
+import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.machine.chassis.Changes;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.Trading;
 import io.rialto.proto.log.LogEntry;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -29,7 +31,8 @@ import java.util.function.Function;
 public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
   private final ExecutorService applyThread = Executors.newSingleThreadExecutor();
   private final Map<Table, NavigableMap<byte[], byte[]>> rows = new EnumMap<>(Table.class);
-  private final TradingMachine machine;
+  private final Chassis machine;
+  private final Blueprint blueprint;
   private final List<Consumer<EntryResult>> appliedListeners = new CopyOnWriteArrayList<>();
   private final List<Consumer<Leadership>> leadershipListeners = new CopyOnWriteArrayList<>();
   private final AppliedWaiters waiters = new AppliedWaiters();
@@ -45,11 +48,21 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
   private record Submitted(long term, LogEntry entry, CompletableFuture<EntryResult> result) {}
 
   public LocalMachine(String nodeId) {
+    this(nodeId, new Trading(MachineLimits.standard()));
+  }
+
+  public LocalMachine(String nodeId, Blueprint blueprint) {
+    this.blueprint = blueprint;
     for (Table table : Table.values()) {
       rows.put(table, new TreeMap<>(Arrays::compareUnsigned));
     }
-    machine = new TradingMachine(readerOf(rows), MachineLimits.standard());
+    machine = new Chassis(readerOf(rows), blueprint);
     leadership = new Leadership(true, 1, nodeId);
+  }
+
+  @Override
+  public Blueprint blueprint() {
+    return blueprint;
   }
 
   @Override
@@ -195,7 +208,7 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
   }
 
   @Override
-  public <T> T withMachine(Function<TradingMachine, T> reader) {
+  public <T> T withMachine(Function<Chassis, T> reader) {
     requireOpen();
     synchronized (rows) {
       return reader.apply(machine);

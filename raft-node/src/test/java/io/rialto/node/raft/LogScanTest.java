@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.rialto.node.NodeMain;
-import io.rialto.node.machine.AccountReader;
-import io.rialto.node.machine.EntryResult;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.raft.LogScan.Found;

@@ -4,10 +4,11 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.awaitility.Awaitility.await;
 
 import io.rialto.node.FreePorts;
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.MachineLimits;
-import io.rialto.node.machine.Operation;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.raft.RaftSettings.UpkeepSettings;
@@ -59,7 +60,7 @@ final class LoneNode implements AutoCloseable {
                 CLUSTER, ID, List.of(new Member(ID, raft, new Member.Address("127.0.0.1", 1)))),
             SETTINGS,
             StoreOptions.standard(),
-            LIMITS,
+            new Trading(LIMITS),
             (code, reason, cause) -> halts.add(code + " " + reason + " " + cause),
             UnaryOperator.identity());
     node.start();

@@ -2,18 +2,19 @@ package io.rialto.node.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.machine.AccountReader;
-import io.rialto.node.machine.AppliedMark;
-import io.rialto.node.machine.Command;
-import io.rialto.node.machine.CommandKind;
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.InMemoryState;
-import io.rialto.node.machine.MachineLimits;
-import io.rialto.node.machine.Operation;
-import io.rialto.node.machine.Result;
-import io.rialto.node.machine.RowsUpgradeTest;
-import io.rialto.node.machine.Table;
+import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.InMemoryState;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.trading.AccountReader;
+import io.rialto.node.machine.trading.Command;
+import io.rialto.node.machine.trading.CommandKind;
+import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.RowsUpgradeTest;
+import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.model.SampleLog;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.SnapshotDirectory;
@@ -212,7 +213,7 @@ class MachineStateTest {
         new LiveDirectory(work.resolve(name)),
         snapshot,
         StoreOptions.standard(),
-        MachineLimits.standard(),
+        new Trading(MachineLimits.standard()),
         failure -> {});
   }
 

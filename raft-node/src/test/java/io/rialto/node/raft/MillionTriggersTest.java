@@ -2,18 +2,19 @@ package io.rialto.node.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.machine.AccountReader;
-import io.rialto.node.machine.Command;
-import io.rialto.node.machine.CommandKind;
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.MachineLimits;
-import io.rialto.node.machine.Operation;
-import io.rialto.node.machine.Outcome;
-import io.rialto.node.machine.Quote;
-import io.rialto.node.machine.Summary;
-import io.rialto.node.machine.Table;
-import io.rialto.node.machine.TradingMachine;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.Outcome;
+import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.trading.AccountReader;
+import io.rialto.node.machine.trading.Command;
+import io.rialto.node.machine.trading.CommandKind;
+import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.Quote;
+import io.rialto.node.machine.trading.Summary;
+import io.rialto.node.machine.trading.Trading;
+import io.rialto.node.machine.trading.TradingMachine;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.StoreOptions;
 import java.io.IOException;
@@ -49,11 +50,11 @@ class MillionTriggersTest {
   void oneQuoteFiresTenThousandOfAMillionTriggersAThousandAnEntry() throws IOException {
     try (MachineState state = open()) {
       armAll(state);
-      assertThat(state.machine().armedSymbols()).hasSize(SYMBOLS);
+      assertThat(Trading.armedSymbols(state.machine())).hasSize(SYMBOLS);
     }
     // What was armed before a restart fires after it.
     try (MachineState state = open()) {
-      assertThat(state.machine().armedSymbols()).hasSize(SYMBOLS);
+      assertThat(Trading.armedSymbols(state.machine())).hasSize(SYMBOLS);
       EntryResult result = state.apply(entry(List.of(quote()), List.of()), false);
       int entries = 1;
       assertThat(fired(state)).isEqualTo(1_000);
@@ -65,7 +66,7 @@ class MillionTriggersTest {
         assertThat(fired(state)).isEqualTo(entries * 1_000);
       }
       assertThat(entries).isEqualTo(USERS / 1_000);
-      assertThat(state.machine().armedSymbols())
+      assertThat(Trading.armedSymbols(state.machine()))
           .extracting(TradingMachine.ArmedSymbol::symbol)
           .hasSize(SYMBOLS - 1)
           .doesNotContain(HOT);
@@ -121,7 +122,7 @@ class MillionTriggersTest {
         new LiveDirectory(work.resolve("live")),
         null,
         StoreOptions.standard(),
-        MachineLimits.standard(),
+        new Trading(MachineLimits.standard()),
         failure -> {});
   }
 

@@ -3,7 +3,7 @@ package io.rialto.node.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rialto.node.machine.Table;
+import io.rialto.node.machine.chassis.Table;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.StateStore;
 import io.rialto.node.store.StoreOptions;

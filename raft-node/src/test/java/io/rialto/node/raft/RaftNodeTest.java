@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.rialto.node.machine.AccountReader;
-import io.rialto.node.machine.AppliedMark;
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.TradingMachine;
+import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.raft.RaftSettings.UpkeepSettings;
 import io.rialto.node.store.Directories;
@@ -184,7 +184,7 @@ class RaftNodeTest {
       for (int i = 0; i < 50; i++) {
         cluster.add("alice", "request-" + i);
       }
-      before = cluster.node(cluster.leader()).withMachine(TradingMachine::applied);
+      before = cluster.node(cluster.leader()).withMachine(Chassis::applied);
     }
     try (InProcessCluster cluster = new InProcessCluster(directory, FREQUENT_SNAPSHOTS)) {
       EntryResult next = cluster.add("alice", "request-50");
@@ -278,14 +278,14 @@ class RaftNodeTest {
   private static void assertSameState(InProcessCluster cluster, String id) {
     RaftNode leader = cluster.node(cluster.leader());
     RaftNode node = cluster.node(id);
-    AppliedMark mark = leader.withMachine(TradingMachine::applied);
+    AppliedMark mark = leader.withMachine(Chassis::applied);
     cluster.awaitAgreementAt(mark.index());
     await()
         .atMost(InProcessCluster.PATIENCE)
         .untilAsserted(
             () ->
-                assertThat(node.withMachine(TradingMachine::applied).hash())
-                    .isEqualTo(leader.withMachine(TradingMachine::applied).hash()));
+                assertThat(node.withMachine(Chassis::applied).hash())
+                    .isEqualTo(leader.withMachine(Chassis::applied).hash()));
     assertThat(cash(node, "alice")).isEqualTo(cash(leader, "alice"));
     assertThat(Files.isDirectory(cluster.directoryOf(id).resolve("live"))).isTrue();
     assertThat(cluster.halts()).isEmpty();

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.rialto.node.FreePorts;
-import io.rialto.node.machine.MachineLimits;
-import io.rialto.node.machine.TradingMachine;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.model.SampleLog;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
@@ -81,7 +82,7 @@ class SnapshotAfterInstallTest {
       leader.append(TermIndex.INITIAL_VALUE, trading(0), trading(1));
       await()
           .atMost(Duration.ofSeconds(PATIENCE_SECONDS))
-          .until(() -> follower.withMachine(TradingMachine::applied).index() == 1);
+          .until(() -> follower.withMachine(Chassis::applied).index() == 1);
 
       StoredSnapshot sent = snapshotWithAnEntryOfTheEngineLast();
       leader.install(sent);
@@ -112,7 +113,7 @@ class SnapshotAfterInstallTest {
                     new Member("n3", new Member.Address("127.0.0.1", 3), nobody))),
             RaftSettings.standard(),
             StoreOptions.standard(),
-            MachineLimits.standard(),
+            new Trading(MachineLimits.standard()),
             (code, reason, cause) -> halts.add(code + " " + reason + " " + cause),
             UnaryOperator.identity());
     follower.start();
@@ -125,7 +126,7 @@ class SnapshotAfterInstallTest {
             new LiveDirectory(directory.resolve("live")),
             null,
             StoreOptions.standard(),
-            MachineLimits.standard(),
+            new Trading(MachineLimits.standard()),
             failure -> {})) {
       SampleLog.of(7, 20).entries().forEach(entry -> state.apply(entry, false));
       return state.snapshot(

@@ -2,8 +2,9 @@ package io.rialto.node.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.machine.AppliedMark;
-import io.rialto.node.machine.MachineLimits;
+import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.model.SampleLog;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.StoreOptions;
@@ -72,7 +73,7 @@ class SnapshotMakerTest {
             new LiveDirectory(work.resolve("live")),
             null,
             StoreOptions.standard(),
-            MachineLimits.standard(),
+            new Trading(MachineLimits.standard()),
             failure -> {});
     SampleLog.of(7, 20).entries().forEach(entry -> state.apply(entry, false));
     return state;

@@ -3,8 +3,8 @@ package io.rialto.node.raft;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rialto.node.ingress.AuditDocument;
-import io.rialto.node.machine.StateReader;
-import io.rialto.node.machine.Table;
+import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.chassis.Table;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

@@ -2,8 +2,8 @@ package io.rialto.node.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.Result;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.raft.RaftSettings.UpkeepSettings;
 import java.time.Duration;
 import java.util.Collections;
@@ -90,6 +90,7 @@ class UpkeepTest {
         Collections.nCopies(commands, none),
         Collections.emptyList(),
         0,
+        1,
         false,
         writer -> {});
   }

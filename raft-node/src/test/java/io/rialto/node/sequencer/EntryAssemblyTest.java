@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.rialto.node.ingress.TestNode;
-import io.rialto.node.machine.Result;
-import io.rialto.node.machine.TradingMachine.ArmedSymbol;
+import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.quotes.QuoteAsk;
 import io.rialto.node.quotes.QuoteUnavailableException;

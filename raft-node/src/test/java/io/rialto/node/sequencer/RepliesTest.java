@@ -2,12 +2,14 @@ package io.rialto.node.sequencer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.machine.CommandKind;
-import io.rialto.node.machine.Outcome;
-import io.rialto.node.machine.Reply;
-import io.rialto.node.machine.Result;
+import io.rialto.node.machine.chassis.Outcome;
+import io.rialto.node.machine.chassis.Reply;
+import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.machine.trading.CommandKind;
+import io.rialto.node.machine.trading.Figures;
 import io.rialto.proto.trading.Leader;
 import io.rialto.proto.trading.ResultCode;
+import io.rialto.proto.trading.SummaryReply;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -36,7 +38,16 @@ class RepliesTest {
   }
 
   private static Result result(Outcome outcome) {
-    Reply reply = new Reply(outcome, "why", 7, 2, 1_000, 42, "ABC", 1, 2, 3, 4, 5, "key", 6, 7, 8);
+    Reply reply =
+        new Reply(
+            outcome,
+            "why",
+            7,
+            2,
+            1_000,
+            42,
+            new Figures("ABC", 1, 2, 3, 4, 5, "key", 6, 7).orNone(),
+            8);
     return new Result(reply, true, null);
   }
 
@@ -73,6 +84,7 @@ class RepliesTest {
     assertThat(reply.getLeader()).isEqualTo(leader);
     assertThat(Replies.openSessionReply(refusal).getLeader()).isEqualTo(leader);
     assertThat(Replies.endSessionReply(refusal).getCode()).isEqualTo(ResultCode.NOT_LEADER);
-    assertThat(Replies.summaryReply(refusal).getMessage()).isEqualTo(reply.getMessage());
+    assertThat(Replies.refusedRead(SummaryReply.getDefaultInstance(), refusal, 0).getMessage())
+        .isEqualTo(reply.getMessage());
   }
 }

@@ -1,7 +1,7 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.Result;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Result;
 import java.util.List;
 
 /** The rules of {@link Answers}, which gives its answers on a thread of its own, without one. */

@@ -1,11 +1,12 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.node.machine.AccountReader;
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.Result;
-import io.rialto.node.machine.Summary;
-import io.rialto.node.machine.TradingMachine;
-import io.rialto.node.machine.TradingMachine.ArmedSymbol;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.machine.trading.AccountReader;
+import io.rialto.node.machine.trading.Summary;
+import io.rialto.node.machine.trading.Trading;
+import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.quotes.QuoteAsk;
 import io.rialto.node.quotes.QuoteUnavailableException;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -175,7 +177,7 @@ public final class SimulatedSequencer {
         (ignored, failure) ->
             answer.accept(
                 failure instanceof RefusedException refused
-                    ? Replies.summaryReply(refused.refusal())
+                    ? Replies.refusedRead(SummaryReply.getDefaultInstance(), refused.refusal(), 0)
                     : read(user)));
     post(
         () -> {
@@ -281,7 +283,7 @@ public final class SimulatedSequencer {
     if (now.leading() && !leading) {
       term = now.term();
       stamps.elected();
-      assembly.know(machine.withMachine(TradingMachine::quoteTimes));
+      assembly.know(machine.withMachine(Trading::quoteTimes));
       lookAtLife();
       leading = true;
       keptByFault.forEach(assembly::add);
@@ -291,11 +293,13 @@ public final class SimulatedSequencer {
 
   private void lookAtLife() {
     lives.elected(
-        upgradeIndex == 0 && appliedIndex() == 0, machine.withMachine(TradingMachine::clusterLife));
+        upgradeIndex == 0 && appliedIndex() == 0,
+        machine.withMachine(Chassis::clusterLife),
+        Optional.empty());
   }
 
   private long appliedIndex() {
-    return machine.withMachine(TradingMachine::applied).index();
+    return machine.withMachine(Chassis::applied).index();
   }
 
   private void sendBackAllWaiting() {

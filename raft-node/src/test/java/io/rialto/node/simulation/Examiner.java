@@ -1,14 +1,15 @@
 package io.rialto.node.simulation;
 
-import io.rialto.node.machine.AppliedMark;
-import io.rialto.node.machine.Command;
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.MachineLimits;
-import io.rialto.node.machine.Operation;
-import io.rialto.node.machine.Outcome;
-import io.rialto.node.machine.Reply;
-import io.rialto.node.machine.Result;
+import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.ChassisLimits;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.Outcome;
+import io.rialto.node.machine.chassis.Reply;
+import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.machine.trading.Command;
+import io.rialto.node.machine.trading.Figures;
 import io.rialto.node.model.SideBySide;
 import io.rialto.proto.trading.ResultCode;
 import java.util.ArrayList;
@@ -158,7 +159,7 @@ final class Examiner {
         check(earlier == null, "%s is executed after it was answered: %s", operation, earlier);
         Reply before = executed.put(operation.command().number(), reply);
         check(before == null, "%s is executed twice, first: %s", operation, before);
-        seeExecuted(operation.command(), reply);
+        seeExecuted((Command) operation.command(), reply);
       }
     }
   }
@@ -190,7 +191,7 @@ final class Examiner {
     check(reply.outcome() != Outcome.SEQUENCE_REUSED, "no id is reused: %s", operation);
     check(
         earlier == null
-            || logTimeMillis - earlier.logTimeMillis() > MachineLimits.REQUEST_LIFE_MILLIS,
+            || logTimeMillis - earlier.logTimeMillis() > ChassisLimits.REQUEST_LIFE_MILLIS,
         "%s is executed twice, first: %s",
         operation,
         earlier);
@@ -227,9 +228,9 @@ final class Examiner {
             && reply.term() == answer.getTerm()
             && reply.logTimeMillis() == answer.getLogTimeMillis()
             && reply.number() == answer.getNumber()
-            && reply.priceCents() == answer.getPriceCents()
-            && reply.shares() == answer.getShares()
-            && reply.amountCents() == answer.getAmountCents(),
+            && Figures.in(reply).priceCents() == answer.getPriceCents()
+            && Figures.in(reply).shares() == answer.getShares()
+            && Figures.in(reply).amountCents() == answer.getAmountCents(),
         "number %d is answered %s, but was %s",
         number,
         answer,

@@ -1,8 +1,8 @@
 package io.rialto.node.simulation;
 
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.TradingMachine;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.raft.StateView;
 
 /** One replica's machine with the rows under it, in memory or on a real disk. */
@@ -15,7 +15,7 @@ interface ReplicaState extends AutoCloseable {
     long index();
   }
 
-  TradingMachine machine();
+  Chassis machine();
 
   /** Applies the entry and writes what it changes. */
   EntryResult apply(Entry entry, boolean withBodies);

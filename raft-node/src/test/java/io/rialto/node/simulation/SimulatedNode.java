@@ -1,8 +1,11 @@
 package io.rialto.node.simulation;
 
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.TradingMachine;
+import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.quotes.QuoteAsk;
 import io.rialto.node.raft.LeaderLoss;
@@ -220,7 +223,7 @@ final class SimulatedNode
     process.after(
         500 * VirtualTime.MILLIS,
         () -> {
-          sequencer.refresh(state.machine().armedSymbols());
+          sequencer.refresh(Trading.armedSymbols(state.machine()));
           refreshPrices();
         });
   }
@@ -347,6 +350,11 @@ final class SimulatedNode
   }
 
   @Override
+  public Blueprint blueprint() {
+    return new Trading(MachineLimits.standard());
+  }
+
+  @Override
   public Leadership leadership() {
     return new Leadership(
         member.leading && ready, member.term, member.leading ? id() : member.leaderId);
@@ -388,7 +396,7 @@ final class SimulatedNode
   }
 
   @Override
-  public <T> T withMachine(Function<TradingMachine, T> reader) {
+  public <T> T withMachine(Function<Chassis, T> reader) {
     return reader.apply(state.machine());
   }
 

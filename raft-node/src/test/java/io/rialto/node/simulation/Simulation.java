@@ -1,11 +1,12 @@
 package io.rialto.node.simulation;
 
-import io.rialto.node.machine.AccountReader;
-import io.rialto.node.machine.AuditBlocks;
-import io.rialto.node.machine.AuditEvent;
-import io.rialto.node.machine.CommandKind;
-import io.rialto.node.machine.MachineLimits;
-import io.rialto.node.machine.Table;
+import io.rialto.node.machine.chassis.AuditBlock;
+import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.trading.AccountReader;
+import io.rialto.node.machine.trading.AuditBlocks;
+import io.rialto.node.machine.trading.AuditEvent;
+import io.rialto.node.machine.trading.CommandKind;
+import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.model.AuditReplay;
 import io.rialto.node.model.SideBySide;
 import io.rialto.node.raft.StateView;
@@ -226,7 +227,7 @@ final class Simulation {
           new byte[0],
           null,
           (key, block) -> {
-            AuditBlocks.decode(block.clone()).forEach(event -> see(event, replay));
+            AuditBlocks.decode(AuditBlock.open(block.clone())).forEach(event -> see(event, replay));
             return true;
           });
       long[] money = new long[1];

@@ -1,12 +1,13 @@
 package io.rialto.node.simulation;
 
-import io.rialto.node.machine.Changes;
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.InMemoryState;
-import io.rialto.node.machine.MachineLimits;
-import io.rialto.node.machine.Table;
-import io.rialto.node.machine.TradingMachine;
+import io.rialto.node.machine.chassis.Changes;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.InMemoryState;
+import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.raft.StateView;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,18 +19,18 @@ final class StateInMemory implements ReplicaState {
   private InMemoryState rows = new InMemoryState();
   private InMemoryState flushed = new InMemoryState();
   private Copy newest;
-  private TradingMachine machine;
+  private Chassis machine;
 
   record Copy(long term, long index, InMemoryState rows) implements Snapshot {}
 
   StateInMemory(MachineLimits limits, PlantedFault planted) {
     this.limits = limits;
     this.planted = planted;
-    machine = new TradingMachine(rows, limits);
+    machine = Trading.chassis(rows, limits);
   }
 
   @Override
-  public TradingMachine machine() {
+  public Chassis machine() {
     return machine;
   }
 
@@ -86,7 +87,7 @@ final class StateInMemory implements ReplicaState {
   private void open(InMemoryState from) {
     rows = from.copy();
     flushed = rows.copy();
-    machine = new TradingMachine(rows, limits);
+    machine = Trading.chassis(rows, limits);
   }
 
   private static void forgetRows(InMemoryState rows, Table table) {

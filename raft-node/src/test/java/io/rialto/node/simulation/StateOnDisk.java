@@ -1,9 +1,10 @@
 package io.rialto.node.simulation;
 
-import io.rialto.node.machine.Entry;
-import io.rialto.node.machine.EntryResult;
-import io.rialto.node.machine.MachineLimits;
-import io.rialto.node.machine.TradingMachine;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.SnapshotDirectory;
@@ -29,7 +30,7 @@ final class StateOnDisk implements ReplicaState {
   private final LiveDirectory live;
   private final SnapshotDirectory snapshots;
   private StateStore store;
-  private TradingMachine machine;
+  private Chassis machine;
   private StoredFiles newest;
   private StoredSnapshot flushed;
   private long flushes;
@@ -57,11 +58,11 @@ final class StateOnDisk implements ReplicaState {
 
   private void open(Path directory) {
     store = StateStore.open(directory, SMALL);
-    machine = new TradingMachine(store.reader(), limits);
+    machine = Trading.chassis(store.reader(), limits);
   }
 
   @Override
-  public TradingMachine machine() {
+  public Chassis machine() {
     return machine;
   }
 

@@ -9,7 +9,8 @@ public enum Experiment {
   RESPONSE_TIMES('b', "Response times of QUOTE and BUY, and where the time goes"),
   CHANGED_PRICES('c', "A price that is known, and the same one after it has run out"),
   COMPONENTS('d', "Processor time and memory of each process"),
-  RETRIEVAL('e', "Retrieving quotes with and without second requests");
+  RETRIEVAL('e', "Retrieving quotes with and without second requests"),
+  BOOKSTORE('f', "The bookstore: response times with and without a cache, and a crash");
 
   private final char letter;
   private final String title;

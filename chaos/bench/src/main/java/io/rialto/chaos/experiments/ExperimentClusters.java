@@ -5,6 +5,8 @@ import io.rialto.chaos.cluster.ClusterPlan;
 import io.rialto.chaos.cluster.Programs;
 import io.rialto.chaos.terminal.ProgressScreen;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
 
 /** Gives each experiment a cluster of its own, which is gone afterwards, however it ends. */
 final class ExperimentClusters {
@@ -23,6 +25,10 @@ final class ExperimentClusters {
     return plan;
   }
 
+  Programs programs() {
+    return programs;
+  }
+
   ProgressScreen screen() {
     return screen;
   }
@@ -34,9 +40,16 @@ final class ExperimentClusters {
 
   <T> T measure(double delayScale, BenchRun.EmptyMeasurement<T> measurement)
       throws IOException, InterruptedException {
+    return measure(delayScale, Optional.empty(), measurement);
+  }
+
+  /** On nodes with the machine of a jar, or with none on those that trade. */
+  <T> T measure(double delayScale, Optional<Path> machine, BenchRun.EmptyMeasurement<T> measurement)
+      throws IOException, InterruptedException {
     return BenchRun.onCluster(
         folder ->
-            new ClusterPlan(folder, folder, ExperimentLimits.NODES, delayScale, plan.seed(), true),
+            new ClusterPlan(folder, folder, ExperimentLimits.NODES, delayScale, plan.seed(), true)
+                .withMachine(machine),
         false,
         programs,
         screen,

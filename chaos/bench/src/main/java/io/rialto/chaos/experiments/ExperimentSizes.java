@@ -6,12 +6,13 @@ import java.util.List;
  * How much of everything the experiments do.
  *
  * @param oneUserCommands of experiment a
- * @param clients of experiment b: how many side by side, one run after the other
+ * @param clients of experiments b and f: how many side by side, one run after the other
  * @param commandsOfOneClient of experiment b, if there is only one
  * @param commandsOfEachClient of experiment b, if there are several
  * @param changedSymbols of experiment c
  * @param loads of experiment d
  * @param retrieved symbols of experiment e
+ * @param requests of experiment f: of each kind, by each client
  */
 public record ExperimentSizes(
     int oneUserCommands,
@@ -20,7 +21,8 @@ public record ExperimentSizes(
     int commandsOfEachClient,
     int changedSymbols,
     List<Load> loads,
-    int retrieved) {
+    int retrieved,
+    int requests) {
 
   /**
    * One workload.
@@ -46,7 +48,8 @@ public record ExperimentSizes(
         20,
         24,
         List.of(new Load(1, 200), new Load(10, 3_000), new Load(45, 30_000), new Load(100, 40_000)),
-        600);
+        600,
+        1_000);
   }
 
   int commandsOfEach(int clientsSideBySide) {

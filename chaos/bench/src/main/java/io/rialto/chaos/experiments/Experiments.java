@@ -41,6 +41,7 @@ public final class Experiments {
       case CHANGED_PRICES -> new ChangedPrices(clusters).run();
       case COMPONENTS -> new Components(clusters).run();
       case RETRIEVAL -> new Retrievals(clusters).run();
+      case BOOKSTORE -> new BookstoreRun(clusters).run();
     };
   }
 }

@@ -1,11 +1,15 @@
 package io.rialto.chaos.audit;
 
+import com.google.protobuf.ByteString;
 import io.rialto.proto.trading.CommandKind;
+import io.rialto.proto.trading.MachineCall;
 import java.io.InputStream;
 import java.math.BigDecimal;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
@@ -26,13 +30,23 @@ public final class AuditLogReader {
    * @throws AuditLogException if the stream is no complete audit log
    */
   public long read(InputStream xml, Consumer<AuditEvent> visitor) throws AuditLogException {
+    return walk(xml, this::event, visitor);
+  }
+
+  /** The same for the log of a machine that is plugged in. */
+  public long readCalls(InputStream xml, Consumer<AuditedCall> visitor) throws AuditLogException {
+    return walk(xml, this::call, visitor);
+  }
+
+  private <E> long walk(InputStream xml, Function<String, E> ofElement, Consumer<E> visitor)
+      throws AuditLogException {
     XMLInputFactory factory = XMLInputFactory.newFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
     try {
       XMLStreamReader reader = factory.createXMLStreamReader(xml);
       try {
-        return readDocument(reader, visitor);
+        return readDocument(reader, ofElement, visitor);
       } finally {
         reader.close();
       }
@@ -41,7 +55,8 @@ public final class AuditLogReader {
     }
   }
 
-  private long readDocument(XMLStreamReader reader, Consumer<AuditEvent> visitor)
+  private <E> long readDocument(
+      XMLStreamReader reader, Function<String, E> ofElement, Consumer<E> visitor)
       throws XMLStreamException, AuditLogException {
     reader.nextTag();
     if (!reader.getLocalName().equals("log")) {
@@ -49,13 +64,13 @@ public final class AuditLogReader {
     }
     long events = 0;
     while (reader.nextTag() == XMLStreamConstants.START_ELEMENT) {
-      visitor.accept(readEvent(reader));
+      visitor.accept(readEvent(reader, ofElement));
       events++;
     }
     return events;
   }
 
-  private AuditEvent readEvent(XMLStreamReader reader)
+  private <E> E readEvent(XMLStreamReader reader, Function<String, E> ofElement)
       throws XMLStreamException, AuditLogException {
     String element = reader.getLocalName();
     int line = reader.getLocation().getLineNumber();
@@ -67,7 +82,7 @@ public final class AuditLogReader {
       }
     }
     try {
-      return event(element);
+      return ofElement.apply(element);
     } catch (IllegalArgumentException | ArithmeticException e) {
       throw new AuditLogException("line " + line + ": " + element + ": " + e.getMessage(), e);
     }
@@ -125,6 +140,24 @@ public final class AuditLogReader {
               optional("errorMessage"));
       default -> throw new IllegalArgumentException("no element that Rialto writes");
     };
+  }
+
+  private AuditedCall call(String element) {
+    if (!element.equals("call")) {
+      throw new IllegalArgumentException("no element of a machine that is plugged in");
+    }
+    return new AuditedCall(
+        number("logIndex"),
+        number("timestamp"),
+        number("transactionNum"),
+        text("username"),
+        MachineCall.newBuilder().setType(text("type")).setBody(bytes("request")).build(),
+        bytes("reply"),
+        optional("errorMessage"));
+  }
+
+  private ByteString bytes(String field) {
+    return ByteString.copyFrom(Base64.getDecoder().decode(optional(field)));
   }
 
   private String text(String field) {

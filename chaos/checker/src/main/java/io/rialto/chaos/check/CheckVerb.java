@@ -1,5 +1,6 @@
 package io.rialto.chaos.check;
 
+import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.cli.Reason;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -48,6 +50,8 @@ public final class CheckVerb implements Callable<Integer> {
       description = "The history, a file of lines of JSON, or a run's directory with one.")
   private Path history;
 
+  @Mixin private MachineChoice machine;
+
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
 
@@ -55,7 +59,7 @@ public final class CheckVerb implements Callable<Integer> {
   public Integer call() {
     PrintWriter out = spec.commandLine().getOut();
     try {
-      CheckOutcome outcome = HistoryCheck.check(file());
+      CheckOutcome outcome = HistoryCheck.check(file(), machine.jar());
       out.print(json ? CheckText.json(outcome) + System.lineSeparator() : CheckText.text(outcome));
       out.flush();
       return switch (outcome.judgement()) {
@@ -65,6 +69,9 @@ public final class CheckVerb implements Callable<Integer> {
       };
     } catch (IOException e) {
       spec.commandLine().getErr().println("check: " + Reason.of(e));
+      return UNREADABLE;
+    } catch (IllegalArgumentException e) {
+      spec.commandLine().getErr().println("check: " + e.getMessage());
       return UNREADABLE;
     } catch (OutOfMemoryError full) {
       spec.commandLine().getErr().println("check: the history does not fit into memory: " + full);

@@ -1,11 +1,11 @@
 package io.rialto.chaos.check;
 
 import io.rialto.chaos.audit.AuditLogException;
-import io.rialto.chaos.audit.AuditLogReader;
 import io.rialto.chaos.audit.AuditReplay;
 import io.rialto.chaos.audit.Discrepancy;
 import io.rialto.chaos.audit.Findings;
 import io.rialto.chaos.history.HistoryRecord;
+import io.rialto.machine.plugin.MachineJar;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -30,10 +31,12 @@ public final class HistoryCheck {
   private final List<String> doubts = new ArrayList<>();
   private final Path file;
   private final int settledPerEntryMax;
+  private final Optional<MachineJar> machine;
   private HistoryContents history;
   private AuditLogs logs;
 
-  private HistoryCheck(Path file, int settledPerEntryMax) {
+  private HistoryCheck(Path file, int settledPerEntryMax, Optional<MachineJar> machine) {
+    this.machine = machine;
     this.file = file;
     this.settledPerEntryMax = settledPerEntryMax;
   }
@@ -45,12 +48,17 @@ public final class HistoryCheck {
    * @throws IOException if the history cannot be read; an audit log that cannot is a doubt
    */
   public static CheckOutcome check(Path file) throws IOException {
-    return new HistoryCheck(file, AuditReplay.SETTLED_PER_ENTRY_MAX).run();
+    return check(file, Optional.empty());
+  }
+
+  /** The same by a machine's own model, or with none by the trading rules. */
+  public static CheckOutcome check(Path file, Optional<MachineJar> machine) throws IOException {
+    return new HistoryCheck(file, AuditReplay.SETTLED_PER_ENTRY_MAX, machine).run();
   }
 
   /** The same for a service whose entries settle as much as is said here. */
   static CheckOutcome check(Path file, int settledPerEntryMax) throws IOException {
-    return new HistoryCheck(file, settledPerEntryMax).run();
+    return new HistoryCheck(file, settledPerEntryMax, Optional.empty()).run();
   }
 
   private CheckOutcome run() throws IOException {
@@ -59,14 +67,10 @@ public final class HistoryCheck {
     doubts.addAll(history.doubts());
     doubts.addAll(logs.doubts());
 
-    AccountReads reads = new AccountReads(findings, history.operations);
-    LogMatch match = new LogMatch(findings, history.byNumber, reads);
-    boolean simulated = history.began != null && history.began.simulatedQuotes();
-    AuditReplay replay = new AuditReplay(findings, simulated, settledPerEntryMax, match::accept);
-    match.follow(replay);
-    LogWalk walk = new LogWalk(replay, reads, history.byNumber);
+    LogMatch match = new LogMatch(findings, history.byNumber);
+    Replay replay = rules(match);
     OutcomeCheck outcomes = new OutcomeCheck(findings, history);
-    boolean replayed = !logs.isEmpty() && replay(walk);
+    boolean replayed = !logs.isEmpty() && replay(replay);
     if (replayed) {
       outcomes.check();
       doubts.addAll(outcomes.doubts());
@@ -83,13 +87,23 @@ public final class HistoryCheck {
     new SessionCheck(findings).check(history.operations);
     checkReplicas();
     checkExits();
-    return outcome(reads, match, walk, outcomes, replay);
+    return outcome(match, outcomes, replay.counts());
   }
 
-  private boolean replay(LogWalk walk) throws IOException {
+  private Replay rules(LogMatch match) throws IOException {
+    if (machine.isPresent()) {
+      return new ModelReplay(findings, history, match, machine.get());
+    }
+    if (history.byNumber.values().stream().anyMatch(operation -> operation.command().hasCall())) {
+      throw new IOException(
+          "this is a history of another machine than trading: name its jar with --machine");
+    }
+    return new TradingReplay(findings, history, match, settledPerEntryMax);
+  }
+
+  private boolean replay(Replay replay) throws IOException {
     try (InputStream xml = new BufferedInputStream(Files.newInputStream(logs.longest()))) {
-      new AuditLogReader().read(xml, walk);
-      walk.finish();
+      replay.run(xml);
       return true;
     } catch (AuditLogException unreadable) {
       doubts.add("the audit log cannot be read: " + unreadable.getMessage());
@@ -158,8 +172,7 @@ public final class HistoryCheck {
     }
   }
 
-  private CheckOutcome outcome(
-      AccountReads reads, LogMatch match, LogWalk walk, OutcomeCheck outcomes, AuditReplay replay) {
+  private CheckOutcome outcome(LogMatch match, OutcomeCheck outcomes, Replay.Counts replayed) {
     Judgement judgement = Judgement.PASS;
     if (!findings.isEmpty()) {
       judgement = Judgement.FAIL;
@@ -176,14 +189,14 @@ public final class HistoryCheck {
             outcomes.resolved(),
             outcomes.settledByLog(),
             outcomes.unsettled(),
-            reads.compared(),
+            replayed.reads(),
             history.processes.size(),
             history.faults,
             history.exits.stream().filter(exit -> !exit.wanted()).count(),
             match.commands(),
-            walk.events(),
-            replay.quotesSeen(),
-            replay.users().size(),
+            replayed.events(),
+            replayed.quotes(),
+            replayed.users(),
             logs.count(),
             TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNanos));
     return new CheckOutcome(judgement, figures, findings, violations(), List.copyOf(doubts));

@@ -1,14 +1,12 @@
 package io.rialto.chaos.check;
 
-import io.rialto.chaos.audit.AuditReplay;
 import io.rialto.chaos.audit.Discrepancy.Kind;
 import io.rialto.chaos.audit.Findings;
-import io.rialto.chaos.audit.ReplayedAccount;
-import io.rialto.chaos.audit.ReplayedCommand;
-import io.rialto.chaos.audit.ReplyComparison;
 import io.rialto.client.sdk.CommandResult;
-import io.rialto.proto.trading.Reply;
+import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
  * Joins the audit log with the history while it is replayed: gives each command its place, compares
@@ -18,28 +16,26 @@ final class LogMatch {
 
   private final Findings findings;
   private final Map<Long, Operation> byNumber;
-  private final ReplyComparison comparison;
-  private final AccountReads reads;
-  private AuditReplay replay;
+
   private int commands;
   private long strangers;
   private long firstStranger;
 
-  LogMatch(Findings findings, Map<Long, Operation> byNumber, AccountReads reads) {
+  LogMatch(Findings findings, Map<Long, Operation> byNumber) {
     this.findings = findings;
     this.byNumber = byNumber;
-    this.comparison = new ReplyComparison(findings);
-    this.reads = reads;
   }
 
-  /** Says whose accounts it looks at. */
-  void follow(AuditReplay followed) {
-    replay = followed;
-  }
-
-  /** Takes a command of the audit log, in its order, while accounts are as right after it. */
-  void accept(ReplayedCommand replayed) {
-    long number = replayed.command().number();
+  /**
+   * Takes a command of the audit log, in its order.
+   *
+   * @param comparison is given each result that says of it that it stands in the log
+   */
+  void accept(
+      long number,
+      long timeMillis,
+      boolean refusedBySession,
+      BiConsumer<Operation, CommandResult> comparison) {
     commands++;
     Operation operation = byNumber.get(number);
     if (operation == null) {
@@ -48,7 +44,7 @@ final class LogMatch {
       }
       return;
     }
-    if (replayed.refusedBySession()) {
+    if (refusedBySession) {
       operation.refusals++;
       return;
     }
@@ -56,18 +52,14 @@ final class LogMatch {
       findings.add(
           Kind.DUPLICATED,
           number,
-          "command "
-              + number
-              + " stands in the audit log again, at log time "
-              + replayed.command().timestampMillis());
+          "command " + number + " stands in the audit log again, at log time " + timeMillis);
       return;
     }
-    ReplayedAccount account = replay.account(replayed.command().user());
     boolean open = mayBeOf(operation);
     for (Operation each = operation; each != null; each = each.sameNumber) {
       if (!open || !isExcluded(each)) {
         each.position = commands;
-        compare(each, replayed, account);
+        compare(each, comparison);
       }
     }
   }
@@ -88,29 +80,12 @@ final class LogMatch {
     return (result != null && Settled.notInLog(result)) || operation.isCancelled();
   }
 
-  private void compare(Operation operation, ReplayedCommand replayed, ReplayedAccount account) {
-    compare(operation, operation.result(), replayed, account);
-    if (operation.resolves != null) {
-      for (Operation resolve : operation.resolves) {
-        compare(operation, resolve.result(), replayed, account);
-      }
-    }
-  }
-
-  private void compare(
-      Operation operation,
-      CommandResult result,
-      ReplayedCommand replayed,
-      ReplayedAccount account) {
-    if (result == null || !Settled.inLog(result)) {
-      return;
-    }
-    comparison.compare(operation.command(), result, replayed);
-    Reply reply = result.reply();
-    boolean first = result == operation.result() && !reply.getDuplicate();
-    if (first && reply.hasSummary() && account != null) {
-      reads.compare(operation, reply.getSummary(), account, replayed.command().timestampMillis());
-    }
+  private static void compare(
+      Operation operation, BiConsumer<Operation, CommandResult> comparison) {
+    Stream.concat(Stream.of(operation), Stream.ofNullable(operation.resolves).flatMap(List::stream))
+        .map(Operation::result)
+        .filter(result -> result != null && Settled.inLog(result))
+        .forEach(result -> comparison.accept(operation, result));
   }
 
   int commands() {

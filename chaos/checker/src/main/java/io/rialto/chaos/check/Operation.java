@@ -100,6 +100,9 @@ final class Operation {
     if (answer instanceof Answer.OfRead read) {
       return read.reply().getLogIndex();
     }
+    if (answer instanceof Answer.OfQuery query) {
+      return query.reply().getLogIndex();
+    }
     return answer instanceof Answer.OfReadAll all ? all.logIndex() : 0;
   }
 
@@ -107,6 +110,9 @@ final class Operation {
   Consistency consistency() {
     if (call instanceof Call.Read read) {
       return read.consistency();
+    }
+    if (call instanceof Call.Query query) {
+      return query.consistency();
     }
     return call instanceof Call.ReadAll all ? all.consistency() : null;
   }
@@ -134,7 +140,8 @@ final class Operation {
   private void describeCall(StringBuilder text) {
     Command command = command();
     if (command != null) {
-      text.append("command ").append(command.getNumber()).append(' ').append(command.getKind());
+      text.append("command ").append(command.getNumber()).append(' ');
+      text.append(command.hasCall() ? command.getCall().getType() : command.getKind());
       append(text, " ", command.getUser());
       append(text, " ", command.getSymbol());
       if (command.getAmountCents() != 0) {
@@ -142,6 +149,9 @@ final class Operation {
       }
     } else if (call instanceof Call.Resolve resolve) {
       text.append("resolve of ").append(resolve.session()).append('/').append(resolve.sequence());
+    } else if (call instanceof Call.Query query) {
+      text.append(consistency().name().toLowerCase(Locale.ROOT)).append(" query ");
+      text.append(query.request().getType());
     } else if (call instanceof Call.Read read) {
       text.append(consistency().name().toLowerCase(Locale.ROOT)).append(" read of ");
       text.append(read.user());
@@ -160,7 +170,7 @@ final class Operation {
         text.append(" sequence ").append(result.sequence());
       }
     } else {
-      text.append("an account");
+      text.append(answer instanceof Answer.OfQuery ? "a reply" : "an account");
     }
     if (logIndexSeen() != 0) {
       text.append(", log index ").append(logIndexSeen());

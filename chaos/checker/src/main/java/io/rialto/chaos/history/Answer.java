@@ -2,6 +2,7 @@ package io.rialto.chaos.history;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.rialto.client.sdk.CommandResult;
+import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.SummaryReply;
 
 /** What a client heard. */
@@ -21,4 +22,8 @@ public sealed interface Answer {
    */
   @JsonTypeName("accounts")
   record OfReadAll(long logIndex, String failure) implements Answer {}
+
+  /** Of a query. */
+  @JsonTypeName("queried")
+  record OfQuery(QueryReply reply) implements Answer {}
 }

@@ -2,6 +2,7 @@ package io.rialto.chaos.history;
 
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
+import io.rialto.proto.trading.MachineCall;
 
 /** What a client asked for. */
 public sealed interface Call {
@@ -20,4 +21,7 @@ public sealed interface Call {
 
   /** Every user's account at one log index. */
   record ReadAll(Consistency consistency) implements Call {}
+
+  /** A query of a machine that is plugged in. */
+  record Query(MachineCall request, Consistency consistency) implements Call {}
 }

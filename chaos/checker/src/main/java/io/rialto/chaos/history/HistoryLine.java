@@ -8,6 +8,8 @@ import io.rialto.client.sdk.CommandResult;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
+import io.rialto.proto.trading.MachineCall;
+import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.SummaryReply;
 import java.util.Arrays;
@@ -72,6 +74,10 @@ final class HistoryLine {
       return MessageForms.command(fields, or(given, Command.getDefaultInstance()));
     } else if (type == SummaryReply.class) {
       return MessageForms.summaryReply(fields, or(given, SummaryReply.getDefaultInstance()));
+    } else if (type == MachineCall.class) {
+      return MessageForms.call(fields, or(given, MachineCall.getDefaultInstance()));
+    } else if (type == QueryReply.class) {
+      return MessageForms.queryReply(fields, or(given, QueryReply.getDefaultInstance()));
     } else if (type == NodeStatus.class) {
       return MessageForms.status(fields, or(given, NodeStatus.getDefaultInstance()));
     } else if (type == Call.class) {
@@ -97,7 +103,7 @@ final class HistoryLine {
     CommandResult result = given instanceof Answer.OfCommand command ? command.result() : null;
     String ending = result == null ? "" : result.kind().name().toLowerCase(Locale.ROOT);
     String kind = fields.text(name, given == null || result != null ? ending : ANSWERS.name(given));
-    if (kind.startsWith("account")) {
+    if (kind.startsWith("account") || kind.equals("queried")) {
       return ANSWERS.fields(kind, fields, given);
     }
     long session = fields.number("session", result == null ? 0 : result.session());

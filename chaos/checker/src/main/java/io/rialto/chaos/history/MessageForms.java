@@ -7,7 +7,9 @@ import io.rialto.proto.cluster.Role;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.Holding;
+import io.rialto.proto.trading.MachineCall;
 import io.rialto.proto.trading.PendingOrder;
+import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.StandingOrder;
 import io.rialto.proto.trading.Summary;
@@ -32,13 +34,32 @@ final class MessageForms {
   private MessageForms() {}
 
   static Command command(Fields fields, Command given) {
-    return Command.newBuilder()
-        .setKind(CommandKind.valueOf(fields.text("command", given.getKind().name())))
-        .setUser(fields.text("user", given.getUser()))
-        .setSymbol(fields.text("symbol", given.getSymbol()))
-        .setAmountCents(fields.number("amount", given.getAmountCents()))
-        .setFilename(fields.text("filename", given.getFilename()))
-        .setNumber(fields.number("number", given.getNumber()))
+    Command.Builder command =
+        Command.newBuilder()
+            .setKind(CommandKind.valueOf(fields.text("command", given.getKind().name())))
+            .setUser(fields.text("user", given.getUser()))
+            .setSymbol(fields.text("symbol", given.getSymbol()))
+            .setAmountCents(fields.number("amount", given.getAmountCents()))
+            .setFilename(fields.text("filename", given.getFilename()))
+            .setNumber(fields.number("number", given.getNumber()));
+    MachineCall call = call(fields, given.getCall());
+    return (call.getType().isEmpty() ? command : command.setCall(call)).build();
+  }
+
+  static MachineCall call(Fields fields, MachineCall given) {
+    return MachineCall.newBuilder()
+        .setType(fields.text("type", given.getType()))
+        .setBody(hex(fields, "body", given.getBody()))
+        .build();
+  }
+
+  static QueryReply queryReply(Fields fields, QueryReply given) {
+    return QueryReply.newBuilder()
+        .setCodeValue((int) fields.number("code", given.getCodeValue()))
+        .setMessage(fields.text("message", given.getMessage()))
+        .setLogIndex(fields.number("logIndex", given.getLogIndex()))
+        .setLogTimeMillis(fields.number("logTime", given.getLogTimeMillis()))
+        .setBody(hex(fields, "body", given.getBody()))
         .build();
   }
 
@@ -59,6 +80,7 @@ final class MessageForms {
             .setExpiresAtMillis(fields.number("expiresAt", given.getExpiresAtMillis()))
             .setQuoteTimeMillis(fields.number("quoteTime", given.getQuoteTimeMillis()))
             .setCryptokey(fields.text("cryptokey", given.getCryptokey()))
+            .setBody(hex(fields, "body", given.getBody()))
             .setNeeded(fields.number("needed", given.getNeeded()))
             .setAvailable(fields.number("available", given.getAvailable()));
     Summary account =
@@ -88,14 +110,14 @@ final class MessageForms {
         .setLeaderId(fields.text("leader", given.getLeaderId()))
         .setAppliedLogIndex(fields.number("logIndex", given.getAppliedLogIndex()))
         .setLogTimeMillis(fields.number("logTime", given.getLogTimeMillis()))
-        .setHash(hash(fields, "hash", given.getHash()))
-        .setHashAt(hash(fields, "hashAt", given.getHashAt()))
+        .setHash(hex(fields, "hash", given.getHash()))
+        .setHashAt(hex(fields, "hashAt", given.getHashAt()))
         .setUptimeMillis(fields.number("uptimeMillis", given.getUptimeMillis()))
         .setProcessId(fields.number("processId", given.getProcessId()))
         .build();
   }
 
-  private static ByteString hash(Fields fields, String field, ByteString given) {
+  private static ByteString hex(Fields fields, String field, ByteString given) {
     String hex = fields.text(field, HexFormat.of().formatHex(given.toByteArray()));
     return ByteString.copyFrom(HexFormat.of().parseHex(hex));
   }

@@ -1,10 +1,13 @@
 package io.rialto.chaos.history;
 
+import com.google.protobuf.Message;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
+import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.SummaryReply;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -90,6 +93,14 @@ public final class RecordingClient implements AutoCloseable {
         new Call.Read(user, consistency),
         () -> client.summary(user, consistency),
         Answer.OfRead::new);
+  }
+
+  /** As {@link RialtoClient#query}. */
+  public CompletableFuture<QueryReply> query(Message query, Consistency consistency) {
+    return recorded(
+        new Call.Query(MachineCalls.of(query), consistency),
+        () -> client.query(query, consistency),
+        Answer.OfQuery::new);
   }
 
   /** As {@link RialtoClient#summaries}. */

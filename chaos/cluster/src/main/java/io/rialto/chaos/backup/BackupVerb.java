@@ -2,6 +2,7 @@ package io.rialto.chaos.backup;
 
 import io.rialto.chaos.terminal.ExitCodes;
 import io.rialto.client.cli.ClusterPlace;
+import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.cli.Reason;
 import io.rialto.client.sdk.ClientOptions;
 import java.io.IOException;
@@ -9,9 +10,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -66,6 +69,8 @@ public final class BackupVerb implements Callable<Integer> {
       description = "Whose log-in is used (default: the latest).")
   private String user;
 
+  @Mixin private MachineChoice machine;
+
   @Option(names = "--json", description = "Print one JSON object for each backup.")
   private boolean json;
 
@@ -82,12 +87,18 @@ public final class BackupVerb implements Callable<Integer> {
     }
   }
 
-  private List<String> words(ClientOptions cluster) {
+  private List<String> words(ClientOptions cluster) throws IOException {
     List<String> words = new ArrayList<>(List.of("backup", to.toString()));
     words.add("--endpoints=" + String.join(",", cluster.endpoints()));
     if (cluster.tls() != null) {
       words.add("--tls=" + cluster.tls());
     }
+    Optional<String> known = place.machine();
+    machine
+        .path()
+        .map(Path::toString)
+        .or(() -> known)
+        .ifPresent(jar -> words.add("--machine=" + jar));
     if (every != null) {
       words.add("--every=" + every);
     }

@@ -1,6 +1,7 @@
 package io.rialto.chaos.backup;
 
 import io.rialto.chaos.terminal.ExitCodes;
+import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.cli.Reason;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -60,6 +62,8 @@ public final class RestoreVerb implements Callable<Integer> {
               + " (trading.proto), each after its length. --at may name several, separated by commas.")
   private Path accounts;
 
+  @Mixin private MachineChoice machine;
+
   @Override
   public Integer call() throws InterruptedException {
     try {
@@ -70,6 +74,7 @@ public final class RestoreVerb implements Callable<Integer> {
             .println(
                 "Next: ./rialto cluster up --data "
                     + data
+                    + machine.path().map(jar -> " --machine " + jar).orElse("")
                     + ", or docs/operating/backup.md for nodes on other machines");
       }
       return exitCode;
@@ -81,6 +86,7 @@ public final class RestoreVerb implements Callable<Integer> {
 
   private List<String> words() {
     List<String> words = new ArrayList<>(List.of("restore", from.toString()));
+    machine.path().ifPresent(jar -> words.add("--machine=" + jar));
     if (at != null) {
       words.add("--at=" + at);
     }

@@ -76,7 +76,8 @@ final class ClusterLayout {
             ports.next(),
             nodeData(plan.data(), "quote-proxy").toString()),
         service(plan, hosts, ProcessCluster.QUOTE_SIMULATOR, ports.next(), null),
-        plan.secure() ? plan.directory().resolve("tls").toString() : null);
+        plan.secure() ? plan.directory().resolve("tls").toString() : null,
+        plan.machine().map(Path::toString).orElse(null));
   }
 
   /**

@@ -4,6 +4,7 @@ import io.rialto.proto.quotes.SpeedPolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a new cluster is to be.
@@ -17,6 +18,7 @@ import java.util.List;
  * @param nodeRuntime how the nodes run
  * @param quotePolicy how many hits the quote proxy makes to be quick
  * @param secure whether its ports speak no plain text
+ * @param machine the jar of its machine; empty for trading
  */
 public record ClusterPlan(
     Path directory,
@@ -27,7 +29,8 @@ public record ClusterPlan(
     boolean guarded,
     NodeRuntime nodeRuntime,
     SpeedPolicy quotePolicy,
-    boolean secure) {
+    boolean secure,
+    Optional<Path> machine) {
 
   /** With the runtime that suits: what ends with its starter runs for minutes. */
   public ClusterPlan(
@@ -52,18 +55,41 @@ public record ClusterPlan(
       boolean guarded,
       NodeRuntime nodeRuntime) {
     this(
-        directory, data, nodes, delayScale, seed, guarded, nodeRuntime, SpeedPolicy.THRIFTY, false);
+        directory,
+        data,
+        nodes,
+        delayScale,
+        seed,
+        guarded,
+        nodeRuntime,
+        SpeedPolicy.THRIFTY,
+        false,
+        Optional.empty());
   }
 
   public ClusterPlan withQuotePolicy(SpeedPolicy policy) {
     return new ClusterPlan(
-        directory, data, nodes, delayScale, seed, guarded, nodeRuntime, policy, secure);
+        directory, data, nodes, delayScale, seed, guarded, nodeRuntime, policy, secure, machine);
   }
 
   /** With certificates of its own, beside its other files. */
   public ClusterPlan withTls(boolean wanted) {
     return new ClusterPlan(
-        directory, data, nodes, delayScale, seed, guarded, nodeRuntime, quotePolicy, wanted);
+        directory,
+        data,
+        nodes,
+        delayScale,
+        seed,
+        guarded,
+        nodeRuntime,
+        quotePolicy,
+        wanted,
+        machine);
+  }
+
+  public ClusterPlan withMachine(Optional<Path> jar) {
+    return new ClusterPlan(
+        directory, data, nodes, delayScale, seed, guarded, nodeRuntime, quotePolicy, secure, jar);
   }
 
   public ClusterPlan {

@@ -315,6 +315,7 @@ public final class ContainerCluster implements Cluster {
     } else if (nodes().contains(member)) {
       folders.add(new ContainerEngine.Folder(made(quotes), false));
       folders.add(new ContainerEngine.Folder(made(dataDirectory(member)), true));
+      plan.machine().ifPresent(jar -> folders.add(new ContainerEngine.Folder(jar, false)));
     }
     return folders;
   }

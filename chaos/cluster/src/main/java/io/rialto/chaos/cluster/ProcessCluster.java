@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -149,6 +150,14 @@ public final class ProcessCluster implements Cluster {
 
   public Path directory() {
     return directory;
+  }
+
+  /** Gives the nodes another jar from their next start on; null for trading. */
+  public synchronized void setMachine(String jar) throws IOException {
+    if (!Objects.equals(jar, file.machine())) {
+      file = file.withMachine(jar);
+      file.save(directory);
+    }
   }
 
   /** Changes where prices come from, and how they are asked for, from the next start on. */

@@ -1,6 +1,7 @@
 package io.rialto.chaos.cluster;
 
 import io.rialto.client.cli.ClusterFile;
+import io.rialto.machine.plugin.MachineJar;
 import io.rialto.proto.quotes.SpeedPolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,6 +56,13 @@ public final class Programs {
     List<String> command = java.companionCommand(jar(root, USER_PLACE, "rialto.jar"));
     command.addAll(words);
     return command;
+  }
+
+  /**
+   * A machine that comes with Rialto; throws {@link IllegalArgumentException} if it is not built.
+   */
+  public MachineJar machine(String name) {
+    return MachineJar.load(root, name);
   }
 
   /** Whether nodes begin with what earlier ones learned under load ({@code ./rialto train}). */
@@ -194,6 +202,7 @@ public final class Programs {
           List.of(ELECTION_TIMEOUT, Long.toString(ClusterLimits.ELECTION_TIMEOUT_MIN.toMillis())));
     }
     words.addAll(tls(cluster));
+    words.addAll(machine(cluster));
     words.addAll(runtime.options());
     if (bootstrap) {
       words.add("--bootstrap");
@@ -208,12 +217,17 @@ public final class Programs {
     command.addAll(List.of("--address", node.raftEndpoint() + "/" + node.endpoint()));
     command.addAll(List.of("--join", String.join(",", cluster.withoutNode(node.id()).endpoints())));
     command.addAll(tls(cluster));
+    command.addAll(machine(cluster));
     command.addAll(runtime.options());
     return command;
   }
 
   private static List<String> tls(ClusterFile cluster) {
     return cluster.tls() == null ? List.of() : List.of("--tls", cluster.tls());
+  }
+
+  private static List<String> machine(ClusterFile cluster) {
+    return cluster.machine() == null ? List.of() : List.of("--machine", cluster.machine());
   }
 
   private static String members(

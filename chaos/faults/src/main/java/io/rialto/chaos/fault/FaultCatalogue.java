@@ -30,7 +30,7 @@ public final class FaultCatalogue {
   public List<Offer> offers() {
     List<Offer> offers = new ArrayList<>();
     for (FaultKind kind : FaultKind.values()) {
-      if (preparation.suffices(kind) && networkCan(kind)) {
+      if (preparation.suffices(kind) && networkCan(kind) && isFelt(kind)) {
         kind.targets().stream().sorted().forEach(target -> offers.add(new Offer(kind, target)));
       }
     }
@@ -44,9 +44,15 @@ public final class FaultCatalogue {
     for (FaultKind kind : FaultKind.values()) {
       if (!networkCan(kind)) {
         lacking.put(kind, cluster.networkRemedy());
+      } else if (!isFelt(kind)) {
+        lacking.put(kind, "only trading asks for prices");
       }
     }
     return lacking;
+  }
+
+  private boolean isFelt(FaultKind kind) {
+    return kind.scope() != FaultKind.Scope.QUOTES || cluster.file().machine() == null;
   }
 
   private boolean networkCan(FaultKind kind) {

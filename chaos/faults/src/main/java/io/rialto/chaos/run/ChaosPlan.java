@@ -1,8 +1,10 @@
 package io.rialto.chaos.run;
 
 import io.rialto.chaos.cluster.ClusterKind;
+import io.rialto.machine.plugin.MachineJar;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * What a run is to do.
@@ -11,6 +13,7 @@ import java.util.Locale;
  *     after that
  * @param directory where history, audit logs, logs and report are written; must not exist yet
  * @param keep whether the nodes' data are kept too
+ * @param machine whose model says what is sent and what is right; empty for trading
  */
 public record ChaosPlan(
     Scenario scenario,
@@ -19,11 +22,25 @@ public record ChaosPlan(
     ClusterKind cluster,
     int nodes,
     Path directory,
-    boolean keep) {
+    boolean keep,
+    Optional<MachineJar> machine) {
+
+  /** Of trading. */
+  public ChaosPlan(
+      Scenario scenario,
+      int seconds,
+      long seed,
+      ClusterKind cluster,
+      int nodes,
+      Path directory,
+      boolean keep) {
+    this(scenario, seconds, seed, cluster, nodes, directory, keep, Optional.empty());
+  }
 
   public ChaosPlan {
     require(seconds, "seconds", RunLimits.SECONDS_MIN, RunLimits.SECONDS_MAX);
     require(nodes, "nodes", RunLimits.NODES_MIN, RunLimits.NODES_MAX);
+    machine.ifPresent(MachineJar::newModel);
     directory = directory.toAbsolutePath().normalize();
   }
 
@@ -46,6 +63,7 @@ public record ChaosPlan(
     if (nodes != RunLimits.NODES_MIN) {
       command.append(" --nodes ").append(nodes);
     }
+    machine.ifPresent(jar -> command.append(" --machine ").append(jar.path()));
     return command.toString();
   }
 }

@@ -15,6 +15,7 @@ import io.rialto.chaos.fault.Preparation;
 import io.rialto.chaos.report.RunReport;
 import io.rialto.client.cli.OutputFile;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.machine.plugin.MachineJar;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,7 +67,8 @@ public final class ChaosRun implements AutoCloseable {
                         plan.seed(),
                         true,
                         NodeRuntime.ofMinutes(RunLimits.nodeOptions(plan.seed())))
-                    .withTls(isSecure()),
+                    .withTls(isSecure())
+                    .withMachine(plan.machine().map(MachineJar::path)),
                 programs,
                 screen::event);
     Preparation preparation = Preparation.of(cluster, plan.scenario().kinds());

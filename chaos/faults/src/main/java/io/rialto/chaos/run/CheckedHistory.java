@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** What the checker says of a run's history, in the words of a report. */
-record CheckedHistory(CheckOutcome outcome) {
+record CheckedHistory(CheckOutcome outcome, boolean isOfTrading) {
 
   Judgement judgement() {
     return outcome.judgement();
@@ -59,25 +59,31 @@ record CheckedHistory(CheckOutcome outcome) {
     claims.add(
         claim(
             "each read was true when it had to be",
-            count(figures.reads()) + " accounts read, each compared with the replay",
+            count(figures.reads())
+                + (isOfTrading ? " accounts read" : " queries")
+                + ", each compared with the replay",
             Kind.READ,
             Kind.REAL_TIME));
     claims.add(
         claim(
             "the log follows the rules",
-            "orders, expiries and triggers, with " + count(figures.quotes()) + " quotes",
+            isOfTrading
+                ? "orders, expiries and triggers, with " + count(figures.quotes()) + " quotes"
+                : "as the machine's own model has them",
             Kind.RULE,
             Kind.EVENT,
             Kind.EXPIRY,
             Kind.TRIGGER,
             Kind.QUOTE,
             Kind.UNREADABLE));
-    claims.add(
-        claim(
-            "money and shares are conserved",
-            "balances of " + count(figures.users()) + " users",
-            Kind.BALANCE,
-            Kind.CONSERVATION));
+    if (isOfTrading) {
+      claims.add(
+          claim(
+              "money and shares are conserved",
+              "balances of " + count(figures.users()) + " users",
+              Kind.BALANCE,
+              Kind.CONSERVATION));
+    }
     claims.add(
         claim(
             "each term had one leader, and none diverged",

@@ -27,6 +27,7 @@ final class Reads implements AutoCloseable {
   private final List<ClientSeat> seats;
   private final List<RecordingClient> readers = new ArrayList<>();
   private final LoadRecorder recorder;
+  private final Wishes wishes;
   private final Random random;
   private final AtomicInteger underWay = new AtomicInteger();
   private long begun;
@@ -36,7 +37,9 @@ final class Reads implements AutoCloseable {
       List<ClientSeat> seats,
       HistoryWriter history,
       LoadRecorder recorder,
+      Wishes wishes,
       Random random) {
+    this.wishes = wishes;
     this.seats = seats;
     this.recorder = recorder;
     this.random = random;
@@ -69,12 +72,12 @@ final class Reads implements AutoCloseable {
   private void read(RecordingClient client, String user, Consistency[] choice) {
     Consistency consistency = choice[random.nextInt(choice.length)];
     underWay.incrementAndGet();
-    client
-        .summary(user, consistency)
+    wishes
+        .read(client, user, consistency)
         .whenComplete(
-            (reply, failure) -> {
+            (code, failure) -> {
               underWay.decrementAndGet();
-              if (reply != null && reply.getCodeValue() / 1000 < 8) {
+              if (code != null && code / 1000 < 8) {
                 recorder.read();
               }
             });

@@ -98,7 +98,8 @@ final class RecordedLife {
       history.write(new HistoryRecord.RunEnded(history.nanos(), problems.inShort()));
       history.close();
       screen.event("checking the history");
-      CheckedHistory checked = new CheckedHistory(HistoryCheck.check(file));
+      CheckedHistory checked =
+          new CheckedHistory(HistoryCheck.check(file, plan.machine()), plan.machine().isEmpty());
       long kinds = offers.stream().map(Offer::kind).distinct().count();
       RunReport report =
           new Conclusion(plan, figures, problems.all(), seen, checked)

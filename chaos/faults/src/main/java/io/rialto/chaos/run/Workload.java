@@ -7,10 +7,6 @@ import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
-import io.rialto.workloads.GeneratorOptions;
-import io.rialto.workloads.WorkloadCommand;
-import io.rialto.workloads.WorkloadGenerator;
-import io.rialto.workloads.WorkloadLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +29,7 @@ import java.util.concurrent.atomic.AtomicReference;
 final class Workload implements AutoCloseable {
 
   private final LoadRecorder recorder;
-  private final WorkloadGenerator generator;
+  private final Wishes wishes;
   private final List<ClientSeat> seats = new ArrayList<>();
   private final Map<String, UserTasks> users = new HashMap<>();
   private final List<String> userNames = new ArrayList<>();
@@ -62,10 +58,7 @@ final class Workload implements AutoCloseable {
       ChaosPlan plan) {
     this.recorder = recorder;
     this.random = new Random(plan.seed());
-    this.generator =
-        new WorkloadGenerator(
-            new GeneratorOptions(
-                RunLimits.USERS, WorkloadLimits.COMMANDS_MAX, plan.seed(), RunLimits.SYMBOLS));
+    this.wishes = Wishes.of(plan, random);
     ClientOptions options = reached.withDeadline(RunLimits.COMMAND_DEADLINE);
     for (int i = 1; i <= RunLimits.CLIENTS; i++) {
       String name = "client-" + i;
@@ -74,7 +67,7 @@ final class Workload implements AutoCloseable {
               ? new ClientSeat(options, history, name, survivors.get(i - 1))
               : new ClientSeat(options, history, name));
     }
-    this.reads = new Reads(options, seats, history, recorder, random);
+    this.reads = new Reads(options, seats, history, recorder, wishes, random);
   }
 
   void start() {
@@ -133,8 +126,8 @@ final class Workload implements AutoCloseable {
   }
 
   private void thinkOfOne() {
-    WorkloadCommand line = generator.next();
-    String name = line.command().getUser();
+    Command command = wishes.nextCommand();
+    String name = command.getUser();
     UserTasks user = users.get(name);
     if (user == null) {
       user = new UserTasks(seats.get(users.size() % seats.size()));
@@ -142,31 +135,9 @@ final class Workload implements AutoCloseable {
       userNames.add(name);
     }
     if (user.hasRoom()) {
-      user.add(new Task(asSent(line.command()), user.nextOrder(), System.nanoTime()));
+      user.add(new Task(command, user.nextOrder(), System.nanoTime()));
       send(user);
     }
-  }
-
-  /** Numbered by the machine; triggers for the few symbols and prices that users favour. */
-  private Command asSent(Command made) {
-    Command.Builder command = made.toBuilder().clearNumber();
-    switch (made.getKind()) {
-      case SET_BUY_AMOUNT, CANCEL_SET_BUY -> command.setSymbol(awaited(made.getSymbol()));
-      case SET_BUY_TRIGGER ->
-          command.setSymbol(awaited(made.getSymbol())).setAmountCents(triggerPrice());
-      case SET_SELL_TRIGGER -> command.setAmountCents(triggerPrice());
-      default -> {}
-    }
-    return command.build();
-  }
-
-  private static String awaited(String symbol) {
-    List<String> symbols = RunLimits.AWAITED_SYMBOLS;
-    return symbols.get(Math.floorMod(symbol.hashCode(), symbols.size()));
-  }
-
-  private int triggerPrice() {
-    return RunLimits.TRIGGER_PRICES.get(random.nextInt(RunLimits.TRIGGER_PRICES.size()));
   }
 
   // Clients.

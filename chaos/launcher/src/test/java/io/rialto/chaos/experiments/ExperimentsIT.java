@@ -65,9 +65,31 @@ class ExperimentsIT {
     }
   }
 
+  @Test
+  void theBookstoreIsTimedWithAndWithoutItsCacheAndSellsNineBooksThroughTwoCrashes()
+      throws Exception {
+    JsonNode json = run(Experiment.BOOKSTORE).get("f");
+
+    assertThat(json.get("rows"))
+        .hasSize(6)
+        .allSatisfy(
+            row -> {
+              boolean isKnown =
+                  row.get("cache").asBoolean() && !row.get("request").asText().equals("buy");
+              assertThat(row.at("/times/hits").asInt())
+                  .isBetween(isKnown ? 15 : 0, isKnown ? 20 : 0);
+              assertThat(row.at("/times/frontEndMillis").asDouble())
+                  .isBetween(
+                      row.at("/times/nodesMillis").asDouble(),
+                      row.at("/times/clientMillis").asDouble());
+            });
+    assertThat(json.at("/miss/hits").asInt()).isZero();
+    assertThat(json.get("stockAfterCrash").toString()).isEqualTo("{\"n1\":1,\"n2\":1,\"n3\":1}");
+  }
+
   private ObjectNode run(Experiment experiment) throws Exception {
     ExperimentSizes sizes =
-        new ExperimentSizes(10, List.of(1), COMMANDS, COMMANDS, 2, List.of(), RETRIEVED);
+        new ExperimentSizes(10, List.of(1), COMMANDS, COMMANDS, 2, List.of(), RETRIEVED, 20);
     Set<Experiment> chosen = EnumSet.of(experiment);
     ExperimentsOutcome outcome =
         new Experiments(

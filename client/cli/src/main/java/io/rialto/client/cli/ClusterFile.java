@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param quoteProxy null if the cluster was started without
  * @param quoteSimulator null if quotes come from elsewhere
  * @param tls the folder with the certificates; null if the ports speak plain text
+ * @param machine the jar of its machine; null for trading
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -32,7 +33,8 @@ public record ClusterFile(
     List<Node> nodes,
     Service quoteProxy,
     Service quoteSimulator,
-    String tls) {
+    String tls,
+    String machine) {
 
   /** The file's name inside the cluster's directory. */
   public static final String NAME = "cluster.json";
@@ -90,7 +92,18 @@ public record ClusterFile(
       List<Node> nodes,
       Service quoteProxy,
       Service quoteSimulator) {
-    this(clusterId, dataDirectory, nodes, quoteProxy, quoteSimulator, null);
+    this(clusterId, dataDirectory, nodes, quoteProxy, quoteSimulator, null, null);
+  }
+
+  /** Of a cluster that trades. */
+  public ClusterFile(
+      String clusterId,
+      String dataDirectory,
+      List<Node> nodes,
+      Service quoteProxy,
+      Service quoteSimulator,
+      String tls) {
+    this(clusterId, dataDirectory, nodes, quoteProxy, quoteSimulator, tls, null);
   }
 
   /** How it is reached, without a log-in. */
@@ -134,19 +147,24 @@ public record ClusterFile(
   }
 
   private ClusterFile withNodes(List<Node> changed) {
-    return new ClusterFile(clusterId, dataDirectory, changed, quoteProxy, quoteSimulator, tls);
+    return new ClusterFile(
+        clusterId, dataDirectory, changed, quoteProxy, quoteSimulator, tls, machine);
   }
 
   public ClusterFile withClusterId(String changed) {
-    return new ClusterFile(changed, dataDirectory, nodes, quoteProxy, quoteSimulator, tls);
+    return new ClusterFile(changed, dataDirectory, nodes, quoteProxy, quoteSimulator, tls, machine);
+  }
+
+  public ClusterFile withMachine(String jar) {
+    return new ClusterFile(clusterId, dataDirectory, nodes, quoteProxy, quoteSimulator, tls, jar);
   }
 
   public ClusterFile withQuoteProxy(Service changed) {
-    return new ClusterFile(clusterId, dataDirectory, nodes, changed, quoteSimulator, tls);
+    return new ClusterFile(clusterId, dataDirectory, nodes, changed, quoteSimulator, tls, machine);
   }
 
   public ClusterFile withQuoteSimulator(Service changed) {
-    return new ClusterFile(clusterId, dataDirectory, nodes, quoteProxy, changed, tls);
+    return new ClusterFile(clusterId, dataDirectory, nodes, quoteProxy, changed, tls, machine);
   }
 
   /**

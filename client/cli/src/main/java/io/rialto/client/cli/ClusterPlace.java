@@ -4,6 +4,7 @@ import io.rialto.client.sdk.ClientOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 
@@ -50,6 +51,15 @@ public final class ClusterPlace {
    */
   public List<String> endpoints() throws IOException {
     return named.endpoints.isEmpty() ? file().endpoints() : named.endpoints;
+  }
+
+  /**
+   * The jar of its machine; empty for trading, and for nodes that were named.
+   *
+   * @throws IOException if there is no such cluster, with a message fit for users
+   */
+  public Optional<String> machine() throws IOException {
+    return named.endpoints.isEmpty() ? Optional.ofNullable(file().machine()) : Optional.empty();
   }
 
   private ClusterFile file() throws IOException {

@@ -30,6 +30,12 @@ public final class TradingCommands {
     return verbs;
   }
 
+  /** Whether a verb is of use to trading alone, so that another machine may have its name. */
+  public static boolean isOfTrading(String verb) {
+    return verb.equals("summary")
+        || TradingVerb.SHAPES.stream().anyMatch(shape -> verbOf(shape.kind()).equals(verb));
+  }
+
   /** The verb that sends a command: {@code COMMIT_BUY} is {@code commit-buy}. */
   static String verbOf(CommandKind kind) {
     return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -1,11 +1,13 @@
 package io.rialto.client.cli;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.rialto.client.sdk.RejectedException;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.trading.Summary;
 import io.rialto.proto.trading.WatchReply;
 import io.rialto.proto.trading.WatchRequest;
+import io.rialto.proto.trading.WatchedRow;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -79,6 +81,22 @@ final class WatchVerb implements Callable<Integer> {
   }
 
   private void print(WatchReply reply, Console console) {
+    for (WatchedRow row : reply.getRowsList()) {
+      if (json) {
+        console.printJson(
+            JsonNodeFactory.instance
+                .objectNode()
+                .put("logIndex", reply.getLogIndex())
+                .put("key", row.getKey())
+                .put("value", row.hasValue() ? row.getValue().toByteArray() : null));
+      } else {
+        console.print(
+            row.getKey()
+                + (row.hasValue() ? " is new" : " is gone")
+                + " at log index "
+                + reply.getLogIndex());
+      }
+    }
     for (Summary account : reply.getAccountsList()) {
       if (json) {
         console.printJson(SummaryJson.of(account, reply.getLogIndex(), reply.getLogTimeMillis()));

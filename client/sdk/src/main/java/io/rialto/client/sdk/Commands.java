@@ -1,7 +1,11 @@
 package io.rialto.client.sdk;
 
+import com.google.protobuf.Message;
+import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
+import io.rialto.proto.trading.MachineCall;
+import java.security.PrivateKey;
 
 /**
  * Makes the commands of the trading rules, to be {@linkplain RialtoClient#submit submitted}; {@link
@@ -121,5 +125,27 @@ public final class Commands {
 
   private static Command.Builder of(CommandKind kind, String user) {
     return Command.newBuilder().setKind(kind).setUser(user);
+  }
+
+  /**
+   * A command of a machine that is plugged in; its reply comes in {@code Reply.body}. One user's
+   * commands keep their order.
+   */
+  public static Command call(String user, Message request) {
+    return carrying(user, MachineCalls.of(request));
+  }
+
+  /**
+   * A fact from outside, for a machine that takes those.
+   *
+   * @param atMillis since 1970; later than that of the last fact of this type
+   * @param key Ed25519, of one of the machine's signers
+   */
+  public static Command fact(String user, Message fact, long atMillis, PrivateKey key) {
+    return carrying(user, MachineCalls.signed(fact, atMillis, key));
+  }
+
+  private static Command carrying(String user, MachineCall call) {
+    return Command.newBuilder().setUser(user).setCall(call).build();
   }
 }

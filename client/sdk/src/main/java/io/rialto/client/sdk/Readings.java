@@ -1,5 +1,6 @@
 package io.rialto.client.sdk;
 
+import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResolveReply;
 import io.rialto.proto.trading.ResultCode;
@@ -73,6 +74,15 @@ final class Readings {
         .setCode(reply.getCode())
         .setMessage(reply.getMessage())
         .build();
+  }
+
+  static QueryReply queryReply(RetryingCall.Ending<QueryReply> ending) {
+    return ending.reply() != null
+        ? ending.reply()
+        : QueryReply.newBuilder()
+            .setCode(ResultCode.UNAVAILABLE)
+            .setMessage(unavailable(ending.trouble()).getMessage())
+            .build();
   }
 
   private static Reply unknown(String trouble) {

@@ -1,5 +1,6 @@
 package io.rialto.client.sdk;
 
+import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.NodeStatus;
@@ -11,9 +12,11 @@ import io.rialto.proto.cluster.TransferLeadershipRequest;
 import io.rialto.proto.cluster.UpgradeRowsReply;
 import io.rialto.proto.cluster.UpgradeRowsRequest;
 import io.rialto.proto.shape.CommandShape;
+import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.ExecuteRequest;
+import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummaryReply;
 import io.rialto.proto.trading.TradingGrpc;
@@ -235,6 +238,24 @@ public final class RialtoClient implements Trader, AutoCloseable {
         read::request,
         read::answered,
         ending -> resultThread.complete(future, Readings.summaryReply(ending)));
+    return future;
+  }
+
+  /**
+   * Asks a query of a machine that is plugged in; {@link Commands#call} makes its commands. The
+   * future never fails: a rule that failed, or that no node could answer within the deadline, is a
+   * reply with that code.
+   *
+   * @param query a request of the machine's own contract
+   */
+  public CompletableFuture<QueryReply> query(Message query, Consistency consistency) {
+    CompletableFuture<QueryReply> future = new CompletableFuture<>();
+    QueryRead read = new QueryRead(MachineCalls.of(query), consistency, seenLog);
+    call(
+        TradingGrpc.getQueryMethod(),
+        read::request,
+        read::answered,
+        ending -> resultThread.complete(future, Readings.queryReply(ending)));
     return future;
   }
 

@@ -39,10 +39,15 @@ final class SeenLog {
   }
 
   /** A read was answered or refused. */
-  synchronized void answered(Question question, SummaryReply reply) {
-    boolean refused = reply.getLogIndex() == 0;
-    enter(reply.getClusterLife(), refused && question.consistency() == Consistency.SESSION);
-    raise(reply.getClusterLife(), reply.getLogIndex());
+  void answered(Question question, SummaryReply reply) {
+    answered(question, reply.getClusterLife(), reply.getLogIndex());
+  }
+
+  /** The same by what its reply names; log index 0 if it was refused. */
+  synchronized void answered(Question question, long inLife, long atLogIndex) {
+    boolean refused = atLogIndex == 0;
+    enter(inLife, refused && question.consistency() == Consistency.SESSION);
+    raise(inLife, atLogIndex);
     if (!refused && question.consistency() == Consistency.STRICT && question.changes() == changes) {
       moreMayBeSeen = false;
     }

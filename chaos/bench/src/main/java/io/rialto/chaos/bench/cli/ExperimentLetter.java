@@ -10,7 +10,6 @@ final class ExperimentLetter implements ITypeConverter<Experiment> {
   @Override
   public Experiment convert(String text) {
     return Experiment.of(text)
-        .orElseThrow(
-            () -> new TypeConversionException("'" + text + "' is not one of a, b, c, d and e"));
+        .orElseThrow(() -> new TypeConversionException("'" + text + "' is not one of a to f"));
   }
 }

@@ -31,6 +31,7 @@ import picocli.CommandLine.Spec;
       "  c  a price that is known, and the same one after it has run out",
       "  d  processor time and memory of each process",
       "  e  retrieving quotes with and without second requests",
+      "  f  the bookstore: response times with and without a cache, and a crash",
       "On clusters of its own, of real processes. Takes some minutes, ends by itself and leaves no"
           + " process behind."
     },

@@ -15,8 +15,11 @@ import io.rialto.chaos.terminal.ExitCodes;
 import io.rialto.client.cli.Checkout;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.cli.CurrentCluster;
+import io.rialto.client.cli.MachineChoice;
+import io.rialto.client.cli.MachineVerbs;
 import io.rialto.client.cli.PrivateFile;
 import io.rialto.client.cli.Reason;
+import io.rialto.machine.plugin.MachineJar;
 import io.rialto.proto.quotes.SpeedPolicy;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -29,6 +32,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -68,7 +72,9 @@ final class ClusterUpVerb implements Callable<Integer> {
   @Option(
       names = "--cluster",
       paramLabel = "DIR",
-      description = "The cluster's directory (default: the one of --data, or .rialto/cluster).")
+      description =
+          "The cluster's directory (default: the one of --data, or .rialto/cluster, with"
+              + " --machine .rialto/cluster-NAME).")
   private Path directory;
 
   @Option(names = "--nodes", paramLabel = "N", description = "How many nodes (default: 3).")
@@ -105,6 +111,8 @@ final class ClusterUpVerb implements Callable<Integer> {
               + " says where the first password is.")
   private boolean secure;
 
+  @Mixin private MachineChoice machine;
+
   @Option(
       names = "--no-console",
       description = "Without the page in the browser, and the helper that it needs.")
@@ -118,7 +126,7 @@ final class ClusterUpVerb implements Callable<Integer> {
     PrintWriter error = spec.commandLine().getErr();
     try {
       ProcessCluster cluster = lay(line -> ClusterChoice.say(error, line));
-      start(cluster);
+      startWithMachine(cluster);
       print(cluster);
       return ExitCodes.DONE;
     } catch (IllegalArgumentException e) {
@@ -146,6 +154,7 @@ final class ClusterUpVerb implements Callable<Integer> {
     ProcessCluster cluster = ProcessCluster.open(place, programs, progress);
     refuseIfUp(cluster);
     refuseIfOther(cluster.file());
+
     cluster.setQuotes(
         Optional.ofNullable(delayScale), Optional.ofNullable(seed), Optional.ofNullable(policy));
     progress.accept("starting the cluster in " + place + " again, on its data");
@@ -173,7 +182,8 @@ final class ClusterUpVerb implements Callable<Integer> {
     }
     return data != null
         ? data.toAbsolutePath().normalize()
-        : Checkout.state(Checkout.root()).resolve("cluster");
+        : Checkout.state(Checkout.root())
+            .resolve("cluster" + machine.jar().map(jar -> "-" + jar.contract().name()).orElse(""));
   }
 
   private ClusterPlan plan(Path place, int usualNodes) {
@@ -185,7 +195,8 @@ final class ClusterUpVerb implements Callable<Integer> {
             seed == null ? SEED : seed,
             false)
         .withQuotePolicy(policy == null ? SpeedPolicy.THRIFTY : policy)
-        .withTls(secure);
+        .withTls(secure)
+        .withMachine(machine.path());
   }
 
   private static void refuseIfUp(ProcessCluster cluster) throws ClusterException {
@@ -219,6 +230,20 @@ final class ClusterUpVerb implements Callable<Integer> {
   private void refuseIfOther(int existingNodes) throws ClusterException {
     if (nodes != null && nodes != existingNodes) {
       throw new ClusterException("the cluster there has " + existingNodes + " nodes, not " + nodes);
+    }
+  }
+
+  /**
+   * Only the nodes know whose their data is: a jar with which they do not start is forgotten again.
+   */
+  private void startWithMachine(ProcessCluster cluster) throws IOException, InterruptedException {
+    String before = cluster.file().machine();
+    cluster.setMachine(machine.path().map(Path::toString).orElse(before));
+    try {
+      start(cluster);
+    } catch (IOException e) {
+      cluster.setMachine(before);
+      throw e;
     }
   }
 
@@ -276,6 +301,13 @@ final class ClusterUpVerb implements Callable<Integer> {
     }
   }
 
+  private static String verbs(ClusterFile cluster) {
+    return cluster.machine() == null
+        ? "./rialto add alice 1000, ./rialto buy alice ABC 200"
+        : "./rialto "
+            + String.join(", ", MachineVerbs.synopses(MachineJar.load(cluster.machine())));
+  }
+
   private void print(ProcessCluster cluster) throws InterruptedException, IOException {
     PrintWriter out = spec.commandLine().getOut();
     ClusterReport report = ClusterReport.of(cluster);
@@ -293,8 +325,7 @@ final class ClusterUpVerb implements Callable<Integer> {
                   + ClusterAccess.ADMINISTRATOR
                   + " --password-file "
                   + password(cluster)
-              : "Next: ./rialto add alice 1000, ./rialto buy alice ABC 200, ./rialto cluster kill"
-                  + " leader");
+              : "Next: " + verbs(cluster.file()) + ", ./rialto cluster kill leader");
       page.ifPresent(address -> out.println("Or in a browser: " + address));
     }
     out.flush();

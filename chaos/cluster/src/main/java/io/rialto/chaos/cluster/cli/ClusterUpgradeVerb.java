@@ -61,17 +61,18 @@ final class ClusterUpgradeVerb implements Callable<Integer> {
     return JsonNodeFactory.instance
         .objectNode()
         .put("rowForm", upgraded.getRowForm())
+        .put("machineVersion", upgraded.getMachineVersion())
         .put("logIndex", upgraded.getLogIndex())
         .toString();
   }
 
   private static String text(UpgradeRowsReply upgraded) {
-    return upgraded.getLogIndex() == 0
-        ? "all rows have form " + upgraded.getRowForm() + " already"
-        : "all rows have form "
-            + upgraded.getRowForm()
-            + " from log index "
-            + upgraded.getLogIndex()
-            + " on";
+    return "all rows have "
+        + (upgraded.getMachineVersion() == 0
+            ? "form " + upgraded.getRowForm()
+            : "version " + upgraded.getMachineVersion())
+        + (upgraded.getLogIndex() == 0
+            ? " already"
+            : " from log index " + upgraded.getLogIndex() + " on");
   }
 }

@@ -13,6 +13,7 @@ import io.rialto.chaos.run.ChaosRun;
 import io.rialto.chaos.run.Scenario;
 import io.rialto.chaos.terminal.ExitCodes;
 import io.rialto.client.cli.Checkout;
+import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.cli.OutputFile;
 import io.rialto.client.cli.Reason;
 import io.rialto.client.cli.Terminal;
@@ -29,6 +30,7 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -104,6 +106,8 @@ public final class ChaosVerb implements Callable<Integer> {
               + " (default: .rialto/chaos/SCENARIO-SEED-TIME).")
   private Path directory;
 
+  @Mixin private MachineChoice machine;
+
   @Option(names = "--keep", description = "Keep the nodes' data too.")
   private boolean keep;
 
@@ -168,7 +172,8 @@ public final class ChaosVerb implements Callable<Integer> {
         clusterKind(),
         nodes,
         folder,
-        keep);
+        keep,
+        machine.jar());
   }
 
   private ClusterKind clusterKind() {

@@ -1,0 +1,161 @@
+package io.rialto.chaos.check;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import com.google.protobuf.TextFormat;
+import io.rialto.chaos.audit.AuditLogException;
+import io.rialto.chaos.audit.AuditLogReader;
+import io.rialto.chaos.audit.AuditedCall;
+import io.rialto.chaos.audit.Discrepancy.Kind;
+import io.rialto.chaos.audit.Findings;
+import io.rialto.chaos.history.Answer;
+import io.rialto.chaos.history.Call;
+import io.rialto.machine.Context;
+import io.rialto.machine.Model;
+import io.rialto.machine.Rejection;
+import io.rialto.machine.plugin.Contract;
+import io.rialto.machine.plugin.MachineJar;
+import io.rialto.proto.trading.MachineCall;
+import io.rialto.proto.trading.QueryReply;
+import io.rialto.proto.trading.Reply;
+import io.rialto.proto.trading.ResultCode;
+import java.io.InputStream;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Set;
+
+/**
+ * Replays by a machine's own model: each command of the log, and between them each query at the log
+ * index that it has read.
+ */
+final class ModelReplay implements Replay {
+
+  /** The model at work on one request. */
+  private interface Rule {
+    Message apply(Message request) throws Rejection;
+  }
+
+  private record Read(Operation operation, MachineCall call, QueryReply reply) {}
+
+  private final Findings findings;
+  private final LogMatch match;
+  private final Contract contract;
+  private final Model model;
+  private final int version;
+  private final PriorityQueue<Read> unread =
+      new PriorityQueue<>(Comparator.comparingLong(read -> read.reply().getLogIndex()));
+  private final Set<String> users = new HashSet<>();
+  private long reads;
+  private long events;
+
+  ModelReplay(Findings findings, HistoryContents history, LogMatch match, MachineJar machine) {
+    this.findings = findings;
+    this.match = match;
+    contract = machine.contract();
+    model = machine.newModel();
+    version = machine.service().version();
+    for (Operation operation : history.operations) {
+      if (operation.call instanceof Call.Query query
+          && operation.answer instanceof Answer.OfQuery answer
+          && operation.logIndexSeen() > 0) {
+        unread.add(new Read(operation, query.request(), answer.reply()));
+      }
+    }
+  }
+
+  @Override
+  public void run(InputStream xml) throws AuditLogException {
+    events = new AuditLogReader().readCalls(xml, this::accept);
+    compareReadsBefore(Long.MAX_VALUE);
+  }
+
+  private void accept(AuditedCall logged) {
+    compareReadsBefore(logged.logIndex());
+    users.add(logged.user());
+    model.timePassed(logged.timeMillis());
+    Context context = new Context(logged.timeMillis(), logged.user(), true, version);
+    difference(
+            contract.command(logged.call().getType()),
+            logged.call(),
+            command -> model.execute(command, context),
+            logged.reply(),
+            logged.rejection())
+        .ifPresent(text -> findings.add(Kind.RULE, logged.number(), text));
+    match.accept(
+        logged.number(),
+        logged.timeMillis(),
+        false,
+        (operation, result) -> compare(operation, result.reply(), logged));
+  }
+
+  private void compare(Operation operation, Reply reply, AuditedCall logged) {
+    boolean isAsLogged =
+        operation.command().getCall().equals(logged.call())
+            && operation.command().getUser().equals(logged.user())
+            && reply.getLogIndex() == logged.logIndex()
+            && reply.getBody().equals(logged.reply())
+            && (reply.getCode() == ResultCode.OK) == logged.rejection().isEmpty();
+    if (!isAsLogged) {
+      findings.add(
+          Kind.REPLY,
+          logged.number(),
+          "command "
+              + logged.number()
+              + " or its reply stand otherwise in the audit log, at log index "
+              + logged.logIndex());
+    }
+  }
+
+  private void compareReadsBefore(long logIndex) {
+    while (!unread.isEmpty() && unread.element().reply().getLogIndex() < logIndex) {
+      Read read = unread.remove();
+      reads++;
+      model.timePassed(read.reply().getLogTimeMillis());
+      difference(
+              contract.query(read.call().getType()),
+              read.call(),
+              model::query,
+              read.reply().getBody(),
+              read.reply().getMessage())
+          .ifPresent(text -> findings.add(Kind.READ, 0, text + ": " + read.operation().describe()));
+    }
+  }
+
+  /** In words; empty if the model says the same as the nodes did. */
+  private static Optional<String> difference(
+      Contract.Method method, MachineCall call, Rule rule, ByteString reply, String rejection) {
+    Message request = method.parseRequest(call.getBody());
+    Optional<Message> answered =
+        rejection.isEmpty() ? Optional.of(method.parseReply(reply)) : Optional.empty();
+    Optional<String> otherwise;
+    try {
+      Message expected = rule.apply(request);
+      otherwise =
+          answered.equals(Optional.of(expected))
+              ? Optional.empty()
+              : Optional.of("answers " + shown(expected));
+    } catch (Rejection expected) {
+      otherwise = answered.map(done -> "rejects it: " + expected.getMessage());
+    }
+    return otherwise.map(
+        words ->
+            method.name()
+                + " "
+                + shown(request)
+                + " was answered "
+                + answered.map(ModelReplay::shown).orElse(rejection)
+                + ", and the model "
+                + words);
+  }
+
+  private static String shown(Message message) {
+    return "{" + TextFormat.printer().emittingSingleLine(true).printToString(message).strip() + "}";
+  }
+
+  @Override
+  public Counts counts() {
+    return new Counts(reads, events, 0, users.size());
+  }
+}

@@ -1,0 +1,19 @@
+package io.rialto.chaos.check;
+
+import io.rialto.chaos.audit.AuditLogException;
+import java.io.InputStream;
+
+/**
+ * The part of a check that knows a machine's rules: replies and reads against its audit log. Used
+ * once.
+ */
+interface Replay {
+
+  /** How much was looked at. */
+  record Counts(long reads, long events, long quotes, long users) {}
+
+  /** Goes through all of the log. */
+  void run(InputStream xml) throws AuditLogException;
+
+  Counts counts();
+}

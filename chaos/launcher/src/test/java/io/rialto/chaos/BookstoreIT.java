@@ -1,0 +1,133 @@
+package io.rialto.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.Message;
+import com.google.protobuf.TextFormat;
+import io.rialto.chaos.cluster.GuardedServer;
+import io.rialto.client.cli.ClusterFile;
+import io.rialto.client.sdk.CommandResult;
+import io.rialto.client.sdk.Commands;
+import io.rialto.client.sdk.RialtoClient;
+import io.rialto.machine.plugin.Contract;
+import io.rialto.proto.trading.ResultCode;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The bookstore as its page has it, on one cluster. */
+@Tag("full")
+class BookstoreIT {
+  private static LinkedCheckout checkout;
+  private static Path directory;
+
+  @BeforeAll
+  static void startCluster() throws IOException, InterruptedException {
+    checkout = LinkedCheckout.make();
+    directory = checkout.path("cluster-bookstore");
+    assertThat(rialto("cluster up --machine bookstore --no-console"))
+        .contains("restock ITEM COPIES, price ITEM AMOUNT");
+  }
+
+  @AfterAll
+  static void stopCluster() throws IOException, InterruptedException {
+    rialto("cluster down");
+  }
+
+  @Test
+  void itsMethodsAreVerbsInPlaceOfTrading() throws IOException, InterruptedException {
+    assertThat(rialto("price 2 41.50")).contains("stock 4, price 41.50");
+    assertThat(rialto("buy 2 --request-id once")).contains("customer \"guest\"", "stock 3");
+    assertThat(rialto("buy 2 --request-id once --json"))
+        .contains("\"duplicate\":true", "\"stock\":3");
+    assertThat(rialto("search DS")).contains("RPCs for Dummies").doesNotContain("Xen");
+    assertThat(checkout.run("rialto", "lookup", "9"))
+        .isEqualTo(
+            new LinkedCheckout.Ended(1, "lookup: rejected, RULE_FAILED: there is no item 9\n"));
+    assertThat(checkout.run("rialto", "add", "alice", "1").words())
+        .contains("whose verbs are search TOPIC");
+  }
+
+  @Test
+  void aCommandThatIsKeptOutOfTheLogHoldsUpNoneBehindIt() throws IOException {
+    Contract contract = BuiltPrograms.find().machine("bookstore").contract();
+    Message buy =
+        TextFormat.parse("item: 4", contract.command("bookstore.BuyRequest").request().getClass());
+    try (RialtoClient client = RialtoClient.connect(ClusterFile.load(directory).clientOptions())) {
+      List<CompletableFuture<CommandResult>> sent =
+          Stream.of(Commands.call("bob", buy), Commands.add("bob", 1), Commands.call("bob", buy))
+              .map(client::submit)
+              .toList();
+
+      assertThat(sent)
+          .map(result -> result.join().reply().getCode())
+          .containsExactly(ResultCode.OK, ResultCode.INVALID_ARGUMENT, ResultCode.OK);
+    }
+  }
+
+  @Test
+  void aPurchaseAtOneFrontEndReachesTheCacheOfAnother() throws IOException, InterruptedException {
+    List<String> command =
+        BuiltPrograms.find().verb(List.of("front-end", "--cluster=" + directory));
+    try (GuardedServer one = new GuardedServer(command, checkout.path("one.log"));
+        GuardedServer other = new GuardedServer(command, checkout.path("other.log"))) {
+      String lookup = other.address() + "/lookup/3";
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(
+              () ->
+                  http("GET", lookup)
+                      .headers()
+                      .firstValue("Server-Timing")
+                      .orElseThrow()
+                      .endsWith("nodes;dur=0.000"));
+
+      String order = http("POST", one.address() + "/buy/3").body();
+
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> http("GET", lookup).body().contains("\"stock\": 9"));
+      assertThat(http("POST", other.address() + "/buy/3").body()).isEqualTo(order);
+    }
+  }
+
+  @Test
+  void itsBackupIsRestoredAndStartedByItsOwnMachineAlone()
+      throws IOException, InterruptedException {
+    rialto("restock 1 5");
+    assertThat(rialto("backup kept")).contains("replayed");
+    assertThat(checkout.run("rialto", "restore", "kept", "--data", "restored").words())
+        .contains("name its jar with --machine");
+    assertThat(rialto("restore kept --data restored --machine bookstore"))
+        .contains("proven by the hash chain");
+    assertThat(checkout.run("rialto", "cluster", "up", "--data", "restored").words())
+        .contains("(IDENTITY)", "the cluster's machine is bookstore");
+  }
+
+  private static HttpResponse<String> http(String method, String address)
+      throws IOException, InterruptedException {
+    return HttpClient.newHttpClient()
+        .send(
+            HttpRequest.newBuilder(URI.create(address))
+                .method(method, HttpRequest.BodyPublishers.noBody())
+                .header("Idempotency-Key", "one order")
+                .build(),
+            HttpResponse.BodyHandlers.ofString());
+  }
+
+  private static String rialto(String words) throws IOException, InterruptedException {
+    return checkout.ok("rialto", words.split(" ", -1));
+  }
+}

@@ -1,0 +1,212 @@
+package io.rialto.client.cli;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
+import io.rialto.client.sdk.CommandResult;
+import io.rialto.client.sdk.Commands;
+import io.rialto.client.sdk.RialtoClient;
+import io.rialto.machine.plugin.Contract;
+import io.rialto.proto.access.AccessGrpc;
+import io.rialto.proto.access.WhoAmIRequest;
+import io.rialto.proto.trading.Command;
+import io.rialto.proto.trading.Consistency;
+import io.rialto.proto.trading.QueryReply;
+import io.rialto.proto.trading.Reply;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/**
+ * A verb that sends one command or query of a machine's contract; the request's fields are its
+ * arguments.
+ */
+@CommandLine.Command(mixinStandardHelpOptions = true, sortOptions = false)
+final class MachineVerb implements Callable<Integer> {
+  private static final String USER = "--user";
+  private static final String CONSISTENCY = "--consistency";
+
+  private final Contract.Method method;
+  private final RequestOptions request = new RequestOptions();
+
+  @Spec private CommandSpec spec;
+
+  @Mixin private ClusterOptions cluster;
+
+  @Option(names = "--json", description = "Print the reply as one JSON object.")
+  private boolean json;
+
+  private MachineVerb(Contract.Method method) {
+    this.method = method;
+  }
+
+  static CommandSpec spec(Contract.Method method) {
+    MachineVerb verb = new MachineVerb(method);
+    CommandSpec spec = CommandSpec.forAnnotatedObject(verb);
+    spec.name(method.name().replaceAll("(?<=[a-z0-9])(?=[A-Z])", "-").toLowerCase(Locale.ROOT));
+    spec.usageMessage()
+        .description((method.isQuery() ? "A query" : "A command") + " of the cluster's machine.")
+        .exitCodeListHeading("%nExit codes:%n")
+        .exitCodeList(TradingCommands.exitCodes());
+    spec.addMixin("machine", CommandSpec.forAnnotatedObject(new MachineChoice()));
+    if (method.isQuery()) {
+      spec.addOption(
+          OptionSpec.builder(CONSISTENCY)
+              .type(Consistency.class)
+              .paramLabel("KIND")
+              .defaultValue("STRICT")
+              .description("strict, or stale: what the node has that is asked (default: strict).")
+              .build());
+    } else {
+      spec.addOption(
+          OptionSpec.builder(USER)
+              .type(String.class)
+              .paramLabel("USER")
+              .description("For whom it is (default: who is logged in, or guest).")
+              .build());
+      spec.addMixin("request", CommandSpec.forAnnotatedObject(verb.request));
+    }
+    for (FieldDescriptor field : verb.fields()) {
+      spec.addPositional(
+          PositionalParamSpec.builder()
+              .index(String.valueOf(field.getIndex()))
+              .paramLabel(MessageWords.name(field).toUpperCase(Locale.ROOT))
+              .description(MessageWords.description(field))
+              .type(String.class)
+              .required(true)
+              .build());
+    }
+    return spec;
+  }
+
+  private List<FieldDescriptor> fields() {
+    return method.request().getDescriptorForType().getFields();
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    Message message = message();
+    Console console = new Console(spec.commandLine());
+    try (RialtoClient client = cluster.connect()) {
+      String requestId =
+          method.isQuery() ? null : request.id().orElseGet(() -> UUID.randomUUID().toString());
+      Reply reply =
+          method.isQuery()
+              ? ask(client, message)
+              : client.request(requestId, command(client, message)).join().reply();
+      CommandResult.Kind kind = CommandResult.Kind.of(reply.getCodeValue());
+      if (json) {
+        console.printJson(json(kind, reply, requestId));
+      } else {
+        print(kind, reply, requestId, console);
+      }
+      return ExitCodes.of(kind);
+    } catch (NoClusterException fault) {
+      console.complain(spec.name() + ": " + fault.getMessage());
+      return ExitCodes.USAGE;
+    }
+  }
+
+  private Message message() {
+    Message.Builder message = method.request().newBuilderForType();
+    try {
+      fields()
+          .forEach(
+              field ->
+                  MessageWords.set(
+                      message,
+                      field,
+                      spec.positionalParameters().get(field.getIndex()).getValue()));
+      return message.build();
+    } catch (IllegalArgumentException fault) {
+      throw new ParameterException(spec.commandLine(), fault.getMessage(), fault);
+    }
+  }
+
+  private Command command(RialtoClient client, Message message) {
+    String named = spec.findOption(USER).getValue();
+    String user =
+        named != null
+            ? named
+            : client
+                .access()
+                .call(AccessGrpc.getWhoAmIMethod(), WhoAmIRequest.getDefaultInstance())
+                .getUser();
+    return Commands.call(user.isEmpty() ? "guest" : user, message).toBuilder()
+        .setNumber(request.number())
+        .build();
+  }
+
+  private Reply ask(RialtoClient client, Message query) {
+    Consistency consistency = spec.findOption(CONSISTENCY).getValue();
+    if (consistency == Consistency.UNRECOGNIZED) {
+      throw new ParameterException(spec.commandLine(), CONSISTENCY + " is strict or stale");
+    }
+    QueryReply reply = client.query(query, consistency).join();
+    return Reply.newBuilder()
+        .setCodeValue(reply.getCodeValue())
+        .setMessage(reply.getMessage())
+        .setLogIndex(reply.getLogIndex())
+        .setBody(reply.getBody())
+        .build();
+  }
+
+  private ObjectNode json(CommandResult.Kind kind, Reply reply, String requestId)
+      throws IOException {
+    ObjectNode object =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("kind", kind.name().toLowerCase(Locale.ROOT))
+            .put("code", reply.getCodeValue())
+            .put("name", ReplyJson.name(reply))
+            .put("message", reply.getMessage())
+            .put("logIndex", reply.getLogIndex())
+            .put("duplicate", reply.getDuplicate())
+            .put("requestId", requestId);
+    if (kind != CommandResult.Kind.DONE) {
+      return object.putNull("reply");
+    }
+    String body =
+        JsonFormat.printer()
+            .alwaysPrintFieldsWithNoPresence()
+            .print(method.parseReply(reply.getBody()));
+    return object.set("reply", new ObjectMapper().readTree(body));
+  }
+
+  private void print(CommandResult.Kind kind, Reply reply, String requestId, Console console) {
+    String ending =
+        switch (kind) {
+          case DONE ->
+              console.good("done")
+                  + (reply.getDuplicate() ? " before" : "")
+                  + ", at log index "
+                  + reply.getLogIndex();
+          case REJECTED -> console.bad("rejected") + ", " + reply.getMessage();
+          case RETRY -> console.doubtful("nothing happened") + ", " + reply.getMessage();
+          case UNKNOWN ->
+              console.doubtful("unknown")
+                  + ", "
+                  + reply.getMessage()
+                  + ". Send it again with --request-id "
+                  + requestId;
+        };
+    console.print(spec.name() + ": " + ending);
+    if (kind == CommandResult.Kind.DONE) {
+      MessageWords.lines(method.parseReply(reply.getBody()))
+          .forEach(line -> console.print("  " + line));
+    }
+  }
+}

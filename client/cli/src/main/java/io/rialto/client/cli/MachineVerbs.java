@@ -1,0 +1,74 @@
+package io.rialto.client.cli;
+
+import io.rialto.machine.plugin.MachineJar;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+
+/**
+ * The verbs of a machine that is plugged in: one for each method of its contract, and for each tool
+ * in its jar.
+ */
+public final class MachineVerbs {
+  private MachineVerbs() {}
+
+  /**
+   * The machine of the cluster that a command line means, which has to be known before that can be
+   * parsed.
+   *
+   * @return empty for trading, and if there is no such cluster: the verb will say so
+   * @throws IllegalArgumentException if its jar cannot be loaded
+   */
+  public static Optional<MachineJar> meant(List<String> words) {
+    return value("--machine", words).or(() -> ofCluster(words)).map(MachineJar::load);
+  }
+
+  private static Optional<String> ofCluster(List<String> words) {
+    if (value("--endpoints", words).isPresent()) {
+      return Optional.empty();
+    }
+    try {
+      Optional<String> directory = value("--cluster", words);
+      ClusterFile cluster =
+          directory.isPresent()
+              ? ClusterFile.load(Path.of(directory.get()))
+              : CurrentCluster.file(Checkout.root());
+      return Optional.ofNullable(cluster.machine());
+    } catch (IOException none) {
+      return Optional.empty();
+    }
+  }
+
+  private static Optional<String> value(String option, List<String> words) {
+    int place = words.indexOf(option);
+    return place >= 0
+        ? words.stream().skip(place + 1L).findFirst()
+        : words.stream()
+            .filter(word -> word.startsWith(option + "="))
+            .map(word -> word.substring(option.length() + 1))
+            .findFirst();
+  }
+
+  /** Fresh picocli command specifications of its methods. */
+  public static List<CommandSpec> of(MachineJar machine) {
+    return machine.contract().methods().stream().map(MachineVerb::spec).toList();
+  }
+
+  /** Each verb with what it takes, such as {@code restock ITEM COPIES}. */
+  public static List<String> synopses(MachineJar machine) {
+    Stream<String> methods =
+        of(machine).stream()
+            .map(
+                verb ->
+                    verb.name()
+                        + verb.positionalParameters().stream()
+                            .map(field -> " " + field.paramLabel())
+                            .collect(Collectors.joining()));
+    return Stream.concat(methods, machine.tools().stream().map(ToolProvider::name)).toList();
+  }
+}

@@ -1,0 +1,99 @@
+package io.rialto.client.cli;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import com.google.protobuf.TextFormat;
+import io.rialto.proto.shape.Money;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/**
+ * Messages of any contract as people type and read them. A field whose name ends in {@code _cents}
+ * is money.
+ */
+final class MessageWords {
+  private static final String CENTS = "_cents";
+
+  private MessageWords() {}
+
+  static String name(FieldDescriptor field) {
+    String name = field.getName();
+    return isMoney(field) ? name.substring(0, name.length() - CENTS.length()) : name;
+  }
+
+  static String description(FieldDescriptor field) {
+    return isMoney(field)
+        ? "an amount of money, such as 123.45"
+        : (field.isRepeated() ? "a [list] of " : "of type ")
+            + field.getType().name().toLowerCase(Locale.ROOT);
+  }
+
+  private static boolean isMoney(FieldDescriptor field) {
+    return field.getName().endsWith(CENTS)
+        && field.getJavaType() == FieldDescriptor.JavaType.LONG
+        && !field.isRepeated();
+  }
+
+  /**
+   * Sets a field to what was typed; throws {@link IllegalArgumentException} with words for the
+   * user.
+   */
+  static void set(Message.Builder message, FieldDescriptor field, String typed) {
+    if (isMoney(field)) {
+      message.setField(field, Money.parseCents(typed));
+    } else if (field.getJavaType() == FieldDescriptor.JavaType.STRING && !field.isRepeated()) {
+      message.setField(field, typed);
+    } else {
+      try {
+        // The text format takes numbers that begin with 0 for octal ones.
+        TextFormat.merge(
+            field.getName() + ": " + typed.replaceFirst("^(-?)0+(?=\\d)", "$1"), message);
+      } catch (TextFormat.ParseException e) {
+        throw new IllegalArgumentException(
+            name(field) + " '" + typed + "' is not " + description(field), e);
+      }
+    }
+  }
+
+  /** Its plain fields in one line, and below it, further in, each message that it holds. */
+  static List<String> lines(Message message) {
+    List<String> plain = new ArrayList<>();
+    List<String> inner = new ArrayList<>();
+    for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
+      for (Object value : values(message, field)) {
+        if (value instanceof Message part) {
+          inner.addAll(lines(part));
+        } else {
+          plain.add(name(field).replace('_', ' ') + " " + shown(field, value));
+        }
+      }
+    }
+    return plain.isEmpty()
+        ? inner
+        : Stream.concat(
+                Stream.of(String.join(", ", plain)), inner.stream().map(line -> "  " + line))
+            .toList();
+  }
+
+  private static List<?> values(Message message, FieldDescriptor field) {
+    if (field.isRepeated()) {
+      return (List<?>) message.getField(field);
+    }
+    return field.hasPresence() && !message.hasField(field)
+        ? List.of()
+        : List.of(message.getField(field));
+  }
+
+  private static String shown(FieldDescriptor field, Object value) {
+    if (isMoney(field)) {
+      return Money.format((long) value);
+    }
+    String line =
+        TextFormat.printer()
+            .escapingNonAscii(false)
+            .printFieldToString(field, field.isRepeated() ? List.of(value) : value);
+    return line.substring(line.indexOf(':') + 1).strip();
+  }
+}

@@ -1,0 +1,39 @@
+package io.rialto.client.sdk;
+
+import io.rialto.proto.trading.Consistency;
+import io.rialto.proto.trading.MachineCall;
+import io.rialto.proto.trading.QueryReply;
+import io.rialto.proto.trading.QueryRequest;
+
+/** A query, asked anew for each attempt as a {@link SummaryRead} is. */
+final class QueryRead {
+  private final MachineCall call;
+  private final Consistency consistency;
+  private final SeenLog seenLog;
+  private SeenLog.Question question;
+
+  QueryRead(MachineCall call, Consistency consistency, SeenLog seenLog) {
+    this.call = call;
+    this.consistency = consistency;
+    this.seenLog = seenLog;
+  }
+
+  QueryRequest request() {
+    question = seenLog.question(consistency);
+    return QueryRequest.newBuilder()
+        .setCall(call)
+        .setConsistency(question.consistency())
+        .setMinLogIndex(question.minLogIndex())
+        .build();
+  }
+
+  /** To be called with each reply, before the caller learns of it. */
+  RetryingCall.RefusalNote answered(QueryReply reply) {
+    seenLog.answered(question, reply.getClusterLife(), reply.getLogIndex());
+    return new RetryingCall.RefusalNote(
+        reply.getCodeValue(),
+        reply.getMessage(),
+        reply.getRetryAfterMillis(),
+        reply.getLeader().getEndpoint());
+  }
+}

@@ -1,0 +1,123 @@
+package io.rialto.machine.plugin;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.DescriptorProtos.MethodOptions.IdempotencyLevel;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.MethodDescriptor;
+import com.google.protobuf.GeneratorNames;
+import com.google.protobuf.Message;
+import io.rialto.machine.Messages;
+import io.rialto.machine.Service;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** A machine's commands and queries, known by the types of their requests. Any thread. */
+public final class Contract {
+
+  /**
+   * A command or a query.
+   *
+   * @param name as the .proto file has it
+   * @param request an empty one, of the generated class
+   * @param reply the same
+   */
+  public record Method(String name, boolean isQuery, Message request, Message reply) {
+
+    /** Throws {@link IllegalArgumentException} if the bytes are none. */
+    public Message parseRequest(ByteString bytes) {
+      return Messages.parse(request.getParserForType(), bytes);
+    }
+
+    /** Throws {@link IllegalArgumentException} if the bytes are none. */
+    public Message parseReply(ByteString bytes) {
+      return Messages.parse(reply.getParserForType(), bytes);
+    }
+  }
+
+  private final String name;
+  private final Map<String, Method> byType = new LinkedHashMap<>();
+
+  /**
+   * Throws {@link IllegalArgumentException} if the service's contract cannot be carried; says why.
+   */
+  public Contract(Service service) {
+    name = service.contract().getName().toLowerCase(Locale.ROOT);
+    if (name.equals("trading") || service.version() < 1) {
+      throw new IllegalArgumentException(
+          "a machine needs another name than trading, and a version from 1 on");
+    }
+    service
+        .contract()
+        .getMethods()
+        .forEach(method -> add(method, service.getClass().getClassLoader()));
+  }
+
+  private void add(MethodDescriptor method, ClassLoader classes) {
+    if (method.isClientStreaming() || method.isServerStreaming()) {
+      throw new IllegalArgumentException(
+          method.getFullName() + " streams: a machine's methods have one request and one reply");
+    }
+    boolean isQuery = method.getOptions().getIdempotencyLevel() == IdempotencyLevel.NO_SIDE_EFFECTS;
+    Method other =
+        byType.put(
+            method.getInputType().getFullName(),
+            new Method(
+                method.getName(),
+                isQuery,
+                empty(method.getInputType(), classes),
+                empty(method.getOutputType(), classes)));
+    if (other != null) {
+      throw new IllegalArgumentException(
+          other.name() + " and " + method.getName() + " need a type of request each");
+    }
+  }
+
+  private static Message empty(Descriptor type, ClassLoader classes) {
+    try {
+      return (Message)
+          classes
+              .loadClass(GeneratorNames.getBytecodeClassName(type))
+              .getMethod("getDefaultInstance")
+              .invoke(null);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalArgumentException("there is no generated class of " + type.getFullName(), e);
+    }
+  }
+
+  /** The machine's. */
+  public String name() {
+    return name;
+  }
+
+  /** In the order of the .proto file. */
+  public List<Method> methods() {
+    return List.copyOf(byType.values());
+  }
+
+  /**
+   * By the full name of its request's type; throws {@link IllegalArgumentException} if there is
+   * none.
+   */
+  public Method command(String type) {
+    return method(type, false);
+  }
+
+  /**
+   * By the full name of its request's type; throws {@link IllegalArgumentException} if there is
+   * none.
+   */
+  public Method query(String type) {
+    return method(type, true);
+  }
+
+  private Method method(String type, boolean isQuery) {
+    Method method = byType.get(type);
+    if (method == null || method.isQuery() != isQuery) {
+      throw new IllegalArgumentException(
+          name + " has no " + (isQuery ? "query " : "command ") + type);
+    }
+    return method;
+  }
+}

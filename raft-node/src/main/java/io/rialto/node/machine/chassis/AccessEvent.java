@@ -1,0 +1,71 @@
+package io.rialto.node.machine.chassis;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One line of who did what about users, and who acted for others: the audit log's own form has no
+ * room for an actor.
+ *
+ * @param actor who did it; empty for somebody without a log-in
+ * @param user whom it concerns; empty for all
+ * @param count how many, of {@link Kind#COMMANDS} and {@link Kind#REFUSED}
+ */
+public record AccessEvent(
+    long logIndex, long logTimeMillis, Kind kind, String actor, String user, long count) {
+
+  /** Under the numbers of stored rows, which count from 0 without a gap. */
+  public enum Kind {
+    LOG_IN(0),
+    LOG_OUT(1),
+    PASSWORD(2),
+    SIGN_UP(3),
+    USER(4),
+    CODE(5),
+    ACCESS(6),
+    /** Commands of one user that another sent. */
+    COMMANDS(7),
+    /** Log-ins with a wrong password; without a user those of names that nobody has. */
+    REFUSED(8),
+    /** Somebody who can start a node made an administrator. */
+    RECOVERY(9);
+
+    private final int number;
+
+    Kind(int number) {
+      this.number = number;
+    }
+
+    public int number() {
+      return number;
+    }
+  }
+
+  private static final Kind[] KINDS = Kind.values();
+
+  /** Of an entry's row. */
+  static List<AccessEvent> decode(long logIndex, byte[] row) {
+    RowDecoder value = new RowDecoder(row);
+    long logTimeMillis = value.number();
+    List<AccessEvent> events = new ArrayList<>();
+    while (!value.isAtEnd()) {
+      events.add(
+          new AccessEvent(
+              logIndex,
+              logTimeMillis,
+              KINDS[value.byte1()],
+              value.text(),
+              value.text(),
+              value.number()));
+    }
+    return events;
+  }
+
+  static byte[] encode(Moment moment, List<AccessEvent> events) {
+    RowEncoder row = new RowEncoder().number(moment.logTimeMillis());
+    for (AccessEvent event : events) {
+      row.byte1(event.kind.number).text(event.actor).text(event.user).number(event.count);
+    }
+    return row.toBytes();
+  }
+}

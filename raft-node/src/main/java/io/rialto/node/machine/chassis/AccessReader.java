@@ -1,0 +1,105 @@
+package io.rialto.node.machine.chassis;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Reads users and log-ins out of a consistent view of the rows; stateless, any thread. */
+public final class AccessReader {
+
+  private AccessReader() {}
+
+  public static AccessState state(StateReader reader) {
+    return AccessState.decode(reader.get(Table.META, Keys.ACCESS));
+  }
+
+  /** The user of exactly this name; null if there is none. */
+  public static User user(StateReader reader, String id) {
+    User user = userLike(reader, id);
+    return user == null || !user.id().equals(id) ? null : user;
+  }
+
+  /** The user whose name differs in case at most; null if there is none. */
+  static User userLike(StateReader reader, String id) {
+    byte[] row = reader.get(Table.USERS, User.key(id));
+    return row == null ? null : User.decode(row);
+  }
+
+  /** A log-in that counts, and whose it is. */
+  public record LoggedIn(User user, LogIn logIn) {}
+
+  /**
+   * The log-in of a secret, if it counts at a log time; else null.
+   *
+   * @param secret its SHA-256, in hex
+   */
+  public static LoggedIn loggedIn(
+      StateReader reader, String userId, String secret, long logTimeMillis) {
+    byte[] row = reader.get(Table.LOG_INS, Keys.logIn(userId, secret));
+    User user = row == null ? null : user(reader, userId);
+    if (user == null) {
+      return null;
+    }
+    LogIn logIn = LogIn.decode(secret, row);
+    return logIn.countsFor(user, logTimeMillis) ? new LoggedIn(user, logIn) : null;
+  }
+
+  /** When one of the user's log-ins that count was used last; 0 if there is none. */
+  public static long lastUseMillis(StateReader reader, User user, long logTimeMillis) {
+    return logIns(reader, user.id()).stream()
+        .filter(logIn -> logIn.countsFor(user, logTimeMillis))
+        .mapToLong(LogIn::usedMillis)
+        .max()
+        .orElse(0);
+  }
+
+  /** Visits all users, by name in lower case, until the visitor returns false. */
+  public static void users(StateReader reader, Predicate<User> visitor) {
+    reader.scan(
+        Table.USERS,
+        User.KEYS_START,
+        User.KEYS_END,
+        (key, value) -> visitor.test(User.decode(value.clone())));
+  }
+
+  /** Whether there is a user whose name a reader may take for this one. */
+  static boolean isTaken(StateReader reader, String id) {
+    boolean[] found = {false};
+    reader.scan(
+        Table.USERS,
+        User.likenessStart(id),
+        User.likenessEnd(id),
+        (key, value) -> {
+          found[0] = true;
+          return false;
+        });
+    return found[0];
+  }
+
+  /** Visits what was done about users, and for others, from a log index on, in log order. */
+  public static void events(StateReader reader, long fromLogIndex, Predicate<AccessEvent> visitor) {
+    reader.scan(
+        Table.ACCESS_LOG,
+        Keys.audit(fromLogIndex),
+        null,
+        (key, value) ->
+            AccessEvent.decode(new RowDecoder(key).fixed8(), value.clone()).stream()
+                .allMatch(visitor));
+  }
+
+  /** A user's log-ins, also those that no longer count. */
+  static List<LogIn> logIns(StateReader reader, String userId) {
+    List<LogIn> found = new ArrayList<>();
+    int prefix = Keys.userStart(userId).length;
+    reader.scan(
+        Table.LOG_INS,
+        Keys.userStart(userId),
+        Keys.userEnd(userId),
+        (key, value) -> {
+          String secret = new String(key, prefix, key.length - prefix, StandardCharsets.UTF_8);
+          return found.add(LogIn.decode(secret, value));
+        });
+    return found;
+  }
+}

@@ -1,0 +1,265 @@
+package io.rialto.node.machine.chassis;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Who may do what, decided at a place in the log and so alike on every replica
+ * (docs/operating/users.md). What needs chance or time to compute, salts, hashes and secrets, comes
+ * ready with the operation: here it is stored and compared.
+ */
+final class AccessRules {
+
+  /** Who acts most stays in memory; that has no influence on results. */
+  private static final int USERS_IN_MEMORY = 10_000;
+
+  private final Rows rows;
+  private final Machine machine;
+  private final Map<String, User> users =
+      new LinkedHashMap<>(16, 0.75f, true) {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, User> eldest) {
+          return size() > USERS_IN_MEMORY;
+        }
+      };
+
+  private final List<AccessEvent> events = new ArrayList<>();
+  private AccessState state;
+
+  AccessRules(Rows rows, Machine machine) {
+    this.machine = machine;
+    this.rows = rows;
+    state = AccessReader.state(rows);
+  }
+
+  boolean isClosed() {
+    return state.isClosed();
+  }
+
+  /** The user who acts, unless there is none, or not of this version any more: then null. */
+  User acting(String id, long version) {
+    User user = users.get(id);
+    if (user == null) {
+      user = AccessReader.user(rows, id);
+      if (user == null) {
+        return null;
+      }
+      users.put(id, user);
+    }
+    return user.version() == version && !user.isDisabled() ? user : null;
+  }
+
+  /**
+   * Changes users, log-ins, or who may come in.
+   *
+   * @param actor who asks for it
+   */
+  Answer apply(Operation.AccessOrder order, Actor actor, Moment moment) {
+    Answer answer = decide(order, actor.isAdministrator(), moment);
+    if (!answer.isRejected()) {
+      boolean isOwn = actor.id().isEmpty() && order instanceof Operation.OwnOrder;
+      note(moment, order.kind(), isOwn ? order.user() : actor.id(), order.user(), 0);
+    }
+    return answer;
+  }
+
+  /** Keeps what a leader has noticed. */
+  void apply(Operation.AccessNote note, Moment moment) {
+    if (note instanceof Operation.LogInsRefused refused) {
+      note(moment, AccessEvent.Kind.REFUSED, "", refused.user(), refused.count());
+    } else if (note instanceof Operation.LogInUsed used) {
+      byte[] key = Keys.logIn(used.user(), used.secret());
+      byte[] row = rows.get(Table.LOG_INS, key);
+      if (row != null) {
+        LogIn logIn = LogIn.decode(used.secret(), row);
+        rows.put(Table.LOG_INS, key, logIn.usedAt(moment.logTimeMillis()).encode());
+      }
+    }
+  }
+
+  /** A user sends a command of another one. */
+  void actedFor(Moment moment, String actor, String user) {
+    AccessEvent latest = events.isEmpty() ? null : events.get(events.size() - 1);
+    boolean goesOn =
+        latest != null
+            && latest.kind() == AccessEvent.Kind.COMMANDS
+            && latest.actor().equals(actor)
+            && latest.user().equals(user);
+    long before = goesOn ? events.remove(events.size() - 1).count() : 0;
+    note(moment, AccessEvent.Kind.COMMANDS, actor, user, before + 1);
+  }
+
+  private void note(Moment moment, AccessEvent.Kind kind, String actor, String user, long count) {
+    events.add(new AccessEvent(moment.index(), moment.logTimeMillis(), kind, actor, user, count));
+  }
+
+  /** Writes what the entry has brought. */
+  void endEntry(Moment moment) {
+    if (!events.isEmpty()) {
+      rows.put(Table.ACCESS_LOG, Keys.audit(moment.index()), AccessEvent.encode(moment, events));
+      events.clear();
+    }
+  }
+
+  private Answer decide(Operation.AccessOrder order, boolean isAdministrator, Moment moment) {
+    if (order instanceof Operation.LogIn logIn) {
+      return logIn(logIn, moment);
+    } else if (order instanceof Operation.LogOut logOut) {
+      return logOut(logOut);
+    } else if (order instanceof Operation.SetPassword change) {
+      return setPassword(change);
+    } else if (order instanceof Operation.SignUp signUp) {
+      return signUp(signUp);
+    } else if (order instanceof Operation.RecoverAccess recovery) {
+      return recover(recovery);
+    } else if (!isAdministrator) {
+      return Answer.rejected(Outcome.PERMISSION_DENIED, "only administrators may do this");
+    } else if (order instanceof Operation.PutUser put) {
+      return put(put);
+    } else if (order instanceof Operation.SetCode code) {
+      return setCode(code, moment);
+    } else if (order instanceof Operation.SetAccess access) {
+      return setAccess(access);
+    } else if (order instanceof Operation.Close close) {
+      return close(close);
+    }
+    throw new IllegalStateException("no rule for " + order);
+  }
+
+  private Answer logIn(Operation.LogIn order, Moment moment) {
+    User user = acting(order.user(), order.version());
+    if (user == null) {
+      return Answer.rejected(Outcome.NOT_LOGGED_IN, order.user() + " has changed meanwhile");
+    }
+    List<LogIn> others = AccessReader.logIns(rows, user.id());
+    others.sort(Comparator.comparingLong(LogIn::madeMillis).thenComparing(LogIn::secret));
+    int tooMany = others.size() + 1 - ChassisLimits.LOG_INS_MAX;
+    for (LogIn other : others) {
+      if (!other.countsFor(user, moment.logTimeMillis()) || tooMany > 0) {
+        rows.delete(Table.LOG_INS, Keys.logIn(user.id(), other.secret()));
+        tooMany--;
+      }
+    }
+    long now = moment.logTimeMillis();
+    LogIn made = new LogIn(order.secret(), user.version(), now, now, now + order.lifeMillis());
+    rows.put(Table.LOG_INS, Keys.logIn(user.id(), order.secret()), made.encode());
+    return Answer.done();
+  }
+
+  private Answer logOut(Operation.LogOut order) {
+    byte[] key = Keys.logIn(order.user(), order.secret());
+    if (rows.get(Table.LOG_INS, key) != null) {
+      rows.delete(Table.LOG_INS, key);
+    }
+    return Answer.done();
+  }
+
+  private Answer setPassword(Operation.SetPassword order) {
+    User user = acting(order.user(), order.version());
+    if (user == null) {
+      return Answer.rejected(Outcome.NOT_LOGGED_IN, order.user() + " has changed meanwhile");
+    }
+    store(user, user.withPassword(order.password()));
+    return Answer.done();
+  }
+
+  /** An account from before belongs to whom an administrator gives it: its name is no proof. */
+  private Answer signUp(Operation.SignUp order) {
+    if (!state.allowsSignUp()) {
+      return Answer.rejected(Outcome.PERMISSION_DENIED, "only administrators make users here");
+    }
+    if (AccessReader.isTaken(rows, order.user()) || machine.knows(order.user())) {
+      return Answer.rejected(
+          Outcome.USER_EXISTS, "the name " + order.user() + " is taken, or looks like one that is");
+    }
+    store(null, User.made(order.user(), Role.TRADER, order.password()));
+    return Answer.done();
+  }
+
+  private Answer put(Operation.PutUser order) {
+    User before = AccessReader.userLike(rows, order.user());
+    if (before != null && (order.isNew() || !before.id().equals(order.user()))) {
+      return Answer.rejected(Outcome.USER_EXISTS, "there is a user " + before.id());
+    }
+    if (before == null && !order.isNew()) {
+      return Answer.rejected(Outcome.UNKNOWN_USER, "there is no user " + order.user());
+    }
+    User base = before == null ? User.made(order.user(), Role.TRADER, "") : before;
+    User after =
+        base.with(
+            order.role() == null ? base.role() : order.role(),
+            order.isPremium() == null ? base.isPremium() : order.isPremium(),
+            order.isDisabled() == null ? base.isDisabled() : order.isDisabled());
+    if (before != null && before.isAdministrator() && isLastAdministrator(after)) {
+      return Answer.rejected(
+          Outcome.LAST_ADMINISTRATOR, "nobody but " + before.id() + " is an administrator");
+    }
+    store(before, after);
+    return Answer.done();
+  }
+
+  private boolean isLastAdministrator(User after) {
+    return !after.isAdministrator() && state.administrators() == 1;
+  }
+
+  private Answer setCode(Operation.SetCode order, Moment moment) {
+    User user = AccessReader.user(rows, order.user());
+    if (user == null) {
+      return Answer.rejected(Outcome.UNKNOWN_USER, "there is no user " + order.user());
+    }
+    store(user, user.withCode(order.code(), moment.logTimeMillis() + order.lifeMillis()));
+    return Answer.done();
+  }
+
+  private Answer setAccess(Operation.SetAccess order) {
+    if (order.isClosed() && state.administrators() == 0) {
+      return Answer.rejected(Outcome.LAST_ADMINISTRATOR, "there is no administrator yet");
+    }
+    setState(state.with(order.isClosed(), order.allowsSignUp()));
+    return Answer.done();
+  }
+
+  /** Makes an administrator, or makes one of a user, and closes the cluster at the same moment. */
+  private Answer close(Operation.Close order) {
+    User before = AccessReader.userLike(rows, order.user());
+    if (before != null && !before.id().equals(order.user())) {
+      return Answer.rejected(Outcome.USER_EXISTS, "there is a user " + before.id());
+    }
+    makeAdministrator(before, order.user(), order.password());
+    setState(state.with(true, state.allowsSignUp()));
+    return Answer.done();
+  }
+
+  private Answer recover(Operation.RecoverAccess order) {
+    makeAdministrator(AccessReader.userLike(rows, order.user()), order.user(), order.password());
+    return Answer.done();
+  }
+
+  private void makeAdministrator(User before, String id, String password) {
+    User base = before == null ? User.made(id, Role.ADMINISTRATOR, "") : before;
+    store(before, base.with(Role.ADMINISTRATOR, base.isPremium(), false).withPassword(password));
+  }
+
+  private void store(User before, User after) {
+    users.remove(after.id());
+    rows.put(Table.USERS, User.key(after.id()), after.encode());
+    if (before == null) {
+      rows.put(Table.USERS, User.likenessKey(after.id()), new byte[0]);
+    }
+    int more =
+        (after.isAdministrator() ? 1 : 0) - (before != null && before.isAdministrator() ? 1 : 0);
+    if (more != 0) {
+      setState(state.withAdministrators(state.administrators() + more));
+    }
+  }
+
+  private void setState(AccessState changed) {
+    state = changed;
+    rows.put(Table.META, Keys.ACCESS, changed.encode());
+  }
+}

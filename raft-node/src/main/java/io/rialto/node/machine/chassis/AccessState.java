@@ -1,0 +1,38 @@
+package io.rialto.node.machine.chassis;
+
+/**
+ * Whether the cluster is closed: to everybody without a log-in.
+ *
+ * @param allowsSignUp whether anybody may make a trader
+ * @param administrators users who are, and may log in
+ */
+public record AccessState(boolean isClosed, boolean allowsSignUp, long administrators) {
+
+  static final AccessState OPEN = new AccessState(false, false, 0);
+
+  static AccessState decode(byte[] row) {
+    if (row == null) {
+      return OPEN;
+    }
+    RowDecoder value = new RowDecoder(row);
+    AccessState state = new AccessState(value.byte1() != 0, value.byte1() != 0, value.number());
+    value.end();
+    return state;
+  }
+
+  byte[] encode() {
+    return new RowEncoder()
+        .byte1(isClosed ? 1 : 0)
+        .byte1(allowsSignUp ? 1 : 0)
+        .number(administrators)
+        .toBytes();
+  }
+
+  AccessState with(boolean closed, boolean signUp) {
+    return new AccessState(closed, signUp, administrators);
+  }
+
+  AccessState withAdministrators(long count) {
+    return new AccessState(isClosed, allowsSignUp, count);
+  }
+}

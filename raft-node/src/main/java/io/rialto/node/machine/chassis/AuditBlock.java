@@ -1,0 +1,72 @@
+package io.rialto.node.machine.chassis;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * One entry's audit events: a value of the AUDIT table. It begins with its format version, then
+ * what its events share. An event is its type, its user's place in the list, its transaction
+ * number, and whatever its machine writes behind them.
+ *
+ * @param users in the order of their first event
+ * @param count how many events there are
+ * @param events stands before the first one; they can be read once
+ */
+public record AuditBlock(
+    long logTimeMillis, String server, List<String> users, long count, RowDecoder events) {
+  private static final int FORMAT_VERSION = 1;
+
+  /** Throws {@link IllegalStateException} on a damaged block. */
+  public static AuditBlock open(byte[] row) {
+    RowDecoder decoder = new RowDecoder(row);
+    int version = decoder.byte1();
+    if (version != FORMAT_VERSION) {
+      throw new IllegalStateException("an audit block of unknown format " + version);
+    }
+    long logTimeMillis = decoder.number();
+    String server = decoder.text();
+    List<String> users = new ArrayList<>();
+    for (long left = decoder.number(); left > 0; left--) {
+      users.add(decoder.text());
+    }
+    return new AuditBlock(logTimeMillis, server, users, decoder.number(), decoder);
+  }
+
+  /** Writes the block of one entry's events while they happen. */
+  public static final class Writer {
+    private final Map<String, Integer> places = new LinkedHashMap<>();
+    private final RowEncoder events = new RowEncoder();
+    private int count;
+
+    /** From 0. Whoever asks writes an event, for the block names the user from now on. */
+    public int placeOf(String user) {
+      Integer known = places.putIfAbsent(user, places.size());
+      return known == null ? places.size() - 1 : known;
+    }
+
+    /** Begins an event; returns where its fields go. */
+    public RowEncoder begin(int type, int placeOfUser, long number) {
+      count++;
+      return events.byte1(type).number(placeOfUser).number(number);
+    }
+
+    boolean isEmpty() {
+      return count == 0;
+    }
+
+    Set<String> users() {
+      return places.keySet();
+    }
+
+    byte[] toBytes(Moment moment) {
+      RowEncoder block = new RowEncoder();
+      block.byte1(FORMAT_VERSION).number(moment.logTimeMillis()).text(moment.server());
+      block.number(places.size());
+      places.keySet().forEach(block::text);
+      return block.number(count).append(events).toBytes();
+    }
+  }
+}

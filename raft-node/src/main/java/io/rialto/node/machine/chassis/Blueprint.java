@@ -1,0 +1,23 @@
+package io.rialto.node.machine.chassis;
+
+import java.util.function.Consumer;
+
+/** Makes a machine whenever a state is opened: at the start, and after a snapshot has come in. */
+public interface Blueprint {
+
+  /** Its name, and the newest version of its rows that it can write. */
+  MachineMark mark();
+
+  ChassisLimits chassisLimits();
+
+  /** How its replies are kept for duplicates. */
+  Body.Form bodyForm();
+
+  /** One that goes on from these rows, and writes its changes there. */
+  Machine build(Rows rows, Numbering numbering);
+
+  /** Converts rows that are too old to be opened, a batch at a time; returns whether they were. */
+  default boolean convert(StateReader reader, Consumer<Changes> writer) {
+    return false;
+  }
+}

@@ -1,0 +1,213 @@
+package io.rialto.node.machine.chassis;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The replicated state machine: a {@link Machine}, and all that every one needs. One thread at a
+ * time.
+ *
+ * <p>An entry goes through in this order: log time moves on; what that ends, ends; facts come in;
+ * operations are applied. Then the entry is closed: audit events become rows, and the hash chain
+ * takes all changed rows in.
+ *
+ * <p>Anything that no entry can rightly lead to throws {@link IllegalStateException}. The chassis
+ * is of no use after that: the caller halts.
+ */
+public final class Chassis {
+
+  /** The newest form of rows that this version can write. */
+  public static final int NEWEST_FORM = Rows.FIFTH_FORM;
+
+  private final Rows rows;
+  private final Machine machine;
+  private final MachineMark newestMark;
+  private final Numbering numbering;
+  private final SessionTable sessions;
+  private final RequestTable requests;
+  private final AccessRules access;
+  private final OperationDesk desk;
+  private final AuditIndex auditIndex;
+  private final HashChain hashes = new HashChain();
+  private AppliedMark applied;
+  private MachineMark mark;
+  private long clusterLife;
+
+  /**
+   * Starts from what {@code reader} holds; later reads through it must see every applied entry's
+   * changes.
+   *
+   * @throws OtherMachineException if the rows are not for this machine
+   */
+  public Chassis(StateReader reader, Blueprint blueprint) {
+    applied = AppliedMark.read(reader);
+    checkFormat(reader);
+    mark = MachineMark.in(reader);
+    newestMark = blueprint.mark();
+    if (applied.index() > 0) {
+      newestMark.requireFitFor(mark);
+    }
+    ChassisLimits limits = blueprint.chassisLimits();
+    rows = new Rows(reader);
+    clusterLife = ClusterLife.idIn(rows);
+    numbering = new Numbering(rows);
+    sessions = new SessionTable(rows, limits.sessionsMax());
+    requests = new RequestTable(rows, limits.requestsMax());
+    machine = blueprint.build(rows, numbering);
+    access = new AccessRules(rows, machine);
+    desk =
+        new OperationDesk(
+            machine, blueprint.bodyForm(), numbering, sessions, requests, access, limits);
+    auditIndex = new AuditIndex(rows);
+  }
+
+  /**
+   * Applies one entry. The caller writes the changes before it applies the next.
+   *
+   * @param withBodies whether to make what commands see that only look (for the node that answers);
+   *     no part of the state
+   */
+  public EntryResult apply(Entry entry, boolean withBodies) {
+    Moment moment = momentOf(entry);
+    MachineMark next = entry.machine() == null ? mark : entry.machine();
+    newestMark.requireFitFor(next);
+    Step step = new Step(moment, next.version(), new AuditBlock.Writer());
+    begin(entry.life(), step);
+    become(next, step);
+    numbering.beginEntry(entry);
+    machine.timePassed(step);
+    requests.endOld(moment);
+    sessions.endUnused(moment);
+    List<? extends Fact> acceptedFacts = machine.takeFacts(entry);
+    List<Result> results = applyOperations(entry, moment, withBodies);
+    machine.endEntry();
+    sessions.endEntry(moment);
+    access.endEntry(moment);
+    writeAudit(step.audit(), moment);
+    Changes changes = close(moment);
+    return new EntryResult(
+        applied.index(),
+        applied.term(),
+        applied.logTimeMillis(),
+        applied.hash(),
+        results,
+        acceptedFacts,
+        clusterLife,
+        mark.version(),
+        machine.isMoreDue(),
+        changes);
+  }
+
+  /** What it carries. */
+  public Machine machine() {
+    return machine;
+  }
+
+  /** What the machine can write, if the rows do not have that yet: for an entry to name. */
+  public Optional<MachineMark> newerMark() {
+    return newestMark.equals(mark) ? Optional.empty() : Optional.of(newestMark);
+  }
+
+  /** Where the machine stands. */
+  public AppliedMark applied() {
+    return applied;
+  }
+
+  /**
+   * Tells this life of the cluster from others; 0 while the rows have the fourth form, and before
+   * the first entry.
+   */
+  public long clusterLife() {
+    return clusterLife;
+  }
+
+  /** How many sessions are open. */
+  public int openSessions() {
+    return sessions.count();
+  }
+
+  /** The form of the rows: 4 or 5. */
+  public int rowForm() {
+    return rows.haveFifthForm() ? Rows.FIFTH_FORM : Rows.FOURTH_FORM;
+  }
+
+  /** Log time never runs back; the very first entry takes its stamp as it is. */
+  private Moment momentOf(Entry entry) {
+    if (entry.index() <= applied.index() || entry.term() < applied.term()) {
+      throw new IllegalStateException(
+          "entry " + entry.index() + " of term " + entry.term() + " cannot follow " + applied);
+    }
+    long now =
+        applied.index() == 0
+            ? entry.stampMillis()
+            : Math.max(applied.logTimeMillis(), entry.stampMillis());
+    return new Moment(entry.index(), entry.term(), now, entry.server());
+  }
+
+  /**
+   * The first entry says which form the rows get; a life that begins later brings those of the
+   * fourth into the fifth, as they are written.
+   */
+  private void begin(ClusterLife life, Step step) {
+    if (life != null) {
+      boolean hasEarlierRows = applied.index() > 0 && !rows.haveFifthForm();
+      rows.have(Rows.FIFTH_FORM);
+      clusterLife = life.id();
+      rows.put(Table.META, Keys.LIFE, new RowEncoder().number(clusterLife).toBytes());
+      sessions.begin(life);
+      if (hasEarlierRows) {
+        machine.upgrade(step, Rows.FOURTH_FORM);
+      }
+    } else if (applied.index() == 0) {
+      rows.have(Rows.FOURTH_FORM);
+    }
+  }
+
+  private void become(MachineMark next, Step step) {
+    if (!next.equals(mark)) {
+      int from = applied.index() == 0 ? 0 : mark.version();
+      mark = next;
+      rows.put(Table.META, Keys.MACHINE, mark.encode());
+      machine.upgrade(step, from);
+    }
+  }
+
+  private List<Result> applyOperations(Entry entry, Moment moment, boolean withBodies) {
+    Function<String, Body> bodies = withBodies ? machine::show : null;
+    List<Result> results = new ArrayList<>(entry.operations().size());
+    int place = 1;
+    for (Operation operation : entry.operations()) {
+      results.add(desk.apply(operation, place, moment, bodies));
+      place++;
+    }
+    return results;
+  }
+
+  private void writeAudit(AuditBlock.Writer block, Moment moment) {
+    if (!block.isEmpty()) {
+      rows.put(Table.AUDIT, Keys.audit(moment.index()), block.toBytes(moment));
+      auditIndex.add(moment.index(), block.users());
+    }
+  }
+
+  /** The mark holds the hash, so it is the one row that the hash leaves out. */
+  private Changes close(Moment moment) {
+    List<Rows.Row> changed = rows.take();
+    byte[] hash = hashes.next(applied.hash(), moment.index(), moment.logTimeMillis(), changed);
+    applied = new AppliedMark(moment.index(), moment.term(), moment.logTimeMillis(), hash);
+    changed.add(new Rows.Row(Table.META, Keys.APPLIED, applied.encode()));
+    return new RowChanges(changed);
+  }
+
+  private void checkFormat(StateReader reader) {
+    long form = Rows.formOf(reader);
+    boolean known =
+        applied.index() == 0 ? form == 0 : form >= Rows.FOURTH_FORM && form <= Rows.FIFTH_FORM;
+    if (!known) {
+      throw new IllegalStateException(
+          "rows of form " + form + ", this machine knows " + NEWEST_FORM);
+    }
+  }
+}

@@ -1,0 +1,4 @@
+package io.rialto.node.machine.chassis;
+
+/** Something from outside that the leader has put into an entry, for the machine alone to read. */
+public interface Fact {}

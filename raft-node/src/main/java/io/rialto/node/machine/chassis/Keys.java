@@ -1,0 +1,93 @@
+package io.rialto.node.machine.chassis;
+
+/**
+ * The keys of all single rows, and of the chassis' tables. A user's rows stand together: user, a
+ * zero byte (which no user id contains), then what tells the rows apart, in the order in which they
+ * are read.
+ */
+public final class Keys {
+  public static final byte[] APPLIED = {1};
+  public static final byte[] FORMAT = {2};
+  public static final byte[] RUNNING_NUMBER = {3};
+  public static final byte[] NEXT_SESSION = {4};
+  public static final byte[] AUDIT_INDEXED = {5};
+
+  /** How far an upgrade to the second form has come. */
+  public static final byte[] UPGRADE_TO_SECOND = {6};
+
+  /** How far an upgrade of accounts and sessions to the third form, or a later one, has come. */
+  public static final byte[] UPGRADE = {7};
+
+  /** Which life of the cluster this is; since the fifth form. */
+  public static final byte[] LIFE = {8};
+
+  /** The last user from before the fifth form who has been given a slot; gone when all have. */
+  public static final byte[] SLOTTED = {9};
+
+  /** Whether the cluster is closed, who may sign up, and how many administrators there are. */
+  public static final byte[] ACCESS = {10};
+
+  /** Whose rows these are, and of which version: {@link MachineMark}. */
+  public static final byte[] MACHINE = {11};
+
+  private static final int REQUEST_BY_ID = 1;
+  private static final int REQUEST_BY_TIME = 2;
+
+  private Keys() {}
+
+  /** Where a user's rows begin in the tables whose keys start with the user. */
+  public static byte[] userStart(String user) {
+    return new RowEncoder().rawText(user).byte1(0).toBytes();
+  }
+
+  /** Where they end, exclusive. */
+  public static byte[] userEnd(String user) {
+    return new RowEncoder().rawText(user).byte1(1).toBytes();
+  }
+
+  public static byte[] logIn(String user, String secret) {
+    return new RowEncoder().rawText(user).byte1(0).rawText(secret).toBytes();
+  }
+
+  public static byte[] session(long session) {
+    return new RowEncoder().fixed8(session).toBytes();
+  }
+
+  /** The replies that the entry with this log index recorded for a session. */
+  public static byte[] replies(long session, long index) {
+    return new RowEncoder().fixed8(session).fixed8(index).toBytes();
+  }
+
+  public static byte[] request(String requestId) {
+    return new RowEncoder().byte1(REQUEST_BY_ID).rawText(requestId).toBytes();
+  }
+
+  /** The second key of a request, by which it is found when its time is over. */
+  public static byte[] requestTime(long recordedAtMillis, long index, int place) {
+    return new RowEncoder()
+        .byte1(REQUEST_BY_TIME)
+        .fixed8(recordedAtMillis)
+        .fixed8(index)
+        .fixed4(place)
+        .toBytes();
+  }
+
+  /** Where the requests by time begin. */
+  public static byte[] requestTimeStart() {
+    return new byte[] {REQUEST_BY_TIME};
+  }
+
+  /** The time within such a key. */
+  public static long requestTimeOf(byte[] key) {
+    return new RowDecoder(key, 1).fixed8();
+  }
+
+  public static byte[] audit(long index) {
+    return new RowEncoder().fixed8(index).toBytes();
+  }
+
+  /** The row of a bucket of users for the stretch of entries that ended with this log index. */
+  public static byte[] auditIndex(int bucket, long lastIndex) {
+    return new RowEncoder().fixed4(bucket).fixed8(lastIndex).toBytes();
+  }
+}

@@ -1,0 +1,52 @@
+package io.rialto.node.machine.chassis;
+
+import java.util.List;
+
+/**
+ * The rules that a {@link Chassis} carries: commands in, answers and changed rows out. For each
+ * entry the methods are called in the order in which they stand here, by one thread. What one
+ * throws halts the node.
+ */
+public interface Machine {
+
+  /**
+   * From this entry on the rows have a later form or version than {@code from}; 0 if none so far.
+   */
+  void upgrade(Step step, int from);
+
+  /** An entry begins: ends what is due by its log time. */
+  void timePassed(Step step);
+
+  /** Takes the entry's facts in; returns those that are in force now. */
+  default List<? extends Fact> takeFacts(Entry entry) {
+    return List.of();
+  }
+
+  /** A command has its turn; it may turn out to have its answer already. */
+  default void comesNext(MachineCommand command) {}
+
+  /**
+   * Executes a command: once, however often it was sent.
+   *
+   * @param caller who sent it; empty for whoever may do this for everyone
+   * @param number its transaction number
+   * @param place in the entry, from 1
+   */
+  Answer execute(MachineCommand command, String caller, long number, int place);
+
+  /** What a user's command sees that {@link MachineCommand#onlyLooks}; changes nothing. */
+  default Body show(String user) {
+    return Body.NONE;
+  }
+
+  /** Whether something may belong to this name, so that nobody can sign up with it. */
+  boolean knows(String user);
+
+  /** Writes the rows that were changed in memory alone. */
+  default void endEntry() {}
+
+  /** Whether something was left for the next entry, which then comes at once. */
+  default boolean isMoreDue() {
+    return false;
+  }
+}

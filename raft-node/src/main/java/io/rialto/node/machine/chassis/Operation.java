@@ -1,0 +1,154 @@
+package io.rialto.node.machine.chassis;
+
+/** What one place of a log entry asks for. */
+public sealed interface Operation {
+
+  /**
+   * A command within a session: applied exactly once. {@code predecessor} is 0 for a user's first.
+   */
+  record SessionCommand(
+      long session,
+      long sequence,
+      long lowestUnanswered,
+      long predecessor,
+      String caller,
+      MachineCommand command)
+      implements Operation {}
+
+  /** A command outside any session. An empty request id: not protected against being sent twice. */
+  record RequestCommand(String requestId, String caller, MachineCommand command)
+      implements Operation {}
+
+  /** Opens a session; its id is given by the machine. */
+  record OpenSession() implements Operation {}
+
+  /** Settles a sequence: answers with its result, or marks it as never to be applied. */
+  record Resolve(long session, long sequence, long lowestUnanswered) implements Operation {}
+
+  /** Ends a session that its client needs no more; only since the fifth form of rows. */
+  record EndSession(long session) implements Operation {}
+
+  /**
+   * An operation of somebody who is logged in, to be refused if the user has changed since.
+   *
+   * @param version of the user, as the node saw it that took the operation
+   */
+  record ByUser(String user, long version, Operation operation) implements Operation {}
+
+  /** Changes users, log-ins, or who may come in; only since the fifth form of rows. */
+  sealed interface AccessOrder extends Operation {
+
+    /** Whom it concerns; empty for all. */
+    String user();
+
+    /** What it is called where such changes are listed. */
+    AccessEvent.Kind kind();
+  }
+
+  /** What users do for themselves, without a log-in or before they have one. */
+  sealed interface OwnOrder extends AccessOrder {}
+
+  /**
+   * Somebody has shown a password or a certificate.
+   *
+   * @param secret the SHA-256 of the log-in's secret, in hex
+   */
+  record LogIn(String user, long version, String secret, long lifeMillis) implements OwnOrder {
+    @Override
+    public AccessEvent.Kind kind() {
+      return AccessEvent.Kind.LOG_IN;
+    }
+  }
+
+  /** Whoever has the secret needs it no more. */
+  record LogOut(String user, String secret) implements OwnOrder {
+    @Override
+    public AccessEvent.Kind kind() {
+      return AccessEvent.Kind.LOG_OUT;
+    }
+  }
+
+  /** The user, of a version that was seen, has shown the old password or a code. */
+  record SetPassword(String user, long version, String password) implements OwnOrder {
+    @Override
+    public AccessEvent.Kind kind() {
+      return AccessEvent.Kind.PASSWORD;
+    }
+  }
+
+  /** Somebody makes a trader. */
+  record SignUp(String user, String password) implements OwnOrder {
+    @Override
+    public AccessEvent.Kind kind() {
+      return AccessEvent.Kind.SIGN_UP;
+    }
+  }
+
+  /**
+   * Makes a user without a password, or changes one.
+   *
+   * @param role null: a trader, or as it was
+   * @param isPremium null: free, or as it was
+   * @param isDisabled null: no, or as it was
+   */
+  record PutUser(String user, boolean isNew, Role role, Boolean isPremium, Boolean isDisabled)
+      implements AccessOrder {
+    @Override
+    public AccessEvent.Kind kind() {
+      return AccessEvent.Kind.USER;
+    }
+  }
+
+  /**
+   * Gives a user a code to set a password with.
+   *
+   * @param code its SHA-256, in hex
+   */
+  record SetCode(String user, String code, long lifeMillis) implements AccessOrder {
+    @Override
+    public AccessEvent.Kind kind() {
+      return AccessEvent.Kind.CODE;
+    }
+  }
+
+  record SetAccess(boolean isClosed, boolean allowsSignUp) implements AccessOrder {
+    @Override
+    public String user() {
+      return "";
+    }
+
+    @Override
+    public AccessEvent.Kind kind() {
+      return AccessEvent.Kind.ACCESS;
+    }
+  }
+
+  /** Closes the cluster, with an administrator who can come in. */
+  record Close(String user, String password) implements AccessOrder {
+    @Override
+    public AccessEvent.Kind kind() {
+      return AccessEvent.Kind.ACCESS;
+    }
+  }
+
+  /** Whoever can start a node makes an administrator who can come in; no caller can ask for it. */
+  record RecoverAccess(String user, String password) implements AccessOrder {
+    @Override
+    public AccessEvent.Kind kind() {
+      return AccessEvent.Kind.RECOVERY;
+    }
+  }
+
+  /** What a leader has noticed about log-ins; no caller can ask for it. */
+  sealed interface AccessNote extends Operation {}
+
+  /** A log-in that counts was used, for the first time in a while. */
+  record LogInUsed(String user, String secret) implements AccessNote {}
+
+  /**
+   * Log-ins were refused.
+   *
+   * @param user empty for names that no user has
+   */
+  record LogInsRefused(String user, long count) implements AccessNote {}
+}

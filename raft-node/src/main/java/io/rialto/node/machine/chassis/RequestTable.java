@@ -1,0 +1,89 @@
+package io.rialto.node.machine.chassis;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Replies to commands outside sessions, kept 10 minutes of log time by request id. Two rows each:
+ * by id for duplicates, by time for the end. In memory there is only their count and the time of
+ * the oldest.
+ */
+final class RequestTable {
+  private final Rows rows;
+  private final int requestsMax;
+  private int count;
+  private long oldestMillis = Long.MAX_VALUE;
+
+  RequestTable(Rows rows, int requestsMax) {
+    this.rows = rows;
+    this.requestsMax = requestsMax;
+    rows.scan(
+        Table.REQUESTS,
+        Keys.requestTimeStart(),
+        null,
+        (key, value) -> {
+          if (count == 0) {
+            oldestMillis = Keys.requestTimeOf(key);
+          }
+          count++;
+          return true;
+        });
+  }
+
+  boolean isFull() {
+    return count >= requestsMax;
+  }
+
+  /** What the request has come to, or null if nothing is recorded. */
+  byte[] recorded(String requestId) {
+    return rows.get(Table.REQUESTS, Keys.request(requestId));
+  }
+
+  /**
+   * Records what a request has come to. Since the fifth form, its second row says whose it is:
+   * whoever moves a user takes it along.
+   */
+  void record(String requestId, String user, Moment moment, int place, RowEncoder reply) {
+    RowEncoder named = new RowEncoder().rawText(requestId);
+    if (rows.haveFifthForm()) {
+      named.byte1(0).rawText(user);
+    }
+    rows.put(Table.REQUESTS, Keys.request(requestId), reply.toBytes());
+    rows.put(
+        Table.REQUESTS,
+        Keys.requestTime(moment.logTimeMillis(), moment.index(), place),
+        named.toBytes());
+    count++;
+    oldestMillis = Math.min(oldestMillis, moment.logTimeMillis());
+  }
+
+  /** Forgets the requests whose time is over. */
+  void endOld(Moment moment) {
+    if (count == 0 || !moment.isPast(oldestMillis, ChassisLimits.REQUEST_LIFE_MILLIS)) {
+      return;
+    }
+    List<byte[]> over = new ArrayList<>();
+    oldestMillis = Long.MAX_VALUE;
+    rows.scan(
+        Table.REQUESTS,
+        Keys.requestTimeStart(),
+        null,
+        (key, value) -> {
+          long time = Keys.requestTimeOf(key);
+          if (!moment.isPast(time, ChassisLimits.REQUEST_LIFE_MILLIS)) {
+            oldestMillis = time;
+            return false;
+          }
+          over.add(key.clone());
+          return true;
+        });
+    over.forEach(this::forget);
+  }
+
+  private void forget(byte[] timeKey) {
+    String requestId = new RowDecoder(rows.get(Table.REQUESTS, timeKey)).textToZero();
+    rows.delete(Table.REQUESTS, timeKey);
+    rows.delete(Table.REQUESTS, Keys.request(requestId));
+    count--;
+  }
+}

@@ -1,0 +1,158 @@
+package io.rialto.node.machine.trading;
+
+import io.rialto.node.machine.chassis.AuditBlock;
+import io.rialto.node.machine.chassis.Moment;
+import io.rialto.node.machine.chassis.RowDecoder;
+import io.rialto.node.machine.chassis.RowEncoder;
+import io.rialto.node.machine.chassis.Step;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The stored form of trading's events in an {@link AuditBlock}. */
+public final class AuditBlocks {
+
+  private static final int USER_COMMAND = 1;
+  private static final int QUOTE_SERVER = 2;
+  private static final int CASH_ADDED = 3;
+  private static final int CASH_REMOVED = 4;
+  private static final int SYSTEM_EVENT = 5;
+  private static final int ERROR_EVENT = 6;
+
+  private AuditBlocks() {}
+
+  /**
+   * What a block tells at its beginning.
+   *
+   * @param users of all its events, each once
+   * @param quotes those that came into force: they did so before any command of the entry
+   */
+  record Opening(List<String> users, List<AuditEvent.QuoteServer> quotes) {}
+
+  static Opening opening(AuditBlock block) {
+    List<AuditEvent.QuoteServer> quotes = new ArrayList<>();
+    for (long count = block.count(); count > 0; count--) {
+      AuditEvent event = decodeEvent(block);
+      if (event instanceof AuditEvent.QuoteServer quote) {
+        quotes.add(quote);
+      } else if (event instanceof AuditEvent.UserCommand) {
+        break;
+      }
+    }
+    return new Opening(block.users(), quotes);
+  }
+
+  /**
+   * The events of a block, in log order. Throws {@link IllegalStateException} on a damaged block.
+   */
+  public static List<AuditEvent> decode(AuditBlock block) {
+    List<AuditEvent> events = new ArrayList<>();
+    for (long count = block.count(); count > 0; count--) {
+      events.add(decodeEvent(block));
+    }
+    block.events().end();
+    return events;
+  }
+
+  private static AuditEvent decodeEvent(AuditBlock block) {
+    RowDecoder decoder = block.events();
+    long time = block.logTimeMillis();
+    String server = block.server();
+    int type = decoder.byte1();
+    String user = block.users().get((int) decoder.number());
+    long number = decoder.number();
+    return switch (type) {
+      case USER_COMMAND -> decodeCommand(decoder, time, server, number, user);
+      case QUOTE_SERVER -> decodeQuote(decoder, number, user);
+      case CASH_ADDED ->
+          new AuditEvent.AccountTransaction(time, server, number, true, user, decoder.number());
+      case CASH_REMOVED ->
+          new AuditEvent.AccountTransaction(time, server, number, false, user, decoder.number());
+      case SYSTEM_EVENT ->
+          new AuditEvent.SystemEvent(
+              time,
+              server,
+              number,
+              CommandKind.of(decoder.byte1()),
+              user,
+              decoder.text(),
+              decoder.number());
+      case ERROR_EVENT -> decodeError(decoder, time, server, number, user);
+      default -> throw new IllegalStateException("an audit event of unknown type " + type);
+    };
+  }
+
+  private static AuditEvent decodeCommand(
+      RowDecoder decoder, long time, String server, long number, String user) {
+    CommandKind kind = CommandKind.of(decoder.byte1());
+    return new AuditEvent.UserCommand(
+        time, server, number, kind, user, decoder.text(), decoder.text(), decoder.number());
+  }
+
+  private static AuditEvent decodeQuote(RowDecoder decoder, long number, String user) {
+    long time = decoder.number();
+    String proxyName = decoder.text();
+    long priceCents = decoder.number();
+    String symbol = decoder.text();
+    return new AuditEvent.QuoteServer(
+        time, proxyName, number, priceCents, symbol, user, decoder.number(), decoder.text());
+  }
+
+  private static AuditEvent decodeError(
+      RowDecoder decoder, long time, String server, long number, String user) {
+    CommandKind kind = CommandKind.of(decoder.byte1());
+    String symbol = decoder.text();
+    String filename = decoder.text();
+    long cents = decoder.number();
+    return new AuditEvent.ErrorEvent(
+        time, server, number, kind, user, symbol, filename, cents, decoder.text());
+  }
+
+  /** Writes the block of one entry's events while they happen. */
+  static final class Writer {
+    private final Moment moment;
+    private final AuditBlock.Writer block;
+    private final List<AuditedUser> users = new ArrayList<>();
+
+    Writer(Step step) {
+      this.moment = step.moment();
+      this.block = step.audit();
+    }
+
+    /** The user of events; whoever asks writes one, for the block names the user from now on. */
+    AuditedUser user(String name) {
+      int place = block.placeOf(name);
+      if (place == users.size()) {
+        users.add(new AuditedUser(moment.index(), place));
+      }
+      return users.get(place);
+    }
+
+    void command(long number, AuditedUser user, Command command) {
+      RowEncoder events = block.begin(USER_COMMAND, user.place(), number);
+      events.byte1(command.kind().number()).text(command.symbol());
+      events.text(command.filename()).number(command.amountCents());
+    }
+
+    void rejected(long number, AuditedUser user, Command command, String message) {
+      RowEncoder events = block.begin(ERROR_EVENT, user.place(), number);
+      events.byte1(command.kind().number()).text(command.symbol()).text(command.filename());
+      events.number(command.amountCents()).text(message);
+    }
+
+    void quote(long number, AuditedUser user, Quote quote, long timeMillis) {
+      RowEncoder events = block.begin(QUOTE_SERVER, user.place(), number);
+      events.number(timeMillis).text(quote.proxyName()).number(quote.priceCents());
+      events.text(quote.symbol()).number(quote.quoteServerTimeMillis()).text(quote.cryptokey());
+    }
+
+    void cash(long number, boolean added, AuditedUser user, long cents) {
+      RowEncoder events = block.begin(added ? CASH_ADDED : CASH_REMOVED, user.place(), number);
+      events.number(cents);
+    }
+
+    void system(long number, AuditedUser user, CommandKind kind, String symbol, long cents) {
+      RowEncoder events = block.begin(SYSTEM_EVENT, user.place(), number);
+      events.byte1(kind.number()).text(symbol).number(cents);
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package io.rialto.node.machine.trading;
+
+import io.rialto.node.machine.chassis.Answer;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.Machine;
+import io.rialto.node.machine.chassis.MachineCommand;
+import io.rialto.node.machine.chassis.Numbering;
+import io.rialto.node.machine.chassis.Rows;
+import io.rialto.node.machine.chassis.Step;
+import io.rialto.node.machine.chassis.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Trading on the chassis. An entry goes through in the trading rules' order: pending orders end
+ * whose time is over; quotes come in, each with its firings; commands are executed; conservation is
+ * checked.
+ */
+public final class TradingMachine implements Machine {
+  private final Rows rows;
+  private final UserSlots slots;
+  private final Accounts accounts;
+  private final TriggerBook triggers;
+  private final QuoteBoard quotes;
+  private final Settlement settlement;
+  private final QuoteIntake quoteIntake;
+  private final TradingRules rules;
+  private Trail trail;
+
+  TradingMachine(Rows rows, Numbering numbering, MachineLimits limits) {
+    this.rows = rows;
+    slots = new UserSlots(rows);
+    accounts =
+        new Accounts(rows, slots, limits.cachedAccountsMax(), limits.packedAccountsBytesMax());
+    triggers = new TriggerBook(rows);
+    quotes = new QuoteBoard(rows);
+    PendingRules pending = new PendingRules(accounts, quotes, new ExpiryQueue(rows));
+    StandingRules standing = new StandingRules(accounts, quotes, triggers);
+    settlement =
+        new Settlement(accounts, pending, standing, new Rounds(rows), limits.settledPerEntryMax());
+    quoteIntake = new QuoteIntake(quotes, settlement, numbering);
+    rules = new TradingRules(accounts, quotes, pending, standing);
+  }
+
+  /** Users from before the fifth form have no slots. */
+  @Override
+  public void upgrade(Step step, int from) {
+    slots.begin();
+  }
+
+  @Override
+  public void timePassed(Step step) {
+    trail = new Trail(step);
+    slots.goOn();
+    settlement.beginEntry(trail);
+  }
+
+  @Override
+  public List<AcceptedQuote> takeFacts(Entry entry) {
+    return quoteIntake.take(entry, trail);
+  }
+
+  @Override
+  public void comesNext(MachineCommand command) {
+    settlement.settle(command.user(), trail);
+  }
+
+  @Override
+  public Answer execute(MachineCommand command, String caller, long number, int place) {
+    return rules.execute(new Execution((Command) command, number, place, trail), caller);
+  }
+
+  @Override
+  public Summary show(String user) {
+    return AccountReader.summary(settlement.anticipated(accounts.get(user), trail.moment()));
+  }
+
+  @Override
+  public boolean knows(String user) {
+    return rows.get(Table.ACCOUNTS, TradingKeys.account(user)) != null;
+  }
+
+  @Override
+  public void endEntry() {
+    settlement.endEntry();
+    accounts.endEntry(trail);
+  }
+
+  @Override
+  public boolean isMoreDue() {
+    return settlement.isMoreDue(trail.moment());
+  }
+
+  Map<String, Long> quoteTimes() {
+    return quotes.times();
+  }
+
+  List<ArmedSymbol> armedSymbols() {
+    List<ArmedSymbol> symbols = new ArrayList<>();
+    for (ArmedTrigger first : triggers.firsts()) {
+      symbols.add(new ArmedSymbol(first.symbol(), first.user(), first.number()));
+    }
+    return symbols;
+  }
+
+  /**
+   * A symbol that wants fresh quotes.
+   *
+   * @param user of the first trigger in firing order
+   * @param number of the SET_*_TRIGGER that armed it
+   */
+  public record ArmedSymbol(String symbol, String user, long number) {}
+}

@@ -1,0 +1,24 @@
+package io.rialto.node.plugged;
+
+import io.rialto.machine.plugin.MachineJar;
+import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.Trading;
+import picocli.CommandLine.Option;
+
+/** Which machine a program of the node works with. */
+public final class MachineOption {
+
+  @Option(
+      names = "--machine",
+      paramLabel = "JAR",
+      description = "The cluster's machine, if that is not trading: its jar, or bookstore.")
+  private String named;
+
+  /** Loads it; throws {@link IllegalArgumentException} with a message fit for users. */
+  public Blueprint blueprint() {
+    return named == null
+        ? new Trading(MachineLimits.ofHeap(Runtime.getRuntime().maxMemory()))
+        : new Plugged(MachineJar.load(named).service());
+  }
+}

@@ -1,0 +1,25 @@
+package io.rialto.node.plugged;
+
+/**
+ * Bounds of a machine that is plugged in. They decide what it answers, also to earlier entries of
+ * its log.
+ */
+final class PluggedLimits {
+
+  /** Characters in a key. */
+  static final int KEY_LENGTH_MAX = 256;
+
+  /** A row. */
+  static final int ROW_BYTES_MAX = 262_144;
+
+  /** The reply to a command, which is kept for duplicates. */
+  static final int REPLY_BYTES_MAX = 2_048;
+
+  /** So many characters of a rejection are kept. */
+  static final int REJECTION_LENGTH_MAX = 256;
+
+  /** The reply to a query. */
+  static final int QUERY_REPLY_BYTES_MAX = 1_048_576;
+
+  private PluggedLimits() {}
+}

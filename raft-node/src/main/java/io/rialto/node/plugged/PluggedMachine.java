@@ -1,0 +1,127 @@
+package io.rialto.node.plugged;
+
+import com.google.protobuf.Message;
+import io.rialto.machine.Context;
+import io.rialto.machine.Service;
+import io.rialto.machine.plugin.Contract;
+import io.rialto.node.machine.chassis.Answer;
+import io.rialto.node.machine.chassis.AuditReader;
+import io.rialto.node.machine.chassis.Machine;
+import io.rialto.node.machine.chassis.MachineCommand;
+import io.rialto.node.machine.chassis.Outcome;
+import io.rialto.node.machine.chassis.RowDecoder;
+import io.rialto.node.machine.chassis.RowEncoder;
+import io.rialto.node.machine.chassis.Rows;
+import io.rialto.node.machine.chassis.Step;
+import io.rialto.node.machine.chassis.Table;
+import io.rialto.proto.trading.MachineCall;
+import java.util.List;
+
+/** A service on the chassis. One thread. */
+final class PluggedMachine implements Machine {
+  private final Service service;
+  private final Contract contract;
+  private final Rows state;
+  private final PluggedRows rows;
+  private Step step;
+
+  PluggedMachine(Service service, Contract contract, Rows state) {
+    this.service = service;
+    this.contract = contract;
+    this.state = state;
+    this.rows = new PluggedRows(state);
+  }
+
+  @Override
+  public void upgrade(Step now, int from) {
+    step = now;
+    for (int version = from + 1; version <= step.version(); version++) {
+      service.upgrade(ownContext(version), rows);
+      keep(rows.take());
+    }
+  }
+
+  @Override
+  public void timePassed(Step now) {
+    step = now;
+    service.timePassed(ownContext(step.version()), rows);
+    keep(rows.take());
+  }
+
+  private Context ownContext(int version) {
+    return new Context(step.moment().logTimeMillis(), "", true, version);
+  }
+
+  @Override
+  public Answer execute(MachineCommand sent, String caller, long number, int place) {
+    PluggedCommand command = (PluggedCommand) sent;
+    Answer answer = decide(command, caller);
+    List<Rows.Row> changed = rows.take();
+    PluggedAudit.command(step, number, command, answer);
+    if (!answer.isRejected()) {
+      keep(changed);
+      noteFact(command.call());
+    }
+    return answer;
+  }
+
+  /** Whoever has sent a command. */
+  @Override
+  public boolean knows(String user) {
+    boolean[] found = {false};
+    AuditReader.ofUser(
+        state,
+        user,
+        step.moment().index(),
+        block -> {
+          found[0] = true;
+          return false;
+        });
+    return found[0];
+  }
+
+  /** A command that this node's jar cannot read halts it: the leader's could. */
+  private Answer decide(PluggedCommand command, String caller) {
+    MachineCall call = command.call();
+    if (!caller.isEmpty() && !caller.equals(command.user())) {
+      return Answer.rejected(
+          Outcome.PERMISSION_DENIED, caller + " may not act for " + command.user());
+    }
+    if (call.getSignedAtMillis() != 0 && call.getSignedAtMillis() <= newestFactMillis(call)) {
+      return Answer.rejected(
+          Outcome.RULE_FAILED, "this fact is no newer than that of " + newestFactMillis(call));
+    }
+    Contract.Method method = contract.command(call.getType());
+    Message request = method.parseRequest(call.getBody());
+    Context context =
+        new Context(
+            step.moment().logTimeMillis(), command.user(), caller.isEmpty(), step.version());
+    return Ruling.of(
+        method, PluggedLimits.REPLY_BYTES_MAX, rows, own -> service.execute(request, context, own));
+  }
+
+  private long newestFactMillis(MachineCall call) {
+    byte[] row = state.get(Table.FACTS, call.getTypeBytes().toByteArray());
+    return row == null ? 0 : new RowDecoder(row).number();
+  }
+
+  private void noteFact(MachineCall call) {
+    if (call.getSignedAtMillis() != 0) {
+      state.put(
+          Table.FACTS,
+          call.getTypeBytes().toByteArray(),
+          new RowEncoder().number(call.getSignedAtMillis()).toBytes());
+    }
+  }
+
+  private void keep(List<Rows.Row> changed) {
+    for (Rows.Row row : changed) {
+      if (row.value() == null) {
+        state.delete(row.table(), row.key());
+      } else {
+        state.put(row.table(), row.key(), row.value());
+      }
+      PluggedAudit.changed(step, row.key());
+    }
+  }
+}

@@ -1,0 +1,29 @@
+package io.rialto.node.plugged;
+
+import com.google.protobuf.ByteString;
+import io.rialto.node.machine.chassis.Body;
+import io.rialto.node.machine.chassis.RowDecoder;
+import io.rialto.node.machine.chassis.RowEncoder;
+
+/** A reply of a machine's own contract. */
+public record PluggedReply(ByteString bytes) implements Body {
+
+  static final Form FORM = new Stored();
+
+  /** Empty if the body is none of these. */
+  public static ByteString bytesOf(Body body) {
+    return body instanceof PluggedReply reply ? reply.bytes : ByteString.EMPTY;
+  }
+
+  private static final class Stored implements Form {
+    @Override
+    public void write(Body body, RowEncoder out) {
+      out.block(bytesOf(body).toByteArray());
+    }
+
+    @Override
+    public Body read(RowDecoder in) {
+      return new PluggedReply(ByteString.copyFrom(in.block()));
+    }
+  }
+}

@@ -1,0 +1,108 @@
+package io.rialto.node.plugged;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import io.rialto.machine.Messages;
+import io.rialto.machine.RowWriter;
+import io.rialto.node.machine.chassis.RowEncoder;
+import io.rialto.node.machine.chassis.Rows;
+import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.store.StoreException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+
+/**
+ * A service's own rows, for one call of it: its changes lie over the state until they are taken.
+ * One thread.
+ */
+public final class PluggedRows implements RowWriter {
+
+  /** No UTF-8 holds it, so it sorts behind all keys that begin with what stands before. */
+  private static final int BEHIND = 0xFF;
+
+  private final Rows rows;
+  private RuntimeException storeFailure;
+
+  public PluggedRows(StateReader state) {
+    this.rows = new Rows(state);
+  }
+
+  /** A row as it is stored. */
+  public Optional<ByteString> bytes(String key) {
+    byte[] stored = key.getBytes(StandardCharsets.UTF_8);
+    try {
+      return Optional.ofNullable(rows.get(Table.PLUGGED, stored)).map(ByteString::copyFrom);
+    } catch (StoreException e) {
+      throw remembered(e);
+    }
+  }
+
+  /** Visits rows as they are stored, until the visitor returns false. */
+  public void scanBytes(String prefix, BiPredicate<String, ByteString> visitor) {
+    RowEncoder from = new RowEncoder().rawText(prefix);
+    try {
+      rows.scan(
+          Table.PLUGGED,
+          from.toBytes(),
+          from.byte1(BEHIND).toBytes(),
+          (key, value) ->
+              visitor.test(new String(key, StandardCharsets.UTF_8), ByteString.copyFrom(value)));
+    } catch (StoreException e) {
+      throw remembered(e);
+    }
+  }
+
+  @Override
+  public <T> Optional<T> get(String key, Parser<T> parser) {
+    return bytes(key).map(row -> Messages.parse(parser, row));
+  }
+
+  @Override
+  public <T> void scan(String prefix, Parser<T> parser, BiPredicate<String, T> visitor) {
+    scanBytes(prefix, (key, row) -> visitor.test(key, Messages.parse(parser, row)));
+  }
+
+  @Override
+  public void put(String key, Message row) {
+    requireWithin(row.getSerializedSize(), PluggedLimits.ROW_BYTES_MAX, "bytes in a row");
+    rows.put(Table.PLUGGED, written(key), row.toByteArray());
+  }
+
+  @Override
+  public void delete(String key) {
+    rows.delete(Table.PLUGGED, written(key));
+  }
+
+  private static byte[] written(String key) {
+    requireWithin(key.length(), PluggedLimits.KEY_LENGTH_MAX, "characters in a key");
+    return key.getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static void requireWithin(int count, int most, String what) {
+    if (count > most) {
+      throw new IllegalArgumentException(count + " " + what + " are over the limit of " + most);
+    }
+  }
+
+  private StoreException remembered(StoreException failure) {
+    storeFailure = failure;
+    return failure;
+  }
+
+  /** Throws what the store has thrown: that has happened on this node alone. */
+  void requireSound() {
+    if (storeFailure != null) {
+      throw storeFailure;
+    }
+  }
+
+  /** What was changed, by key. */
+  List<Rows.Row> take() {
+    requireSound();
+    return rows.take();
+  }
+}

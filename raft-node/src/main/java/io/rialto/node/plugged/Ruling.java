@@ -1,0 +1,58 @@
+package io.rialto.node.plugged;
+
+import com.google.protobuf.Message;
+import io.rialto.machine.Rejection;
+import io.rialto.machine.plugin.Contract;
+import io.rialto.node.machine.chassis.Answer;
+import io.rialto.node.machine.chassis.Outcome;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes an answer of whatever a service does. A bug that one request runs into rejects that
+ * request: to halt on it would halt every node, at each start again. If it does not happen on all
+ * nodes alike, the hash chain tells.
+ */
+final class Ruling {
+  private static final Logger LOG = LoggerFactory.getLogger(Ruling.class);
+
+  /** A service at work on one request. */
+  interface Rule {
+    Message apply(PluggedRows rows) throws Rejection;
+  }
+
+  private Ruling() {}
+
+  /** Throws only what the store has thrown, whatever the service made of that. */
+  static Answer of(Contract.Method method, int replyBytesMax, PluggedRows rows, Rule rule) {
+    try {
+      return done(method, rule.apply(rows), replyBytesMax);
+    } catch (Rejection rejection) {
+      return rejected(rejection.getMessage());
+    } catch (RuntimeException bug) {
+      LOG.warn("the machine failed at {}", method.name(), bug);
+      // Its message depends on the JVM.
+      return rejected(
+          "the machine failed with " + bug.getClass().getName() + "; the node's log says where");
+    } finally {
+      rows.requireSound();
+    }
+  }
+
+  private static Answer done(Contract.Method method, Message reply, int bytesMax) {
+    if (!method.reply().getClass().isInstance(reply)) {
+      return rejected(
+          "the machine's reply is no " + method.reply().getDescriptorForType().getFullName());
+    }
+    return reply.getSerializedSize() > bytesMax
+        ? rejected(
+            "a reply of " + reply.getSerializedSize() + " bytes is over the limit of " + bytesMax)
+        : Answer.done(new PluggedReply(reply.toByteString()));
+  }
+
+  private static Answer rejected(String why) {
+    return Answer.rejected(
+        Outcome.RULE_FAILED,
+        why.substring(0, Math.min(why.length(), PluggedLimits.REJECTION_LENGTH_MAX)));
+  }
+}

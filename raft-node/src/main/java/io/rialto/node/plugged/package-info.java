@@ -1,0 +1,6 @@
+/**
+ * Puts a service out of somebody's jar on the chassis: reads its messages, gives it rows of its
+ * own, takes back what a rejected command wrote, and writes its audit log. It must know no
+ * connection and no engine, and nothing that it writes may differ between two nodes.
+ */
+package io.rialto.node.plugged;
