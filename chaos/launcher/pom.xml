@@ -81,6 +81,40 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <!-- Tests start hundreds of nodes: BuiltPrograms puts what makes that quick there. -->
+          <environmentVariables>
+            <RIALTO_ARCHIVES>${project.build.directory}/archives/of-tests</RIALTO_ARCHIVES>
+          </environmentVariables>
+        </configuration>
+        <!-- All containers together get the share of the processors that one other process gets: beside another
+             cluster their nodes starve. -->
+        <executions>
+          <execution>
+            <id>default</id>
+            <configuration>
+              <excludes>
+                <exclude>Container*IT</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>containers</id>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <skipITs>${skipContainerITs}</skipITs>
+              <includes>
+                <include>Container*IT</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
       </plugin>
       <plugin>

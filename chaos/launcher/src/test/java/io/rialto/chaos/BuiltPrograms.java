@@ -2,10 +2,15 @@ package io.rialto.chaos;
 
 import io.rialto.chaos.cluster.ClusterException;
 import io.rialto.chaos.cluster.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 
 /** The programs that the modules before this one have packaged. */
 public final class BuiltPrograms {
+
+  private static boolean arePrepared;
 
   private BuiltPrograms() {}
 
@@ -15,7 +20,23 @@ public final class BuiltPrograms {
   }
 
   public static Programs find() throws ClusterException {
+    prepareQuickStarts();
     return Programs.below(root());
+  }
+
+  /** They start as a user's do, from the launcher's archives: where the pom says that those are. */
+  private static synchronized void prepareQuickStarts() throws ClusterException {
+    String place = System.getenv("RIALTO_ARCHIVES");
+    if (place != null && !arePrepared) {
+      try {
+        Path link = Path.of(place + "." + ProcessHandle.current().pid());
+        Files.createSymbolicLink(link, LinkedCheckout.archivesOfThisJava());
+        Files.move(link, Path.of(place), StandardCopyOption.ATOMIC_MOVE);
+        arePrepared = true;
+      } catch (IOException | InterruptedException e) {
+        throw new ClusterException("no archives could be made", e);
+      }
+    }
   }
 
   /** Whether {@code .ci/run} has installed what faults need: then none may be missing. */

@@ -3,10 +3,15 @@ package io.rialto.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -18,7 +23,11 @@ final class LinkedCheckout {
 
   private static final int MINUTES_MAX = 5;
 
+  /** The launcher's class data archives, made once for all tests. */
+  private static final Path ARCHIVES = Path.of("target", "archives").toAbsolutePath();
+
   private final Path root;
+  private final Map<String, String> environment = new HashMap<>();
 
   /** How a program ended, and what it said. */
   record Ended(int exitCode, String words) {}
@@ -27,12 +36,30 @@ final class LinkedCheckout {
     this.root = root;
   }
 
-  static LinkedCheckout make() throws IOException {
+  static LinkedCheckout make() throws IOException, InterruptedException {
+    LinkedCheckout checkout = linked();
+    checkout.prepareQuickStarts();
+    return checkout;
+  }
+
+  /** The folder with the archives for the Java that runs the tests. */
+  static Path archivesOfThisJava() throws IOException, InterruptedException {
+    String home = System.getProperty("java.home");
+    LinkedCheckout checkout = linked();
+    checkout.environment.put("JAVA_HOME", home);
+    checkout.prepareQuickStarts();
+    return ARCHIVES.resolve(home.replace('/', '_') + "-" + System.getProperty("java.version"));
+  }
+
+  private static LinkedCheckout linked() throws IOException {
     Path built = BuiltPrograms.root();
     Path target = Files.createDirectories(Path.of("target")).toAbsolutePath();
     LinkedCheckout checkout = new LinkedCheckout(Files.createTempDirectory(target, "checkout-"));
     checkout.link(built, List.of("rialto", "chaos"));
-    Files.copy(built.resolve("rialto"), checkout.root.resolve("rialto"));
+    Files.copy(
+        built.resolve("rialto"),
+        checkout.root.resolve("rialto"),
+        StandardCopyOption.COPY_ATTRIBUTES);
     Files.createDirectories(checkout.root.resolve("chaos/scripts"));
     checkout.link(built.resolve("chaos"), List.of("scripts"));
     try (Stream<Path> scripts = Files.list(built.resolve("chaos/scripts"))) {
@@ -42,7 +69,20 @@ final class LinkedCheckout {
     }
     // Tests run what has been built, whatever the times of its files.
     Files.createFile(Files.createDirectory(checkout.root.resolve(".rialto")).resolve("built"));
+    Files.createSymbolicLink(checkout.path("archives"), Files.createDirectories(ARCHIVES));
     return checkout;
+  }
+
+  /** Has the launcher make its archives, unless another test has. */
+  private void prepareQuickStarts() throws IOException, InterruptedException {
+    synchronized (LinkedCheckout.class) {
+      try (FileChannel lock =
+          FileChannel.open(
+              ARCHIVES.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        lock.lock();
+        ok("rialto", "--version");
+      }
+    }
   }
 
   private void link(Path folder, List<String> but) throws IOException {
@@ -80,6 +120,7 @@ final class LinkedCheckout {
             .directory(root.toFile())
             .redirectErrorStream(true)
             .redirectOutput(said.toFile());
+    builder.environment().putAll(environment);
     builder.environment().put("HOME", root.toString());
     Process process = builder.start();
     boolean ended = process.waitFor(MINUTES_MAX, TimeUnit.MINUTES);
