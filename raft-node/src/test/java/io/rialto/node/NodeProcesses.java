@@ -122,7 +122,11 @@ final class NodeProcesses implements AutoCloseable {
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
-                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "@../jvm/common.flags",
+                "@../jvm/server.flags",
+                "@../jvm/compilers.flags",
+                "-XX:CompilerDirectivesFile=../jvm/compilers.json",
                 "-cp",
                 classPath,
                 NodeMain.class.getName(),

@@ -11,9 +11,9 @@ import java.util.concurrent.TimeUnit;
  * all were restarted, or after the leader was killed.
  *
  * @param outageMillis from the kill to the first answer
- * @param perSecond how many were answered in each second from there on
+ * @param window the seconds from there on
  */
-public record ColdStart(Upheaval after, long outageMillis, List<Long> perSecond) {
+public record ColdStart(Upheaval after, long outageMillis, LoadClients.Window window) {
 
   /** Kills, and starts again what is killed; returns after the first seconds. */
   static ColdStart measure(
@@ -33,14 +33,14 @@ public record ColdStart(Upheaval after, long outageMillis, List<Long> perSecond)
     }
     awaitAnswer(clients, before);
     long outageNanos = System.nanoTime() - killedNanos;
-    List<Long> perSecond = clients.watch("counting answers", BenchLimits.COLD_START.toSeconds());
+    LoadClients.Window window = clients.measure(BenchLimits.COLD_START.toSeconds());
     if (upheaval == Upheaval.FAILOVER) {
       launch(processes, victims);
     }
     for (String victim : victims) {
       processes.awaitReady(victim);
     }
-    return new ColdStart(upheaval, TimeUnit.NANOSECONDS.toMillis(outageNanos), perSecond);
+    return new ColdStart(upheaval, TimeUnit.NANOSECONDS.toMillis(outageNanos), window);
   }
 
   private static void launch(ProcessCluster processes, List<String> victims) throws IOException {
@@ -71,7 +71,11 @@ public record ColdStart(Upheaval after, long outageMillis, List<Long> perSecond)
     }
   }
 
+  List<Long> perSecond() {
+    return window.perSecond();
+  }
+
   double commandsPerSecond() {
-    return perSecond.stream().mapToLong(Long::longValue).average().orElse(0);
+    return perSecond().stream().mapToLong(Long::longValue).average().orElse(0);
   }
 }

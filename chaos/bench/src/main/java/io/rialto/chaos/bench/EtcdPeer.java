@@ -45,6 +45,7 @@ public record EtcdPeer(double putsPerSecond, Histogram micros, long failed) {
     clients.start();
     clients.warmUp(plan.warmUp().toSeconds());
     LoadClients.Window window = clients.measure(plan.window().toSeconds());
-    return new EtcdPeer(window.answeredPerSecond(), clients.drain(), window.counts().unknown());
+    clients.drain();
+    return new EtcdPeer(window.answeredPerSecond(), window.micros(), window.counts().unknown());
   }
 }

@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.HdrHistogram.Histogram;
 
 /**
  * Puts a load on a cluster of its own, lets it run until everything is warm, and measures a window
@@ -26,12 +25,19 @@ public final class LoadBench {
   private final Programs programs;
   private final boolean trained;
   private final ProgressScreen screen;
+  private int laterSeconds;
 
   public LoadBench(LoadPlan plan, Programs programs, ProgressScreen screen) {
     this.plan = plan;
     this.programs = programs;
     this.trained = programs.nodesAreTrained();
     this.screen = screen;
+  }
+
+  /** Has it measure a second window, so long after the first; 0 for none. */
+  public LoadBench againAfter(int seconds) {
+    laterSeconds = seconds;
+    return this;
   }
 
   /** Blocks until all is done. The exception says why there are no figures. */
@@ -72,21 +78,27 @@ public final class LoadBench {
     long entries = cluster.appliedIndex() - entriesBefore;
     Map<String, Map<String, Long>> processors = since(timesBefore, times(processes, cluster));
 
+    Optional<LoadClients.Window> later = Optional.empty();
+    if (laterSeconds > 0) {
+      clients.warmUp(laterSeconds);
+      later = Optional.of(clients.measure(plan.window().toSeconds()));
+    }
     Optional<ColdStart> coldStart = Optional.empty();
     if (plan.then().isPresent()) {
       coldStart = Optional.of(ColdStart.measure(plan.then().get(), processes, clients, screen));
     }
-    Histogram micros = clients.drain();
+    clients.drain();
     screen.event("comparing the replicas");
     return new LoadOutcome(
         plan,
         trained,
         window.nanos(),
         window.counts(),
-        micros,
+        window.micros(),
         entries,
         window.perSecond(),
         processors,
+        later,
         coldStart,
         cluster.compareReplicas().agrees(),
         TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));

@@ -1,10 +1,11 @@
 package io.rialto.chaos.bench;
 
 import io.rialto.client.sdk.CommandResult;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import org.HdrHistogram.Histogram;
 
 /**
  * One client of a load. What it measures is the time from the moment when a command was to be sent,
@@ -13,7 +14,7 @@ import org.HdrHistogram.Histogram;
 final class LoadClient implements AutoCloseable {
 
   static final int SIGNIFICANT_DIGITS = 3;
-  private static final long NANOS_PER_MICRO = 1_000;
+
   private static final long PARK_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
 
   private final LoadTarget target;
@@ -29,11 +30,7 @@ final class LoadClient implements AutoCloseable {
   private final AtomicLong retry = new AtomicLong();
   private final AtomicLong unknown = new AtomicLong();
 
-  /** Written by the client's result thread only. */
-  private final Histogram micros = new Histogram(SIGNIFICANT_DIGITS);
-
-  private volatile long windowFromNanos = Long.MAX_VALUE;
-  private volatile long windowToNanos = Long.MAX_VALUE;
+  private final List<WindowLatencies> latencies = new CopyOnWriteArrayList<>();
   private volatile boolean stopping;
 
   LoadClient(LoadTarget target, LoadPlan plan, int number) {
@@ -76,22 +73,17 @@ final class LoadClient implements AutoCloseable {
       case RETRY -> retry.incrementAndGet();
       case UNKNOWN -> unknown.incrementAndGet();
     }
-    if (windowFromNanos != Long.MAX_VALUE
-        && dueNanos - windowFromNanos >= 0
-        && (windowToNanos == Long.MAX_VALUE || dueNanos - windowToNanos < 0)) {
-      micros.recordValue((System.nanoTime() - dueNanos) / NANOS_PER_MICRO);
+    for (WindowLatencies each : latencies) {
+      each.answered(dueNanos);
     }
     ended.incrementAndGet();
   }
 
   /** From now on latencies count. */
-  void beginWindow() {
-    windowFromNanos = System.nanoTime();
-  }
-
-  /** What is to be sent from now on no longer counts; what is under way does. */
-  void endWindow() {
-    windowToNanos = System.nanoTime();
+  WindowLatencies beginWindow() {
+    WindowLatencies begun = new WindowLatencies();
+    latencies.add(begun);
+    return begun;
   }
 
   LoadCounts counts() {
@@ -104,12 +96,11 @@ final class LoadClient implements AutoCloseable {
     sender.join();
   }
 
-  /** Waits for the last answer; returns the latencies, in µs, of what was due in the window. */
-  Histogram awaitAll() throws InterruptedException {
+  /** Waits for the last answer. */
+  void awaitAll() throws InterruptedException {
     while (ended.get() < submitted.get()) {
       TimeUnit.NANOSECONDS.sleep(BenchLimits.LOOK_EVERY.toNanos());
     }
-    return micros;
   }
 
   @Override

@@ -62,7 +62,13 @@ final class LoadClients implements AutoCloseable {
    * @param counts of what ended in it
    * @param perSecond how many were answered in each of its seconds
    */
-  record Window(long nanos, LoadCounts counts, List<Long> perSecond) {
+  record Window(
+      long nanos, LoadCounts counts, List<Long> perSecond, List<WindowLatencies> latencies) {
+
+    /** Latencies, once the load is drained. */
+    Histogram micros() {
+      return WindowLatencies.micros(latencies);
+    }
 
     double answeredPerSecond() {
       return counts.answered() * 1e9 / nanos;
@@ -73,26 +79,25 @@ final class LoadClients implements AutoCloseable {
   Window measure(long seconds) throws InterruptedException {
     LoadCounts before = counts();
     long from = System.nanoTime();
-    clients.forEach(LoadClient::beginWindow);
+    List<WindowLatencies> latencies = clients.stream().map(LoadClient::beginWindow).toList();
     List<Long> perSecond = watch("measuring", seconds);
-    clients.forEach(LoadClient::endWindow);
-    return new Window(System.nanoTime() - from, counts().minus(before), perSecond);
+    latencies.forEach(WindowLatencies::end);
+    return new Window(System.nanoTime() - from, counts().minus(before), perSecond, latencies);
   }
 
   LoadCounts counts() {
     return clients.stream().map(LoadClient::counts).reduce(LoadCounts.NONE, LoadCounts::plus);
   }
 
-  /** Sends no more, waits for the last answer; returns the latencies, in µs, of the window. */
-  Histogram drain() throws InterruptedException {
+  /** Sends no more, waits for the last answer. */
+  void drain() throws InterruptedException {
     for (LoadClient client : clients) {
       client.stopSending();
     }
-    Histogram micros = new Histogram(LoadClient.SIGNIFICANT_DIGITS);
+
     for (LoadClient client : clients) {
-      micros.add(client.awaitAll());
+      client.awaitAll();
     }
-    return micros;
   }
 
   @Override

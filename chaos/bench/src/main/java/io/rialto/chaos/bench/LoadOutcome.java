@@ -27,6 +27,7 @@ public record LoadOutcome(
     long entries,
     List<Long> perSecond,
     Map<String, Map<String, Long>> processors,
+    Optional<LoadClients.Window> later,
     Optional<ColdStart> coldStart,
     boolean replicasAgree,
     long elapsedMillis) {

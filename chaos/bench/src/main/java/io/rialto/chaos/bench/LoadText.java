@@ -48,6 +48,14 @@ public final class LoadText {
     ObjectNode byThread = json.putObject("cpuMicrosPerCommandByThread");
     outcome.processors().forEach((part, threads) -> putThreads(byThread, part, threads, outcome));
     outcome.perSecond().forEach(json.putArray("perSecond")::add);
+    outcome
+        .later()
+        .ifPresent(
+            later ->
+                putPercentiles(
+                    json.putObject("later")
+                        .put("commandsPerSecond", rounded(later.answeredPerSecond())),
+                    later));
     outcome.coldStart().ifPresent(cold -> putColdStart(json.putObject("coldStart"), outcome, cold));
     json.put("replicasAgree", outcome.replicasAgree());
     json.put("elapsedMillis", outcome.elapsedMillis());
@@ -59,7 +67,13 @@ public final class LoadText {
     json.put("outageMillis", cold.outageMillis());
     json.put("commandsPerSecond", rounded(cold.commandsPerSecond()));
     json.put("sharePercent", rounded(sharePercent(outcome, cold)));
+    putPercentiles(json, cold.window());
     cold.perSecond().forEach(json.putArray("perSecond")::add);
+  }
+
+  private static void putPercentiles(ObjectNode json, LoadClients.Window window) {
+    json.put("p50Millis", millis(window.micros(), 50))
+        .put("p99Millis", millis(window.micros(), 99));
   }
 
   private static double sharePercent(LoadOutcome outcome, ColdStart cold) {
@@ -107,10 +121,10 @@ public final class LoadText {
   }
 
   private static void putLatencies(ObjectNode json, Histogram micros) {
-    json.put("p50Millis", micros.getValueAtPercentile(50) / MICROS_PER_MILLI);
-    json.put("p90Millis", micros.getValueAtPercentile(90) / MICROS_PER_MILLI);
-    json.put("p99Millis", micros.getValueAtPercentile(99) / MICROS_PER_MILLI);
-    json.put("p999Millis", micros.getValueAtPercentile(99.9) / MICROS_PER_MILLI);
+    json.put("p50Millis", millis(micros, 50));
+    json.put("p90Millis", millis(micros, 90));
+    json.put("p99Millis", millis(micros, 99));
+    json.put("p999Millis", millis(micros, 99.9));
     json.put("maxMillis", micros.getMaxValue() / MICROS_PER_MILLI);
   }
 
@@ -157,6 +171,16 @@ public final class LoadText {
         plan.nodes(),
         plan.heapMegabytes(),
         outcome.trained() ? "trained" : "not trained");
+    outcome
+        .later()
+        .ifPresent(
+            later ->
+                text.row(
+                    "later",
+                    "%,.0f a second, p50 %.1f ms, p99 %.1f ms",
+                    later.answeredPerSecond(),
+                    millis(later.micros(), 50),
+                    millis(later.micros(), 99)));
     text.row("processors", "%.1f µs a command", perCommand(outcome, total(outcome)));
     outcome.processors().forEach((part, threads) -> threads(text, part, threads, outcome));
     outcome
@@ -166,13 +190,14 @@ public final class LoadText {
                 text.row(
                     "cold",
                     "after a %s the first answer in %,d ms; %,.0f a second in the first %d s, %.0f %%"
-                        + " of that when warm: %s",
+                        + " of that when warm: %s; p99 %.1f ms",
                     cold.after(),
                     cold.outageMillis(),
                     cold.commandsPerSecond(),
                     cold.perSecond().size(),
                     sharePercent(outcome, cold),
-                    cold.perSecond()));
+                    cold.perSecond(),
+                    millis(cold.window().micros(), 99)));
     text.replicas(outcome.replicasAgree());
     return text.toString();
   }
@@ -228,10 +253,10 @@ public final class LoadText {
     return String.format(
         Locale.ROOT,
         "p50 %.2f ms, p90 %.2f, p99 %.2f, p99.9 %.2f, at most %.1f",
-        micros.getValueAtPercentile(50) / MICROS_PER_MILLI,
-        micros.getValueAtPercentile(90) / MICROS_PER_MILLI,
-        micros.getValueAtPercentile(99) / MICROS_PER_MILLI,
-        micros.getValueAtPercentile(99.9) / MICROS_PER_MILLI,
+        millis(micros, 50),
+        millis(micros, 90),
+        millis(micros, 99),
+        millis(micros, 99.9),
         micros.getMaxValue() / MICROS_PER_MILLI);
   }
 
@@ -264,5 +289,9 @@ public final class LoadText {
 
   private static double rounded(double value) {
     return Math.round(value * 100) / 100.0;
+  }
+
+  private static double millis(Histogram micros, double percentile) {
+    return micros.getValueAtPercentile(percentile) / MICROS_PER_MILLI;
   }
 }

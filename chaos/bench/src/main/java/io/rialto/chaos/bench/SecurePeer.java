@@ -56,7 +56,8 @@ public record SecurePeer(Stretch quiet, Stretch besieged, double logInsPerSecond
       clients.start();
       clients.warmUp(warmUpSeconds);
       LoadClients.Window window = clients.measure(plan.window().toSeconds());
-      return new Stretch(window.answeredPerSecond(), clients.drain());
+      clients.drain();
+      return new Stretch(window.answeredPerSecond(), window.micros());
     }
   }
 }

@@ -11,7 +11,9 @@ import java.util.List;
  */
 public record NodeRuntime(int heapMegabytes, boolean shortRun, List<String> options) {
 
-  private static final int HEAP_MEGABYTES = 512;
+  /** Unless another is wanted. */
+  public static final int HEAP_MEGABYTES = 512;
+
   private static final int HEAP_MEGABYTES_MIN = 128;
 
   public NodeRuntime {

@@ -39,7 +39,7 @@ class LoadIT {
     RecordedEvents screen = new RecordedEvents();
 
     LoadOutcome outcome =
-        new LoadBench(plan(0, Optional.empty()), BuiltPrograms.find(), screen).run();
+        new LoadBench(plan(0, Optional.empty()), BuiltPrograms.find(), screen).againAfter(1).run();
     NoopCeiling ceiling = NoopCeiling.of(outcome, BuiltPrograms.find(), screen);
 
     assertThat(outcome.holds()).isTrue();
@@ -50,6 +50,7 @@ class LoadIT {
         .isPositive()
         .isLessThanOrEqualTo(json.get("p999Millis").asDouble());
     assertThat(json.get("commandsPerEntry").asDouble()).isGreaterThan(1);
+    assertThat(json.at("/later/p50Millis").asDouble()).isPositive();
     assertThat(json.get("nodes").asInt()).isEqualTo(3);
     assertThat(json.get("unknown").asInt()).isZero();
     assertThat(json.get("cpuMicrosPerCommandByPart").fieldNames())
@@ -60,16 +61,20 @@ class LoadIT {
 
   @ParameterizedTest
   @EnumSource
-  void coldNodesAreMeasuredWhileTheLoadGoesOn(Upheaval upheaval) throws Exception {
+  void anOpenLoopKeepsItsRateAndColdNodesAreMeasuredWhileItGoesOn(Upheaval upheaval)
+      throws Exception {
     LoadOutcome outcome =
         new LoadBench(plan(200, Optional.of(upheaval)), BuiltPrograms.find(), new RecordedEvents())
             .run();
 
     assertThat(outcome.holds()).isTrue();
     assertThat(outcome.counts().unknown()).isZero();
+    // What was due in the three seconds counts, however late a cold cluster answers it.
+    assertThat(outcome.micros().getTotalCount()).isBetween(560L, 640L);
     ColdStart cold = outcome.coldStart().orElseThrow();
     assertThat(cold.outageMillis()).isPositive();
     assertThat(cold.perSecond()).hasSize(10);
+    assertThat(cold.window().micros().getTotalCount()).isBetween(1_500L, 2_200L);
     ObjectNode json = LoadText.json("latency", outcome);
     assertThat(json.get("coldStart").get("after").asText()).isEqualTo(upheaval.toString());
     assertThat(json.get("coldStart").get("commandsPerSecond").asDouble()).isPositive();
@@ -86,17 +91,6 @@ class LoadIT {
     assertThat(etcd.failed()).isZero();
     assertThat(etcd.putsPerSecond()).isBetween(180.0, 220.0);
     assertThat(etcd.micros().getTotalCount()).isBetween(560L, 640L);
-  }
-
-  @Test
-  void anOpenLoopKeepsItsRate() throws Exception {
-    LoadOutcome outcome =
-        new LoadBench(plan(200, Optional.empty()), BuiltPrograms.find(), new RecordedEvents())
-            .run();
-
-    assertThat(outcome.holds()).isTrue();
-    // What was due in the three seconds counts, however late a cold cluster answers it.
-    assertThat(outcome.micros().getTotalCount()).isBetween(560L, 640L);
   }
 
   @Test

@@ -110,7 +110,11 @@ class MetricsIT {
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
-                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "@../../jvm/common.flags",
+                "@../../jvm/server.flags",
+                "@../../jvm/compilers.flags",
+                "-XX:CompilerDirectivesFile=../../jvm/compilers.json",
                 "-jar",
                 jar.toString()));
     command.addAll(List.of(arguments));

@@ -11,6 +11,7 @@ import io.rialto.chaos.bench.SecurePeer;
 import io.rialto.chaos.bench.Upheaval;
 import io.rialto.chaos.cluster.ClusterException;
 import io.rialto.chaos.cluster.EtcdCluster;
+import io.rialto.chaos.cluster.NodeRuntime;
 import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -47,6 +48,12 @@ final class LoadOptions {
           "Seconds for which the load runs before that (default: ${DEFAULT-VALUE}, as with nodes that"
               + " were just started).")
   private int warmUpSeconds;
+
+  @Option(
+      names = "--later",
+      paramLabel = "N",
+      description = "Measure once more, N seconds later: what nodes do that have run for a while.")
+  private int laterSeconds;
 
   @Option(
       names = "--in-flight",
@@ -88,8 +95,8 @@ final class LoadOptions {
   @Option(
       names = "--heap",
       paramLabel = "MB",
-      defaultValue = "1024",
-      description = "The Java heap of each node (default: ${DEFAULT-VALUE}).")
+      defaultValue = "" + NodeRuntime.HEAP_MEGABYTES,
+      description = "The Java heap of each node (default: ${DEFAULT-VALUE}, as of cluster up).")
   private int heapMegabytes;
 
   @Option(
@@ -149,7 +156,8 @@ final class LoadOptions {
                       seed,
                       keep);
               requirePeer();
-              LoadOutcome outcome = new LoadBench(plan, programs, screen).run();
+              LoadOutcome outcome =
+                  new LoadBench(plan, programs, screen).againAfter(laterSeconds).run();
               ObjectNode figures = LoadText.json(name, outcome);
               String text = LoadText.text(outcome);
               if (peer == LoadPeer.NOOP_RATIS) {
