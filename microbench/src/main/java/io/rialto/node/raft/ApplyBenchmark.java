@@ -1,11 +1,10 @@
 package io.rialto.node.raft;
 
 import io.rialto.node.machine.chassis.Chassis;
-import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.trading.MachineLimits;
-import io.rialto.node.machine.trading.TradingMachine;
+import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.store.StateStore;
 import io.rialto.node.store.StoreOptions;
 import java.io.IOException;

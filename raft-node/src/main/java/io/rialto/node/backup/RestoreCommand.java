@@ -121,15 +121,22 @@ final class RestoreCommand implements Callable<Integer> {
   private void writeAccounts(List<Moment> moments) throws IOException {
     Restoration restoration = new Restoration(new BackupFolder(from), machine.blueprint());
     Path work = Files.createTempDirectory(accounts.toAbsolutePath().getParent(), ".restore-");
-    try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(accounts))) {
-      for (Moment moment : moments) {
-        restoration.at(
-            moment,
-            work,
-            state -> {
-              Accounts.write(state, out);
-              return null;
-            });
+    // A state is written down before the log behind it has proven it.
+    Path unproven = work.resolve("accounts");
+    try {
+      try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(unproven))) {
+        for (Moment moment : moments) {
+          restoration.at(
+              moment,
+              Files.createDirectories(work.resolve("moment")),
+              state -> {
+                Accounts.write(state, out);
+                return null;
+              });
+        }
+      }
+      try (OutputStream out = Files.newOutputStream(accounts)) {
+        Files.copy(unproven, out);
       }
     } finally {
       Directories.deleteFully(work);

@@ -1,11 +1,20 @@
 package io.rialto.chaos.promises;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
 import io.rialto.chaos.cluster.ClusterException;
 import io.rialto.chaos.cluster.MemberChanges;
+import io.rialto.client.cli.ClusterFile;
+import io.rialto.proto.cluster.JoinRequest;
+import io.rialto.proto.cluster.Member;
+import io.rialto.proto.cluster.MembershipGrpc;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -61,6 +70,9 @@ class MembersIT {
     assertThat(fault(() -> members().add("n9", Optional.of(taken + "/" + taken)))).isNotEmpty();
 
     assertThat(cluster.processes().nodes()).containsExactly("n1", "n2", "n3");
+    assertThatThrownBy(this::joinFromNowhere)
+        .hasMessageContainingAll(
+            "n1 cannot connect to 127.0.0.1:", "n2 cannot", "n3 cannot", "n8 does not answer");
     NumberedAdds load = new NumberedAdds(cluster, "wrong-address");
     load.awaitMore(SOME);
     load.assertEachWasDoneOnceAndInOrder();
@@ -99,6 +111,34 @@ class MembersIT {
     assertThat(cluster.nodes()).hasSize(3).doesNotContainAnyElementsOf(before);
     load.assertEachWasDoneOnceAndInOrder();
     cluster.awaitSameHash();
+  }
+
+  /**
+   * As a node behind a firewall that lets calls out and none in: its port is bound, and takes
+   * nobody.
+   */
+  private void joinFromNowhere() throws IOException, InterruptedException {
+    ClusterFile file = cluster.processes().file();
+    ManagedChannel leader =
+        NettyChannelBuilder.forTarget(file.node(cluster.leader()).endpoint())
+            .usePlaintext()
+            .build();
+    try (Socket deaf = new Socket()) {
+      deaf.bind(new InetSocketAddress("127.0.0.1", 0));
+      String address = "127.0.0.1:" + deaf.getLocalPort();
+      MembershipGrpc.newBlockingStub(leader)
+          .join(
+              JoinRequest.newBuilder()
+                  .setClusterId(file.clusterId())
+                  .setNewcomer(
+                      Member.newBuilder()
+                          .setNodeId("n8")
+                          .setRaftEndpoint(address)
+                          .setEndpoint(address))
+                  .build());
+    } finally {
+      leader.shutdownNow();
+    }
   }
 
   private MemberChanges members() {

@@ -47,10 +47,10 @@ class RestoredMomentsIT {
 
   private static final Pattern BACKED_UP = Pattern.compile("\"logIndex\":(\\d+)");
   private static final Pattern CHECKPOINT = Pattern.compile("\"checkpointLogIndex\":(\\d+)");
-  private static final int SECONDS = 120;
+  private static final int SECONDS = 100;
   private static final int MOMENTS = 100;
   private static final long SEED = 6;
-  private static final long PAUSE_MILLIS = 500;
+  private static final long PAUSE_MILLIS = 2_000;
 
   private final CountDownLatch over = new CountDownLatch(1);
   private final List<String> said = new ArrayList<>();
@@ -74,9 +74,19 @@ class RestoredMomentsIT {
     assertThat(ends).as(log).hasSizeGreaterThan(1);
     long first = indexes(CHECKPOINT, log)[0];
     long last = ends[ends.length - 1];
+    assertThat(last - first).as(log).isGreaterThanOrEqualTo(MOMENTS);
     LongStream moments = new Random(SEED).longs(first, last + 1).distinct().limit(MOMENTS).sorted();
     SortedMap<Long, List<SummaryReply>> restored = restore(folder, moments);
     assertThat(restored).hasSize(MOMENTS);
+    Path partly = folder.resolveSibling("partly");
+    assertThat(
+            run(
+                "restore",
+                folder.toString(),
+                "--at=" + last + "," + 1_000 * last,
+                "--accounts=" + partly))
+        .endsWith("exit code 1");
+    assertThat(partly).doesNotExist();
     Path history = directory.resolve("history-and-restored.jsonl.gz");
     addReads(directory.resolve("history.jsonl.gz"), restored, history);
     CheckOutcome outcome = HistoryCheck.check(history);
