@@ -47,6 +47,7 @@ public final class RialtoMain implements Runnable {
    */
   static int execute(CommandLine whole, String... arguments) {
     String verb = arguments.length == 0 ? "-" : arguments[0];
+    boolean isCall = verb.equals("call") && arguments.length > 1;
     boolean isOurs =
         verb.startsWith("-")
             || (whole.getSubcommands().containsKey(verb) && !TradingCommands.isOfTrading(verb));
@@ -54,7 +55,8 @@ public final class RialtoMain implements Runnable {
       Optional<MachineJar> machine =
           isOurs ? Optional.empty() : MachineVerbs.meant(List.of(arguments));
       return machine.isPresent()
-          ? executeOf(machine.get(), whole, arguments)
+          ? executeOf(
+              machine.get(), whole, Arrays.copyOfRange(arguments, isCall ? 1 : 0, arguments.length))
           : whole.execute(arguments);
     } catch (IllegalArgumentException e) {
       whole.getErr().println(verb + ": " + e.getMessage());

@@ -61,8 +61,8 @@ public interface Service {
   default void upgrade(Context context, RowWriter rows) {}
 
   /**
-   * The version that brought this command: it is kept out of the log until all nodes have that. Any
-   * thread.
+   * The version that brought this command, or a field that it uses: it is kept out of the log until
+   * all nodes have that. Any thread.
    */
   default int since(Message command) {
     return 1;

@@ -133,6 +133,8 @@ final class ClockWatch {
         lacking.add(other + " has a version that does not know rows of form " + rowForm);
       } else if (readings.get(other).newestMachineVersion() < machine.version()) {
         lacking.add(other + " has a jar from before " + machine);
+      } else if (readings.get(other).newestMachineVersion() > machine.version()) {
+        lacking.add(other + " has a later jar than the leader's " + machine);
       }
     }
     return lacking;

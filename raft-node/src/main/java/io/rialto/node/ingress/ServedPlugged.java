@@ -57,7 +57,7 @@ final class ServedPlugged implements Served {
       since =
           plugged
               .service()
-              .since(plugged.contract().command(call.getType()).parseRequest(call.getBody()));
+              .since(plugged.contract().command(call.getType()).parseKnownRequest(call.getBody()));
     } catch (IllegalArgumentException e) {
       return Refusal.invalid(e.getMessage());
     }

@@ -32,8 +32,7 @@ final class Ruling {
     } catch (RuntimeException bug) {
       LOG.warn("the machine failed at {}", method.name(), bug);
       // Its message depends on the JVM.
-      return rejected(
-          "the machine failed with " + bug.getClass().getName() + "; the node's log says where");
+      return rejected(Contract.FAILURE + bug.getClass().getName() + "; the node's log says where");
     } finally {
       rows.requireSound();
     }
@@ -42,11 +41,17 @@ final class Ruling {
   private static Answer done(Contract.Method method, Message reply, int bytesMax) {
     if (!method.reply().getClass().isInstance(reply)) {
       return rejected(
-          "the machine's reply is no " + method.reply().getDescriptorForType().getFullName());
+          Contract.FAILURE
+              + "its reply is no "
+              + method.reply().getDescriptorForType().getFullName());
     }
     return reply.getSerializedSize() > bytesMax
         ? rejected(
-            "a reply of " + reply.getSerializedSize() + " bytes is over the limit of " + bytesMax)
+            Contract.FAILURE
+                + "a reply of "
+                + reply.getSerializedSize()
+                + " bytes is over the limit of "
+                + bytesMax)
         : Answer.done(new PluggedReply(reply.toByteString()));
   }
 

@@ -3,6 +3,7 @@ package io.rialto.node.ingress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.rialto.node.plugged.Board;
 import io.rialto.node.plugged.BoardProto.Notes;
@@ -45,6 +46,10 @@ class ServedPluggedTest {
                   command(good.toBuilder().setType("no.Such").build()),
                   command(good.toBuilder().setBody(good.getBody().substring(0, 2)).build()),
                   command(good.toBuilder().setSignedAtMillis(1).build()),
+                  command(
+                      good.toBuilder()
+                          .setBody(good.getBody().concat(ByteString.fromHex("7801")))
+                          .build()),
                   command(MachineCalls.of(Board.note("x".repeat(2_048))))))
           .map(node::execute)
           .allSatisfy(

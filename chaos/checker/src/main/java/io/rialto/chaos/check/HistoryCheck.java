@@ -4,6 +4,7 @@ import io.rialto.chaos.audit.AuditLogException;
 import io.rialto.chaos.audit.AuditReplay;
 import io.rialto.chaos.audit.Discrepancy;
 import io.rialto.chaos.audit.Findings;
+import io.rialto.chaos.history.Call;
 import io.rialto.chaos.history.HistoryRecord;
 import io.rialto.machine.plugin.MachineJar;
 import java.io.BufferedInputStream;
@@ -77,6 +78,10 @@ public final class HistoryCheck {
       String strangers = match.strangers(history.isWhole());
       if (!strangers.isEmpty()) {
         doubts.add(strangers);
+      }
+      if (replay.counts().reads() == 0
+          && history.operations.stream().anyMatch(each -> each.call instanceof Call.Query)) {
+        doubts.add("queries were asked, and none was answered");
       }
       checkReach();
       checkWork(outcomes.acknowledged());

@@ -93,6 +93,9 @@ final class LogOrderCheck {
     if (operation.answer instanceof Answer.OfRead read && read.reply().getLogIndex() > 0) {
       return new Point(read.reply().getLogIndex(), read.reply().getLogTimeMillis(), 0, operation);
     }
+    if (operation.answer instanceof Answer.OfQuery query && query.reply().getLogIndex() > 0) {
+      return new Point(query.reply().getLogIndex(), query.reply().getLogTimeMillis(), 0, operation);
+    }
     Reply reply = operation.command() == null ? null : operation.settledReply();
     return reply == null
         ? null

@@ -95,6 +95,7 @@ final class ModelReplay implements Replay {
         operation.command().getCall().equals(logged.call())
             && operation.command().getUser().equals(logged.user())
             && reply.getLogIndex() == logged.logIndex()
+            && reply.getLogTimeMillis() == logged.timeMillis()
             && reply.getBody().equals(logged.reply())
             && (reply.getCode() == ResultCode.OK) == logged.rejection().isEmpty();
     if (!isAsLogged) {
@@ -137,7 +138,10 @@ final class ModelReplay implements Replay {
               ? Optional.empty()
               : Optional.of("answers " + shown(expected));
     } catch (Rejection expected) {
-      otherwise = answered.map(done -> "rejects it: " + expected.getMessage());
+      otherwise =
+          isByRule(rejection)
+              ? Optional.empty()
+              : Optional.of("rejects it: " + expected.getMessage());
     }
     return otherwise.map(
         words ->
@@ -148,6 +152,11 @@ final class ModelReplay implements Replay {
                 + answered.map(ModelReplay::shown).orElse(rejection)
                 + ", and the model "
                 + words);
+  }
+
+  private static boolean isByRule(String rejection) {
+    String code = ResultCode.RULE_FAILED + ": ";
+    return rejection.startsWith(code) && !rejection.startsWith(code + Contract.FAILURE);
   }
 
   private static String shown(Message message) {

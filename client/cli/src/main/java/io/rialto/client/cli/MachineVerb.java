@@ -11,11 +11,13 @@ import io.rialto.client.sdk.Commands;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.proto.access.AccessGrpc;
+import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.access.WhoAmIRequest;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.Reply;
+import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -103,10 +105,7 @@ final class MachineVerb implements Callable<Integer> {
     try (RialtoClient client = cluster.connect()) {
       String requestId =
           method.isQuery() ? null : request.id().orElseGet(() -> UUID.randomUUID().toString());
-      Reply reply =
-          method.isQuery()
-              ? ask(client, message)
-              : client.request(requestId, command(client, message)).join().reply();
+      Reply reply = method.isQuery() ? ask(client, message) : send(client, requestId, message);
       CommandResult.Kind kind = CommandResult.Kind.of(reply.getCodeValue());
       if (json) {
         console.printJson(json(kind, reply, requestId));
@@ -136,18 +135,21 @@ final class MachineVerb implements Callable<Integer> {
     }
   }
 
-  private Command command(RialtoClient client, Message message) {
-    String named = spec.findOption(USER).getValue();
-    String user =
-        named != null
-            ? named
-            : client
-                .access()
-                .call(AccessGrpc.getWhoAmIMethod(), WhoAmIRequest.getDefaultInstance())
-                .getUser();
-    return Commands.call(user.isEmpty() ? "guest" : user, message).toBuilder()
-        .setNumber(request.number())
-        .build();
+  private Reply send(RialtoClient client, String requestId, Message message) {
+    String user = spec.findOption(USER).getValue();
+    if (user == null) {
+      WhoAmIReply who =
+          client.access().call(AccessGrpc.getWhoAmIMethod(), WhoAmIRequest.getDefaultInstance());
+      if (who.getCode() != ResultCode.OK) {
+        return Reply.newBuilder()
+            .setCode(ResultCode.UNAVAILABLE)
+            .setMessage(who.getMessage())
+            .build();
+      }
+      user = who.getUser().isEmpty() ? "guest" : who.getUser();
+    }
+    Command command = Commands.call(user, message).toBuilder().setNumber(request.number()).build();
+    return client.request(requestId, command).join().reply();
   }
 
   private Reply ask(RialtoClient client, Message query) {

@@ -41,6 +41,9 @@ final class MessageWords {
    * user.
    */
   static void set(Message.Builder message, FieldDescriptor field, String typed) {
+    if (field.hasPresence() && typed.equals("-")) {
+      return;
+    }
     if (isMoney(field)) {
       message.setField(field, Money.parseCents(typed));
     } else if (field.getJavaType() == FieldDescriptor.JavaType.STRING && !field.isRepeated()) {

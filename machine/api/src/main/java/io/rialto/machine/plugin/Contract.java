@@ -3,11 +3,13 @@ package io.rialto.machine.plugin;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DescriptorProtos.MethodOptions.IdempotencyLevel;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.GeneratorNames;
 import com.google.protobuf.Message;
 import io.rialto.machine.Messages;
 import io.rialto.machine.Service;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +17,9 @@ import java.util.Map;
 
 /** A machine's commands and queries, known by the types of their requests. Any thread. */
 public final class Contract {
+
+  /** How the words of a rejection begin that no rule has meant: a bug of the machine. */
+  public static final String FAILURE = "the machine failed: ";
 
   /**
    * A command or a query.
@@ -28,6 +33,29 @@ public final class Contract {
     /** Throws {@link IllegalArgumentException} if the bytes are none. */
     public Message parseRequest(ByteString bytes) {
       return Messages.parse(request.getParserForType(), bytes);
+    }
+
+    /**
+     * The same, and also if they hold what this contract does not know: a later one may read that
+     * otherwise, or not at all.
+     */
+    public Message parseKnownRequest(ByteString bytes) {
+      Message parsed = parseRequest(bytes);
+      if (!isKnown(parsed)) {
+        throw new IllegalArgumentException(
+            "the request has fields or values that " + name + " does not know");
+      }
+      return parsed;
+    }
+
+    private static boolean isKnown(Object value) {
+      if (value instanceof Message message) {
+        return message.getUnknownFields().isEmpty() && isKnown(message.getAllFields().values());
+      }
+      if (value instanceof EnumValueDescriptor named) {
+        return named.getType().findValueByNumber(named.getNumber()) != null;
+      }
+      return !(value instanceof Collection<?> all) || all.stream().allMatch(Method::isKnown);
     }
 
     /** Throws {@link IllegalArgumentException} if the bytes are none. */

@@ -195,8 +195,7 @@ final class ClusterUpVerb implements Callable<Integer> {
             seed == null ? SEED : seed,
             false)
         .withQuotePolicy(policy == null ? SpeedPolicy.THRIFTY : policy)
-        .withTls(secure)
-        .withMachine(machine.path());
+        .withTls(secure);
   }
 
   private static void refuseIfUp(ProcessCluster cluster) throws ClusterException {
