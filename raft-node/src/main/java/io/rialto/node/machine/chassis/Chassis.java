@@ -83,6 +83,7 @@ public final class Chassis {
     List<? extends Fact> acceptedFacts = machine.takeFacts(entry);
     List<Result> results = applyOperations(entry, moment, withBodies);
     machine.endEntry();
+    numbering.endEntry();
     sessions.endEntry(moment);
     access.endEntry(moment);
     writeAudit(step.audit(), moment);

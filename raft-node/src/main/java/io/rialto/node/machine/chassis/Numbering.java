@@ -10,6 +10,7 @@ package io.rialto.node.machine.chassis;
 public final class Numbering {
   private final RowSink rows;
   private long next;
+  private boolean isChanged;
   private long[] givenByPlace = {};
 
   Numbering(Rows rows) {
@@ -23,9 +24,16 @@ public final class Numbering {
   }
 
   public long next() {
-    long number = next++;
-    rows.put(Table.META, Keys.RUNNING_NUMBER, new RowEncoder().number(next).toBytes());
-    return number;
+    isChanged = true;
+    return next++;
+  }
+
+  /** Writes what the entry has changed. */
+  void endEntry() {
+    if (isChanged) {
+      isChanged = false;
+      rows.put(Table.META, Keys.RUNNING_NUMBER, new RowEncoder().number(next).toBytes());
+    }
   }
 
   /** The number of the command at this place (from 1) of the entry. */

@@ -34,10 +34,12 @@ public final class RowDecoder {
   }
 
   public long fixed8() {
+    need(8);
     long value = 0;
     for (int count = 0; count < 8; count++) {
-      value = value << 8 | byte1();
+      value = value << 8 | (bytes[position + count] & 0xFF);
     }
+    position += 8;
     return value;
   }
 

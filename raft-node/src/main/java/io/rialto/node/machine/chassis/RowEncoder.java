@@ -29,9 +29,12 @@ public final class RowEncoder {
 
   public RowEncoder fixed8(long value) {
     reserve(8);
-    for (int shift = 56; shift >= 0; shift -= 8) {
-      bytes[length++] = (byte) (value >>> shift);
+    byte[] to = bytes;
+    int at = length;
+    for (int count = 0; count < 8; count++) {
+      to[at + count] = (byte) (value >>> (56 - 8 * count));
     }
+    length = at + 8;
     return this;
   }
 
@@ -51,6 +54,9 @@ public final class RowEncoder {
 
   /** The text's UTF-8 bytes behind their count. */
   public RowEncoder text(String text) {
+    if (text.isEmpty()) {
+      return byte1(0);
+    }
     int start = length;
     number(text.length());
     if (!ascii(text)) {

@@ -32,11 +32,7 @@ public record Figures(
 
   /** Those of a reply; all are 0 if it has none. */
   public static Figures in(Reply reply) {
-    return of(reply.body());
-  }
-
-  private static Figures of(Body body) {
-    return body instanceof Figures figures ? figures : BLANK;
+    return reply.body() instanceof Figures figures ? figures : BLANK;
   }
 
   /** As a reply has them: figures that are all 0 are none. */
@@ -98,9 +94,15 @@ public record Figures(
   }
 
   private static final class Stored implements Form {
+    /** Nine that are 0 or empty. */
+    private static final byte[] NO_FIGURES = new byte[9];
+
     @Override
     public void write(Body body, RowEncoder out) {
-      Figures figures = of(body);
+      if (!(body instanceof Figures figures)) {
+        out.raw(NO_FIGURES);
+        return;
+      }
       out.text(figures.symbol)
           .number(figures.priceCents)
           .number(figures.shares)
