@@ -38,14 +38,14 @@ public final class RialtoMain implements Runnable {
   private RialtoMain() {}
 
   public static void main(String[] arguments) {
-    System.exit(execute(commandLine(), arguments));
+    System.exit(execute(commandLineFor(arguments), arguments));
   }
 
   /**
    * Runs a verb of the whole command line, or of the machine that takes trading's place in the
    * cluster that is meant.
    */
-  static int execute(CommandLine whole, String... arguments) {
+  private static int execute(CommandLine whole, String... arguments) {
     String verb = arguments.length == 0 ? "-" : arguments[0];
     boolean isCall = verb.equals("call") && arguments.length > 1;
     boolean isOurs =
@@ -83,22 +83,36 @@ public final class RialtoMain implements Runnable {
         .run(whole.getOut(), whole.getErr(), Arrays.copyOfRange(arguments, 1, arguments.length));
   }
 
+  /** To read the options of all verbs takes a good part of a start. */
+  private static CommandLine commandLineFor(String[] arguments) {
+    List<Object> named =
+        ownVerbs().stream()
+            .filter(
+                verb ->
+                    arguments.length > 0
+                        && verb.getClass().getAnnotation(Command.class).name().equals(arguments[0]))
+            .toList();
+    return named.isEmpty() ? commandLine() : commandLineOf(named);
+  }
+
+  private static List<Object> ownVerbs() {
+    return List.of(
+        new DemoVerb(),
+        new ProveVerb(),
+        new ClusterVerb(),
+        new CertsVerb(),
+        new BackupVerb(),
+        new RestoreVerb(),
+        new ConsoleVerb(),
+        new BenchVerb(),
+        new ExperimentsVerb(),
+        new ChaosVerb(),
+        new CheckVerb());
+  }
+
   /** The whole command line; every verb a subcommand. */
   static CommandLine commandLine() {
-    List<Object> verbs =
-        new ArrayList<>(
-            List.of(
-                new DemoVerb(),
-                new ProveVerb(),
-                new ClusterVerb(),
-                new CertsVerb(),
-                new BackupVerb(),
-                new RestoreVerb(),
-                new ConsoleVerb(),
-                new BenchVerb(),
-                new ExperimentsVerb(),
-                new ChaosVerb(),
-                new CheckVerb()));
+    List<Object> verbs = new ArrayList<>(ownVerbs());
     verbs.addAll(WorkloadVerbs.commands());
     verbs.addAll(TradingCommands.all());
     return commandLineOf(verbs);

@@ -52,6 +52,7 @@ class BookstoreIT {
     assertThat(rialto("buy 2 --request-id once")).contains("customer \"guest\"", "stock 3");
     assertThat(rialto("buy 2 --request-id once --json"))
         .contains("\"duplicate\":true", "\"stock\":3");
+    assertThat(rialto("dumplog - --user guest")).contains("<type>bookstore.PriceRequest</type>");
     assertThat(rialto("call search DS")).contains("RPCs for Dummies").doesNotContain("Xen");
     assertThat(checkout.run("rialto", "lookup", "9"))
         .isEqualTo(

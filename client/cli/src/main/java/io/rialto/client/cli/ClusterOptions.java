@@ -48,4 +48,9 @@ final class ClusterOptions {
       throw new NoClusterException(fault.getMessage(), fault);
     }
   }
+
+  /** Whether its file names another machine than trading. */
+  boolean hasAnotherMachine() throws IOException {
+    return place.machine().isPresent();
+  }
 }

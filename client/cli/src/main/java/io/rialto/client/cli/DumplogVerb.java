@@ -115,6 +115,9 @@ final class DumplogVerb implements Callable<Integer> {
     long index;
     if (upTo != null) {
       index = upTo;
+    } else if (cluster.hasAnotherMachine()) {
+      // It has no DUMPLOG: all that the node has applied.
+      index = 0;
     } else {
       result = client.request(requestId, command).join();
       if (result.kind() != CommandResult.Kind.DONE) {
