@@ -5,6 +5,7 @@ package io.rialto.node.machine.chassis;
  * zero byte (which no user id contains), then what tells the rows apart, in the order in which they
  * are read.
  */
+@SuppressWarnings("MutablePublicArray") // Nobody alters a row's key: see RowSink.
 public final class Keys {
   public static final byte[] APPLIED = {1};
   public static final byte[] FORMAT = {2};

@@ -138,5 +138,6 @@ public final class Rows implements StateReader, RowSink {
   }
 
   /** One changed row; a null value deletes it. */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared, and too many to copy.
   public record Row(Table table, byte[] key, byte[] value) {}
 }

@@ -13,6 +13,7 @@ import java.util.List;
  *     number then counts instead of {@code number}; 0 for none
  * @param timeMillis the quote proxy's time of the reply
  */
+@SuppressWarnings("ArrayRecordComponent") // The JDK has no other type for bytes.
 public record Quote(
     String symbol,
     long priceCents,
