@@ -15,7 +15,7 @@
     </license>
   </licenses>
 
-  <!-- The order matters: chaos/launcher runs the packaged programs of raft-node and quote-proxy as processes. -->
+  <!-- The order matters: chaos/launcher runs the packaged programs of raft-node and quote-proxy, and the bookstore. -->
   <modules>
     <module>proto</module>
     <module>tls</module>
@@ -24,9 +24,9 @@
     <module>machine/parent</module>
     <module>raft-node</module>
     <module>quote-proxy</module>
+    <module>examples/bookstore</module>
     <module>client</module>
     <module>workloads</module>
-    <module>examples/bookstore</module>
     <module>chaos</module>
     <module>distribution</module>
     <module>mutants</module>
