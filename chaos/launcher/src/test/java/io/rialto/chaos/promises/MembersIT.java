@@ -114,7 +114,7 @@ class MembersIT {
   }
 
   /**
-   * As a node behind a firewall that lets calls out and none in: its port is bound, and takes
+   * As a node behind a firewall that lets calls out and none in: its ports are bound, and take
    * nobody.
    */
   private void joinFromNowhere() throws IOException, InterruptedException {
@@ -123,9 +123,8 @@ class MembersIT {
         NettyChannelBuilder.forTarget(file.node(cluster.leader()).endpoint())
             .usePlaintext()
             .build();
-    try (Socket deaf = new Socket()) {
-      deaf.bind(new InetSocketAddress("127.0.0.1", 0));
-      String address = "127.0.0.1:" + deaf.getLocalPort();
+    try (Socket engine = new Socket();
+        Socket service = new Socket()) {
       MembershipGrpc.newBlockingStub(leader)
           .join(
               JoinRequest.newBuilder()
@@ -133,12 +132,17 @@ class MembersIT {
                   .setNewcomer(
                       Member.newBuilder()
                           .setNodeId("n8")
-                          .setRaftEndpoint(address)
-                          .setEndpoint(address))
+                          .setRaftEndpoint(bind(engine))
+                          .setEndpoint(bind(service)))
                   .build());
     } finally {
       leader.shutdownNow();
     }
+  }
+
+  private static String bind(Socket deaf) throws IOException {
+    deaf.bind(new InetSocketAddress("127.0.0.1", 0));
+    return "127.0.0.1:" + deaf.getLocalPort();
   }
 
   private MemberChanges members() {
