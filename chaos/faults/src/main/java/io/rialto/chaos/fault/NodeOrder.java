@@ -1,6 +1,7 @@
 package io.rialto.chaos.fault;
 
 import io.rialto.chaos.cluster.Cluster;
+import io.rialto.chaos.cluster.ClusterException;
 import io.rialto.chaos.cluster.NodeOrders;
 import java.io.IOException;
 import java.util.List;
@@ -21,7 +22,13 @@ abstract class NodeOrder implements Break {
       @Override
       void give(NodeOrders orders, String node) throws IOException, InterruptedException {
         List<String> heirs = cluster.nodes().stream().filter(id -> !id.equals(node)).toList();
-        orders.lead(heirs.get(new Random(seed).nextInt(heirs.size())));
+        String heir = heirs.get(new Random(seed).nextInt(heirs.size()));
+        try {
+          orders.lead(heir);
+        } catch (ClusterException lost) {
+          // It is an election, which the heir may lose on a busy machine: twice is a fault.
+          orders.lead(heir);
+        }
       }
     };
   }
