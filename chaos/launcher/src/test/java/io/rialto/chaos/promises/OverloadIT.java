@@ -79,6 +79,10 @@ class OverloadIT {
         CommandResult result = modest.execute(Orders.add("modest", 1));
         assertThat(result.kind()).as("%s", result).isEqualTo(CommandResult.Kind.DONE);
       }
+      // Nodes that are cold may answer all of the first ones later than the greedy wait.
+      await()
+          .atMost(TrialCluster.PATIENCE)
+          .untilAsserted(() -> assertThat(done).as("done beside %s", others).hasPositiveValue());
       for (ClusterFile.Node node : cluster.processes().file().nodes()) {
         assertThat(residentMegabytes(node.processId())).isLessThan(NODE_MEGABYTES_MAX);
       }
@@ -89,7 +93,6 @@ class OverloadIT {
       }
     }
 
-    assertThat(done).hasPositiveValue();
     assertThat(cluster.strictCashCents("modest")).isEqualTo(MODEST_COMMANDS);
   }
 
