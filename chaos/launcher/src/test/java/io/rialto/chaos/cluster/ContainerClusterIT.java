@@ -21,16 +21,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * Three nodes, a proxy and a simulated quote server in containers, which speak no plain text:
  * killed, paused, cut apart.
  */
 @Tag("full")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ContainerClusterIT {
 
   private static final Duration PATIENCE = Duration.ofSeconds(120);
@@ -41,7 +47,7 @@ class ContainerClusterIT {
   private int added;
 
   /** Below target, where a failure leaves the logs. */
-  @BeforeEach
+  @BeforeAll
   void start() throws IOException, InterruptedException {
     Optional<String> lacking = ClusterKind.CONTAINERS.lacking(BuiltPrograms.find());
     assumeTrue(lacking.isEmpty(), () -> lacking.orElse(""));
@@ -56,13 +62,15 @@ class ContainerClusterIT {
     cluster.start();
   }
 
-  @AfterEach
+  @AfterAll
   void stop() throws ClusterException {
     if (cluster != null) {
       cluster.stopByForce();
     }
   }
 
+  /** The last: it closes the cluster and stops it. */
+  @Order(Integer.MAX_VALUE)
   @Test
   void whatWasAcknowledgedSurvivesAKilledAPausedAndACutOffLeaderAndAllReplicasAgree()
       throws IOException, InterruptedException {

@@ -15,13 +15,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** Three node processes, a proxy and a simulated quote server: started, killed, paused, stopped. */
 @Tag("full")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ProcessClusterIT {
 
   private static final Duration PATIENCE = Duration.ofSeconds(120);
@@ -30,7 +36,7 @@ class ProcessClusterIT {
   private ProcessCluster cluster;
 
   /** Below target, where a failure leaves the logs. */
-  @BeforeEach
+  @BeforeAll
   void start() throws IOException, InterruptedException {
     Files.createDirectories(Path.of("target"));
     folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "process-cluster-");
@@ -40,11 +46,13 @@ class ProcessClusterIT {
     cluster.start();
   }
 
-  @AfterEach
+  @AfterAll
   void stop() throws ClusterException {
     cluster.stopByForce();
   }
 
+  /** The first: it counts all that was added. */
+  @Order(1)
   @Tag("P1")
   @Test
   void anAcknowledgedCommandSurvivesTheLeadersDeathAndAStopOfAll()
@@ -95,6 +103,8 @@ class ProcessClusterIT {
     awaitHealthy();
   }
 
+  /** The last: the node stays away. */
+  @Order(Integer.MAX_VALUE)
   @Tag("P7")
   @Test
   void aNodeWithoutItsDataDoesNotJoinSilently() throws IOException {

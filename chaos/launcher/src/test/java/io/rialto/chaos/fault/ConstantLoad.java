@@ -1,5 +1,6 @@
 package io.rialto.chaos.fault;
 
+import io.rialto.chaos.Pace;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.RialtoClient;
@@ -23,6 +24,7 @@ final class ConstantLoad implements AutoCloseable {
   private static final String ASKER = "asker";
 
   private final RialtoClient client;
+  private final Pace pace = new Pace();
   private final Thread sender = new Thread(this::send, "constant-load");
   // Held while a command is under way.
   private final ReentrantLock turn = new ReentrantLock(true);
@@ -41,6 +43,7 @@ final class ConstantLoad implements AutoCloseable {
 
   private void send() {
     while (!stopping) {
+      pace.awaitTurn();
       turn.lock();
       try {
         long sent = System.nanoTime();
@@ -68,6 +71,7 @@ final class ConstantLoad implements AutoCloseable {
       answersSinceMark = 0;
       quickestNanos = Long.MAX_VALUE;
       slowestNanos = 0;
+      pace.hurry();
     } finally {
       turn.unlock();
     }

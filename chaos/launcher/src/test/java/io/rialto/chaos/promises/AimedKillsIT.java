@@ -89,21 +89,21 @@ class AimedKillsIT {
       switch (moment) {
         case A_FILE_OF_ITS_LOG_BEGINS, IT_TAKES_A_SNAPSHOT -> {
           String node = kill % 2 == 0 ? cluster.leader() : cluster.follower();
-          killAtChange(node, moment);
+          killAtChange(node, moment, load::hurry);
           cluster.restart(node);
         }
         case A_SNAPSHOT_ARRIVES -> {
           String node = cluster.follower();
           cluster.leaveBehind(node);
           cluster.processes().launch(node);
-          killAtChange(node, moment);
+          killAtChange(node, moment, () -> {});
           cluster.restart(node);
         }
         case IT_OPENS_ITS_STATE -> {
           String node = cluster.follower();
           cluster.processes().kill(node);
           cluster.processes().launch(node);
-          killAtChange(node, moment);
+          killAtChange(node, moment, () -> {});
           cluster.restart(node);
         }
       }
@@ -113,13 +113,14 @@ class AimedKillsIT {
   }
 
   /** Looks without a pause: some of these moments last a few milliseconds. */
-  private void killAtChange(String node, Moment moment) throws IOException {
+  private void killAtChange(String node, Moment moment, Runnable atEachLook) throws IOException {
     Path data = Path.of(cluster.processes().file().node(node).data());
     Set<String> before = moment.names(data);
     await()
         .atMost(TrialCluster.PATIENCE)
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(1))
+        .conditionEvaluationListener(look -> atEachLook.run())
         .until(() -> !before.containsAll(moment.names(data)));
     cluster.processes().kill(node);
   }

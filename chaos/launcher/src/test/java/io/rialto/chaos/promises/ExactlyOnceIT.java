@@ -244,8 +244,11 @@ class ExactlyOnceIT {
   void eachUsersCommandsKeepTheirOrderAndNoneIsLostOrDoubledWhileLeadersDie()
       throws IOException, InterruptedException {
     NumberedAdds load = new NumberedAdds(cluster, "order");
-    cluster.killAndRestart(cluster.leader());
-    cluster.killAndRestart(cluster.leader());
+
+    for (int kill = 0; kill < 2; kill++) {
+      load.awaitMore(REQUESTS);
+      cluster.killAndRestart(cluster.leader());
+    }
     load.assertEachWasDoneOnceAndInOrder();
   }
 }

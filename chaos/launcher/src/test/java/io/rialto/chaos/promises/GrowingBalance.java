@@ -2,6 +2,7 @@ package io.rialto.chaos.promises;
 
 import static org.awaitility.Awaitility.await;
 
+import io.rialto.chaos.Pace;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.RialtoClient;
 
@@ -18,6 +19,7 @@ final class GrowingBalance implements AutoCloseable {
 
   private final String user;
   private final RialtoClient client;
+  private final Pace pace = new Pace();
   private final Thread thread = new Thread(this::run, "growing-balance");
   private volatile Acknowledged acknowledged = new Acknowledged(0, 0);
   private volatile long term;
@@ -33,7 +35,9 @@ final class GrowingBalance implements AutoCloseable {
     return user;
   }
 
+  /** While somebody asks for this, the balance grows as fast as it can. */
   Acknowledged acknowledged() {
+    pace.hurry();
     return acknowledged;
   }
 
@@ -44,6 +48,7 @@ final class GrowingBalance implements AutoCloseable {
 
   private void run() {
     while (!over) {
+      pace.awaitTurn();
       CommandResult result = client.execute(Orders.add(user, 1));
       if (result.kind() != CommandResult.Kind.DONE) {
         throw new AssertionError("the balance no longer grows: " + result);
@@ -55,7 +60,7 @@ final class GrowingBalance implements AutoCloseable {
 
   void awaitGrowthBy(long cents) {
     long enough = acknowledged.cashCents() + cents;
-    await().atMost(TrialCluster.PATIENCE).until(() -> acknowledged.cashCents() >= enough);
+    await().atMost(TrialCluster.PATIENCE).until(() -> acknowledged().cashCents() >= enough);
   }
 
   @Override

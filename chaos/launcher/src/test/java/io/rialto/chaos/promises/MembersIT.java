@@ -99,6 +99,7 @@ class MembersIT {
     await()
         .atMost(TrialCluster.PATIENCE)
         .until(() -> cluster.processes().isRunning("n3.2") || last.isDone());
+    load.awaitMore(SOME);
     String leader = cluster.leader();
     cluster.processes().kill(leader);
     if (!leader.equals("n3")) {

@@ -3,6 +3,7 @@ package io.rialto.chaos.promises;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.rialto.chaos.Pace;
 import io.rialto.chaos.audit.AuditEvent;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.CommandResult;
@@ -24,6 +25,7 @@ final class NumberedAdds {
   private final TrialCluster cluster;
   private final List<String> users;
   private final Map<Long, CompletableFuture<CommandResult>> results = new ConcurrentSkipListMap<>();
+  private final Pace pace = new Pace();
   private final Thread sender = new Thread(this::send, "numbered-adds");
   private volatile boolean over;
 
@@ -40,6 +42,7 @@ final class NumberedAdds {
             .withCommandsInFlightMax(IN_FLIGHT_MAX);
     try (RialtoClient client = RialtoClient.connect(options)) {
       for (long number = 1; !over; number++) {
+        pace.awaitTurn();
         String user = users.get((int) (number % USERS));
         results.put(number, client.submit(Orders.numbered(Orders.add(user, 1), number)));
       }
@@ -47,13 +50,19 @@ final class NumberedAdds {
     }
   }
 
-  /** Waits until this many more are acknowledged. */
+  /** Waits until this many more are acknowledged; what follows at once meets the full load. */
   void awaitMore(long count) {
     long enough = acknowledged() + count;
     await().atMost(TrialCluster.PATIENCE).until(() -> acknowledged() >= enough);
   }
 
+  /** Keeps the load full for another moment. */
+  void hurry() {
+    pace.hurry();
+  }
+
   private long acknowledged() {
+    hurry();
     return results.values().stream().filter(CompletableFuture::isDone).count();
   }
 

@@ -10,6 +10,7 @@ import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummaryReply;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.TestInstance;
 class StrictReadsIT {
 
   private static final int READS = 300;
+  private static final Duration BETWEEN_READS = Duration.ofMillis(20);
 
   private TrialCluster cluster;
 
@@ -55,6 +57,7 @@ class StrictReadsIT {
       cluster.processes().resume(old);
       await()
           .atMost(TrialCluster.PATIENCE)
+          .pollInterval(BETWEEN_READS)
           .until(
               () -> {
                 reads.send();
@@ -79,6 +82,7 @@ class StrictReadsIT {
       }
       await()
           .atMost(TrialCluster.PATIENCE)
+          .pollInterval(BETWEEN_READS)
           .until(
               () -> {
                 reads.send();
@@ -95,6 +99,7 @@ class StrictReadsIT {
       int before = reads.answered();
       await()
           .atMost(TrialCluster.PATIENCE)
+          .pollInterval(BETWEEN_READS)
           .until(
               () -> {
                 reads.send();
