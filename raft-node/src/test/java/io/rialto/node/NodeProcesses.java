@@ -19,7 +19,6 @@ import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummaryRequest;
 import io.rialto.proto.trading.TradingGrpc;
-import java.io.File;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -36,7 +35,6 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Three nodes as processes of their own, started from the classes under test. */
 final class NodeProcesses implements AutoCloseable {
@@ -90,26 +88,15 @@ final class NodeProcesses implements AutoCloseable {
    * @param further options of this node
    */
   void start(String node, String... further) throws IOException {
-    startFrom(System.getProperty("java.class.path"), node, further);
+    startFrom(NodeClasses.underTest(), node, further);
   }
 
   /** Starts a node of the first release, with today's libraries. */
   void startReleased(String node) throws IOException {
-    Path released = Path.of("src", "test", "resources", "released").toAbsolutePath();
-    String libraries =
-        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-            .filter(entry -> entry.endsWith(".jar") && !entry.contains("proto" + File.separator))
-            .collect(Collectors.joining(File.pathSeparator));
-    startFrom(
-        String.join(
-            File.pathSeparator,
-            released.resolve("raft-node-0.1.0.jar").toString(),
-            released.resolve("proto-0.1.0.jar").toString(),
-            libraries),
-        node);
+    startFrom(NodeClasses.released(), node);
   }
 
-  private void startFrom(String classPath, String node, String... further) throws IOException {
+  private void startFrom(List<String> classes, String node, String... further) throws IOException {
     String members =
         IDS.stream()
             .map(
@@ -126,15 +113,16 @@ final class NodeProcesses implements AutoCloseable {
                 "@../jvm/common.flags",
                 "@../jvm/server.flags",
                 "@../jvm/compilers.flags",
-                "-XX:CompilerDirectivesFile=../jvm/compilers.json",
-                "-cp",
-                classPath,
-                NodeMain.class.getName(),
-                "--id=" + node,
-                "--data=" + directory.resolve(node),
-                "--members=" + members,
-                "--health=127.0.0.1:" + ports.get(node).health(),
-                "--bootstrap"));
+                "-XX:CompilerDirectivesFile=../jvm/compilers.json"));
+    command.addAll(classes);
+    command.addAll(
+        List.of(
+            NodeMain.class.getName(),
+            "--id=" + node,
+            "--data=" + directory.resolve(node),
+            "--members=" + members,
+            "--health=127.0.0.1:" + ports.get(node).health(),
+            "--bootstrap"));
     command.addAll(options);
     command.addAll(List.of(further));
     ProcessBuilder builder = new ProcessBuilder(command);
@@ -291,6 +279,7 @@ final class NodeProcesses implements AutoCloseable {
 
   @Override
   public void close() {
+    processes.values().forEach(NodeClasses::keepThoseOf);
     processes.values().forEach(process -> process.destroyForcibly().onExit().join());
   }
 }
