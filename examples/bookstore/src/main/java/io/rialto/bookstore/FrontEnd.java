@@ -77,8 +77,7 @@ record FrontEnd(RialtoClient client, Cache cache, String customer) implements Ht
   private Page buy(int item, String key) throws IOException {
     Command command = Commands.call(customer, BuyRequest.newBuilder().setItem(item).build());
     long began = System.nanoTime();
-    Reply reply =
-        (key == null ? client.submit(command) : client.request(key, command)).join().reply();
+    Reply reply = client.request(key == null ? "" : key, command).join().reply();
     long nodesNanos = System.nanoTime() - began;
     Order order = Order.parseFrom(reply.getBody());
     cache.changed(order.getBook(), reply.getLogIndex());

@@ -146,6 +146,10 @@ final class CommandDesk implements LeaderLink.Listener {
   }
 
   private void settle(PendingCommand command, CommandResult.Kind kind, Reply reply) {
+    if (command.uncertain && Readings.hidesEarlierAttempts(command.command, reply)) {
+      finish(command, CommandResult.Kind.UNKNOWN, Readings.unknownBehind(reply));
+      return;
+    }
     switch (reply.getCode()) {
       case UNKNOWN_SESSION -> sessionEnded(command, reply);
       case SEQUENCE_FORGOTTEN -> finish(command, CommandResult.Kind.UNKNOWN, reply);
@@ -398,7 +402,7 @@ final class CommandDesk implements LeaderLink.Listener {
     } else {
       if (kind == CommandResult.Kind.UNKNOWN) {
         sessions.current().endedUnknown(command, command.line);
-      } else if (reply.getLogIndex() != 0) {
+      } else if (reply.getLogIndex() != 0 && reply.getCode() != ResultCode.NOT_LOGGED_IN) {
         command.line.hasResult(sequence);
       }
       leave(command);

@@ -1,5 +1,6 @@
 package io.rialto.client.sdk;
 
+import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResolveReply;
@@ -32,10 +33,40 @@ final class Readings {
     return new CommandResult(kind, reply, 0, 0, 0);
   }
 
-  static CommandResult commandResult(RetryingCall.Ending<Reply> ending) {
+  /**
+   * Whether the sender was turned away before anybody looked for an earlier attempt's result. That
+   * attempt may have met another log-in, or a leader who knows other signers.
+   */
+  static boolean hidesEarlierAttempts(Command command, Reply reply) {
+    return isAboutTheCaller(reply)
+        || (reply.getCode() == ResultCode.INVALID_ARGUMENT
+            && !command.getCall().getSignature().isEmpty());
+  }
+
+  private static boolean isAboutTheCaller(Reply reply) {
+    return reply.getCode() == ResultCode.NOT_LOGGED_IN
+        || (reply.getCode() == ResultCode.PERMISSION_DENIED && reply.getLogIndex() == 0);
+  }
+
+  /** In place of such a refusal. */
+  static Reply unknownBehind(Reply refusal) {
+    return Reply.newBuilder()
+        .setCode(ResultCode.UNKNOWN_OUTCOME)
+        .setMessage(
+            "it may or may not have been applied, and asking again was refused ("
+                + refusal.getCode()
+                + ": "
+                + refusal.getMessage()
+                + ")")
+        .build();
+  }
+
+  static CommandResult commandResult(Command command, RetryingCall.Ending<Reply> ending) {
     if (ending.settled()) {
-      CommandResult.Kind kind = CommandResult.Kind.of(ending.reply().getCodeValue());
-      return new CommandResult(kind, ending.reply(), 0, 0, ending.attempts());
+      boolean isHidden = ending.uncertain() && hidesEarlierAttempts(command, ending.reply());
+      Reply reply = isHidden ? unknownBehind(ending.reply()) : ending.reply();
+      return new CommandResult(
+          CommandResult.Kind.of(reply.getCodeValue()), reply, 0, 0, ending.attempts());
     }
     if (ending.uncertain()) {
       return new CommandResult(
@@ -45,7 +76,7 @@ final class Readings {
     return new CommandResult(CommandResult.Kind.RETRY, reply, 0, 0, ending.attempts());
   }
 
-  /** A resolve that was not answered, or came too late, leaves the command unknown. */
+  /** A resolve that was not answered, not let in, or came too late, leaves the command unknown. */
   static CommandResult resolution(
       RetryingCall.Ending<ResolveReply> ending, long session, long sequence) {
     if (!ending.settled()) {
@@ -56,7 +87,8 @@ final class Readings {
           sequence,
           ending.attempts());
     }
-    Reply reply = ending.reply().getReply();
+    Reply said = ending.reply().getReply();
+    Reply reply = isAboutTheCaller(said) ? unknownBehind(said) : said;
     boolean forgotten =
         reply.getCode() == ResultCode.UNKNOWN_SESSION
             || reply.getCode() == ResultCode.SEQUENCE_FORGOTTEN;

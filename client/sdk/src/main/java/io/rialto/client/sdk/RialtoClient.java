@@ -25,6 +25,7 @@ import io.rialto.proto.trading.WatchRequest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
@@ -188,22 +189,24 @@ public final class RialtoClient implements Trader, AutoCloseable {
    * caller's choice, for as long as the service keeps it (10 minutes of log time). The future never
    * fails; an unknown outcome is settled by asking again with the same id.
    *
-   * @param requestId 1 to 64 printable ASCII characters, for example a UUID
+   * @param requestId 1 to 64 printable ASCII characters, for example a UUID; if it is empty one is
+   *     made up, which protects the retries of this call alone
    */
   public CompletableFuture<CommandResult> request(String requestId, Command command) {
     Optional<String> fault = CommandShape.check(command);
     if (fault.isPresent()) {
       return notSent(CommandResult.Kind.REJECTED, ResultCode.INVALID_ARGUMENT, fault.get());
     }
+    String id = requestId.isEmpty() ? UUID.randomUUID().toString() : requestId;
     ExecuteRequest request =
-        ExecuteRequest.newBuilder().setRequestId(requestId).setCommand(command).build();
+        ExecuteRequest.newBuilder().setRequestId(id).setCommand(command).build();
     CompletableFuture<CommandResult> future = new CompletableFuture<>();
     call(
         TradingGrpc.getExecuteMethod(),
         () -> request,
         Readings::ofReply,
         ending -> {
-          CommandResult result = Readings.commandResult(ending);
+          CommandResult result = Readings.commandResult(command, ending);
           seen(result.reply().getLogIndex());
           resultThread.complete(future, result);
         });
