@@ -25,12 +25,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A machine that is plugged in, at a node's port: only what its contract has gets into the log, and
  * watchers see rows.
  */
 final class ServedPlugged implements Served {
+  private static final Logger LOG = LoggerFactory.getLogger(ServedPlugged.class);
+
   private final Plugged plugged;
   private final Map<String, List<PublicKey>> signersByType = new HashMap<>();
 
@@ -60,9 +64,13 @@ final class ServedPlugged implements Served {
               .since(plugged.contract().command(call.getType()).parseKnownRequest(call.getBody()));
     } catch (IllegalArgumentException e) {
       return Refusal.invalid(e.getMessage());
+    } catch (RuntimeException bug) {
+      LOG.warn("the machine failed to say since when it has {}", call.getType(), bug);
+      return Refusal.invalid(Contract.FAILURE + bug);
     }
+    // UNAVAILABLE would send the client to another node, with all of its commands.
     return since > version
-        ? Refusal.unavailable(
+        ? Refusal.overloaded(
             call.getType() + " needs rows of version " + since + ": ./rialto cluster upgrade")
         : signatureFault(call);
   }

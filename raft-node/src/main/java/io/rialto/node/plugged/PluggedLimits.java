@@ -12,6 +12,9 @@ final class PluggedLimits {
   /** A row. */
   static final int ROW_BYTES_MAX = 262_144;
 
+  /** All rows that the commands of one log entry change: they are in memory together. */
+  static final int ENTRY_ROW_BYTES_MAX = 33_554_432;
+
   /** The reply to a command, which is kept for duplicates. */
   static final int REPLY_BYTES_MAX = 2_048;
 

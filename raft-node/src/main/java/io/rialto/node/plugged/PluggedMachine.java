@@ -24,6 +24,7 @@ final class PluggedMachine implements Machine {
   private final Rows state;
   private final PluggedRows rows;
   private Step step;
+  private EntryRoom room;
 
   PluggedMachine(Service service, Contract contract, Rows state) {
     this.service = service;
@@ -44,6 +45,7 @@ final class PluggedMachine implements Machine {
   @Override
   public void timePassed(Step now) {
     step = now;
+    room = new EntryRoom();
     service.timePassed(ownContext(step.version()), rows);
     keep(rows.take());
   }
@@ -57,6 +59,15 @@ final class PluggedMachine implements Machine {
     PluggedCommand command = (PluggedCommand) sent;
     Answer answer = decide(command, caller);
     List<Rows.Row> changed = rows.take();
+    if (!answer.isRejected() && !room.take(changed)) {
+      answer =
+          Answer.rejected(
+              Outcome.RULE_FAILED,
+              Contract.FAILURE
+                  + "the rows that one log entry changes are over the limit of "
+                  + PluggedLimits.ENTRY_ROW_BYTES_MAX
+                  + " bytes");
+    }
     PluggedAudit.command(step, number, command, answer);
     if (!answer.isRejected()) {
       keep(changed);

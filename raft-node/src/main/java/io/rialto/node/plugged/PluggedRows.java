@@ -69,17 +69,15 @@ public final class PluggedRows implements RowWriter {
   @Override
   public void put(String key, Message row) {
     requireWithin(row.getSerializedSize(), PluggedLimits.ROW_BYTES_MAX, "bytes in a row");
-    rows.put(Table.PLUGGED, written(key), row.toByteArray());
+    requireWithin(key.length(), PluggedLimits.KEY_LENGTH_MAX, "characters in a key");
+    rows.put(Table.PLUGGED, key.getBytes(StandardCharsets.UTF_8), row.toByteArray());
   }
 
   @Override
   public void delete(String key) {
-    rows.delete(Table.PLUGGED, written(key));
-  }
-
-  private static byte[] written(String key) {
-    requireWithin(key.length(), PluggedLimits.KEY_LENGTH_MAX, "characters in a key");
-    return key.getBytes(StandardCharsets.UTF_8);
+    if (key.length() <= PluggedLimits.KEY_LENGTH_MAX) {
+      rows.delete(Table.PLUGGED, key.getBytes(StandardCharsets.UTF_8));
+    }
   }
 
   private static void requireWithin(int count, int most, String what) {

@@ -40,6 +40,7 @@ class ServedPluggedTest {
       assertThat(
               List.of(
                   TestNode.add("alice", 1),
+                  command(MachineCalls.of(Board.note("timeless"))),
                   command(good).toBuilder().setAmountCents(1).build(),
                   command(good).toBuilder().clearUser().build(),
                   command(MachineCalls.of(Prefix.getDefaultInstance())),
@@ -106,6 +107,7 @@ class ServedPluggedTest {
     try (TestNode node = new TestNode(Board.plugged(2), log)) {
       assertThat(versions(node)).containsExactly("v1");
       assertThat(node.execute(command(wipe)).getMessage()).contains("cluster upgrade");
+      assertThat(send(node, wipe)).isEqualTo(ResultCode.OVERLOADED);
 
       assertThat(node.ingress.upgradeRows().join()).isPositive();
 

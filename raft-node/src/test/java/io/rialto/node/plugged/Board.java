@@ -51,6 +51,10 @@ public record Board(String name, int version, List<PublicKey> forecasters) imple
       return notes("", rows);
     }
     Note note = command instanceof Weather weather ? note(weather.getText()) : (Note) command;
+    if (note.getText().startsWith("poster")) {
+      rows.put(note.getText(), note("x".repeat(250_000)));
+      return Notes.getDefaultInstance();
+    }
     boolean isThere = rows.get(note.getText(), Note.parser()).isPresent();
     rows.put(note.getText(), note);
     return switch (isThere ? "rude" : note.getText()) {
@@ -76,6 +80,9 @@ public record Board(String name, int version, List<PublicKey> forecasters) imple
 
   @Override
   public int since(Message command) {
+    if (command.equals(note("timeless"))) {
+      throw new ClassCastException();
+    }
     return command instanceof Sponge ? 2 : 1;
   }
 

@@ -23,6 +23,7 @@ import io.rialto.node.store.StoreException;
 import io.rialto.proto.shape.MachineCalls;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,6 +89,31 @@ class PluggedMachineTest {
     assertThat(reply.outcome()).isEqualTo(Outcome.RULE_FAILED);
     assertThat(reply.message()).contains(why);
     assertThat(keys()).containsExactly("a", "b", "v1");
+  }
+
+  @Tag("P7")
+  @Test
+  void anEntryChangesNoMoreThanFitsIntoMemory() {
+    int fitting = PluggedLimits.ENTRY_ROW_BYTES_MAX / 250_100;
+    Operation[] posters =
+        IntStream.concat(IntStream.rangeClosed(0, fitting), IntStream.of(0))
+            .mapToObj(i -> pin("", Board.note("poster" + i)))
+            .toArray(Operation[]::new);
+
+    List<Result> results = apply(0, posters);
+
+    assertThat(results)
+        .filteredOn(result -> result.reply().outcome() != Outcome.OK)
+        .containsExactly(results.get(fitting));
+    assertThat(keys()).doesNotContain("poster" + fitting);
+    assertThat(apply(0, posters[fitting]).get(0).reply().outcome()).isEqualTo(Outcome.OK);
+  }
+
+  @Test
+  void aKeyThatIsTooLongHasNoRowToDelete() {
+    PluggedRows rows = new PluggedRows(state);
+    rows.delete("k".repeat(PluggedLimits.KEY_LENGTH_MAX + 1));
+    assertThat(rows.take()).isEmpty();
   }
 
   @Test
