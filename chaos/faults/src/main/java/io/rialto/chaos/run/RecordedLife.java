@@ -46,6 +46,7 @@ final class RecordedLife {
   private final Map<String, String> lacking;
   private final ChaosScreen screen;
   private final EarlyEnd end;
+  private final RunSessions sessions = new RunSessions();
   private Problems problems;
   private LeaderTerms leaderTerms;
   private List<RialtoClient> clients;
@@ -80,6 +81,7 @@ final class RecordedLife {
     problems = new Problems();
     leaderTerms = new LeaderTerms();
     clients = List.copyOf(survivors);
+    sessions.lifeBegins();
     Path file = directory.resolve(HISTORY);
     Instant startedAt = Instant.now();
     try (HistoryWriter history = HistoryWriter.create(file).closedByItsOwner()) {
@@ -138,7 +140,8 @@ final class RecordedLife {
             new NodeWatch(
                 cluster, history, runFaults, problems, leaderTerms, screen::event, start);
         Workload workload =
-            new Workload(LogInFile.options(cluster.file()), clients, history, recorder, plan);
+            new Workload(
+                LogInFile.options(cluster.file()), clients, sessions, history, recorder, plan);
         Health health = new Health(cluster, recorder, history, problems);
         FaultIntervals intervals =
             new FaultIntervals(source, runFaults, problems, screen::event, end.ending())) {

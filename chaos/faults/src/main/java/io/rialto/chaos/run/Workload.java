@@ -6,7 +6,6 @@ import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Reply;
-import io.rialto.proto.trading.ResultCode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +29,7 @@ final class Workload implements AutoCloseable {
 
   private final LoadRecorder recorder;
   private final Wishes wishes;
+  private final RunSessions sessions;
   private final List<ClientSeat> seats = new ArrayList<>();
   private final Map<String, UserTasks> users = new HashMap<>();
   private final List<String> userNames = new ArrayList<>();
@@ -53,10 +53,12 @@ final class Workload implements AutoCloseable {
   Workload(
       ClientOptions reached,
       List<RialtoClient> survivors,
+      RunSessions sessions,
       HistoryWriter history,
       LoadRecorder recorder,
       ChaosPlan plan) {
     this.recorder = recorder;
+    this.sessions = sessions;
     this.random = new Random(plan.seed());
     this.wishes = Wishes.of(plan, random);
     ClientOptions options = reached.withDeadline(RunLimits.COMMAND_DEADLINE);
@@ -184,6 +186,7 @@ final class Workload implements AutoCloseable {
   private void landed(UserTasks user, Task task, CommandResult result) {
     user.ended();
     task.result = result;
+    sessions.saw(result.session());
     switch (result.kind()) {
       case DONE -> recorder.answered(true, task.meantNanos, task.sentNanos);
       case REJECTED -> recorder.answered(false, task.meantNanos, task.sentNanos);
@@ -202,8 +205,7 @@ final class Workload implements AutoCloseable {
   /** Settled if it has a result, or never will; else it is resolved again later. */
   private void resolved(UserTasks user, Task task, CommandResult result) {
     user.ended();
-    boolean cancelled = result.reply().getCode() == ResultCode.CANCELLED;
-    if (cancelled) {
+    if (sessions.neverApplies(task.result.session(), result.reply().getCode())) {
       recorder.resolved();
       task.result = null;
       user.cameBack(task);
