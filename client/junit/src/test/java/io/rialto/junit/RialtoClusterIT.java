@@ -6,9 +6,11 @@ import io.rialto.client.sdk.CommandResult.Kind;
 import io.rialto.proto.trading.Consistency;
 import java.io.IOException;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("full")
 class RialtoClusterIT {
 
   @RegisterExtension static final RialtoCluster CLUSTER = new RialtoCluster();

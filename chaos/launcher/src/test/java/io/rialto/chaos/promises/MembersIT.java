@@ -31,6 +31,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("P1")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("full")
 class MembersIT {
 
   private static final int SOME = 50;

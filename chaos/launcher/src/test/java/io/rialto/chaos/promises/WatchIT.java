@@ -17,11 +17,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** Whoever watches knows the state, also when the node that told them dies. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class WatchIT {
 
   private TrialCluster cluster;
