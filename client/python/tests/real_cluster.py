@@ -5,8 +5,12 @@ from __future__ import annotations
 import json
 import subprocess
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager, suppress
 from pathlib import Path
+
+from rialto._connections import Connections, NoConnectionError
+from rialto._contract.cluster_pb2 import Member, StatusRequest
+from rialto._methods import STATUS
 
 CHECKOUT = Path(__file__).parents[3]
 
@@ -23,6 +27,17 @@ class Cluster:
         command = ["./rialto", "cluster", verb, *arguments, "--cluster", str(self.directory)]
         done = subprocess.run(command, cwd=CHECKOUT, check=True, timeout=120, stdout=subprocess.PIPE, text=True)
         return done.stdout
+
+    def running_member(self) -> Member:
+        """One that no earlier test has killed; a follower if there is one. Not for a cluster with TLS."""
+        running = []
+        with closing(Connections(None)) as connections:
+            for endpoint in self.endpoints:
+                with suppress(NoConnectionError), connections.to(endpoint, 20) as connection:
+                    running.append(STATUS(connection, StatusRequest(), 20, ()).reply)
+        status = min(running, key=lambda each: each.node_id == each.leader_id)
+        member: Member = next(each for each in status.members if each.node_id == status.node_id)
+        return member
 
 
 @contextmanager

@@ -14,7 +14,7 @@ from typing import Any
 
 import grpc
 
-from rialto._contract import access_pb2, access_pb2_grpc, trading_pb2_grpc
+from rialto._contract import access_pb2, access_pb2_grpc, cluster_pb2, cluster_pb2_grpc, trading_pb2_grpc
 from rialto._contract import trading_pb2 as trading
 
 
@@ -33,7 +33,7 @@ class LoggedOut:
 Step = trading.Reply | Lost | Gone | LoggedOut
 
 
-class ScriptedNode(trading_pb2_grpc.TradingServicer, access_pb2_grpc.AccessServicer):
+class ScriptedNode(trading_pb2_grpc.TradingServicer, access_pb2_grpc.AccessServicer, cluster_pb2_grpc.ClusterServicer):
     """Each step tells the answer to one command, the first to the first; so do `reads` for summaries."""
 
     def __init__(self, *steps: Step) -> None:
@@ -50,11 +50,15 @@ class ScriptedNode(trading_pb2_grpc.TradingServicer, access_pb2_grpc.AccessServi
         self.next_session = 100
         self.leader = ""
         self.whenever_asked: Callable[[], None] = lambda: None
+        self.members: list[str] = []
+        self.status_tokens: list[str] = []
+        self._status_asked = threading.Condition()
         self._lock = threading.Lock()
         self._server = grpc.server(futures.ThreadPoolExecutor(max_workers=8))
         services: list[Callable[[Any, Any], None]] = [
             trading_pb2_grpc.add_TradingServicer_to_server,
             access_pb2_grpc.add_AccessServicer_to_server,
+            cluster_pb2_grpc.add_ClusterServicer_to_server,
         ]
         for add in services:
             add(self, self._server)
@@ -64,6 +68,19 @@ class ScriptedNode(trading_pb2_grpc.TradingServicer, access_pb2_grpc.AccessServi
     def stop(self) -> None:
         """The node dies."""
         self._server.stop(grace=None).wait()
+
+    def wait_until_heard(self) -> None:
+        """Returns when its one client has taken in the status as it is now: it has asked for it, and asks again."""
+        with self._status_asked:
+            enough = len(self.status_tokens) + 2
+            assert self._status_asked.wait_for(lambda: len(self.status_tokens) >= enough, timeout=20), "nobody asks"
+
+    def Status(self, request: cluster_pb2.StatusRequest, context: Any) -> cluster_pb2.NodeStatus:
+        with self._status_asked:
+            self.status_tokens.append(dict(context.invocation_metadata()).get("authorization", ""))
+            self._status_asked.notify_all()
+        members = [cluster_pb2.Member(endpoint=each) for each in self.members]
+        return cluster_pb2.NodeStatus(cluster_id="rialto", cluster_life=self.life, ready=True, members=members)
 
     def Stream(self, batches: Iterator[trading.CommandBatch], context: Any) -> Iterator[trading.ReplyBatch]:
         self._name_leader(context)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import subprocess
+import time
 from pathlib import Path
 
 import pytest
@@ -12,10 +13,12 @@ from rialto import Client, RejectedError, ResultCode, Role
 
 
 @pytest.mark.cluster
-def test_users_log_in_by_password_code_token_and_certificate(tmp_path: Path) -> None:
+def test_users_log_in_by_password_code_token_and_certificate(tmp_path: Path, request: pytest.FixtureRequest) -> None:
     with started(tmp_path / "cluster", "--secure") as cluster:
         tls = cluster.directory / "tls"
         password = (cluster.directory / "root-password").read_text(encoding="utf-8").strip()
+        idle = Client(cluster.endpoints[:1], tls=tls)
+        request.addfinalizer(idle.close)
         with Client(cluster.endpoints, tls=tls, user="root", password=password) as root:
             root.access.put_user("alice", is_new=True, role=Role.TRADER)
             code = root.access.make_code("alice")
@@ -37,3 +40,8 @@ def test_users_log_in_by_password_code_token_and_certificate(tmp_path: Path) -> 
         subprocess.run(["./rialto", "certs", str(tls), "--client", "alice"], cwd=CHECKOUT, check=True, timeout=60)
         with Client(cluster.endpoints, tls=tls / "client-alice", user="alice") as alice:
             assert alice.add("alice", 1).amount_cents == 1
+
+        deadline = time.monotonic() + 30
+        while len(idle._ring) < len(cluster.endpoints):
+            assert time.monotonic() < deadline, "the members are not learned over TLS and without a log-in"
+            time.sleep(0.05)

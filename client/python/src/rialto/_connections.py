@@ -5,7 +5,7 @@ from __future__ import annotations
 import queue
 import threading
 import time
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
@@ -76,15 +76,31 @@ class Connections:
     @contextmanager
     def to(self, endpoint: str, seconds: float) -> Iterator[Connection]:
         """A connection that stands, for one call; raises NoConnectionError."""
+        with self.unproven(endpoint) as connection:
+            connection.stand(min(seconds, _limits.CONNECT_SECONDS))
+            yield connection
+
+    @contextmanager
+    def unproven(self, endpoint: str) -> Iterator[Connection]:
+        """A connection that may not stand, for a call of which nobody needs to know whether it was sent."""
         connection = self._take(endpoint)
         try:
-            connection.stand(min(seconds, _limits.CONNECT_SECONDS))
             yield connection
         except BaseException:
             self._retire(connection)
             raise
         finally:
             self._give_back(connection)
+
+    def keep_only(self, endpoints: Collection[str]) -> None:
+        """Closes the connections to all other nodes, unless a call is under way there."""
+        with self._lock:
+            unused = [each for each in self._current.values() if each.endpoint not in endpoints and each.calls == 0]
+            for connection in unused:
+                del self._current[connection.endpoint]
+                self._open.remove(connection)
+        for connection in unused:
+            connection.channel.close()
 
     def _take(self, endpoint: str) -> Connection:
         with self._lock:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 import threading
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 
 from . import _limits
 
@@ -27,7 +27,9 @@ class EndpointRing:
         for each in endpoints:
             if not is_endpoint(each):
                 raise ValueError(f'"{each}" is not an endpoint: host:port, such as 127.0.0.1:7001')
-        self._endpoints = tuple(endpoints)
+        self._given = tuple(endpoints)
+        self._endpoints = self._given
+        self._strangers: frozenset[str] = frozenset()
         self._now = now
         self._lock = threading.Lock()
         self._failures: dict[str, float] = {}
@@ -42,10 +44,26 @@ class EndpointRing:
         with self._lock:
             return self._leader or self._endpoints[self._position]
 
-    def hint(self, endpoint: str) -> bool:
-        """Takes a hint who leads, unless it names no node, or one that could not be reached just now."""
+    def learn(self, members: Sequence[str], strangers: Collection[str]) -> None:
+        """Takes over who the members are, and where another cluster answers. The given endpoints stay otherwise: they
+        may be the only ones that can be reached."""
         with self._lock:
-            if not is_endpoint(endpoint) or self._age(endpoint) < _limits.SHUNNED_SECONDS:
+            current = self._endpoints[self._position]
+            usable = tuple(each for each in dict.fromkeys([*self._given, *members]) if each not in strangers)
+            self._endpoints = usable or self._endpoints
+            self._position = self._endpoints.index(current) if current in self._endpoints else 0
+            self._strangers = frozenset(strangers)
+            if self._leader in self._strangers:
+                self._leader = None
+            self._failures = {
+                each: when for each, when in self._failures.items() if self._age(each) < _limits.FAILURE_SECONDS
+            }
+
+    def hint(self, endpoint: str) -> bool:
+        """Takes a hint who leads, unless it names no node, a stranger, or one that could not be reached just now."""
+        with self._lock:
+            is_shunned = endpoint in self._strangers or self._age(endpoint) < _limits.SHUNNED_SECONDS
+            if not is_endpoint(endpoint) or is_shunned:
                 return False
             self._leader = endpoint
             return True

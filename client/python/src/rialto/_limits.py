@@ -24,6 +24,13 @@ PAUSE_SECONDS_MAX = 0.5
 PAUSE_DOUBLINGS_MAX = 10
 """Failures beyond these make no pause longer."""
 
+MEMBERS_ASKED_SECONDS = 5.0
+"""The pause between two rounds of asking the nodes who the members are."""
+STATUS_SECONDS = 2.0
+"""For one node to say who they are."""
+MEMBERS_MAX = 64
+"""Members that are remembered beside the given endpoints."""
+
 LOG_IN_SECONDS_MAX = 6 * 3600.0
 """A log-in that the client has made is renewed after so long, half of its life."""
 LOG_IN_SECONDS_MIN = 1.0

@@ -10,7 +10,8 @@ import grpc
 
 from ._connections import Connection
 from ._contract import access_pb2 as access
-from ._contract import access_pb2_grpc, trading_pb2_grpc
+from ._contract import access_pb2_grpc, cluster_pb2_grpc, trading_pb2_grpc
+from ._contract import cluster_pb2 as cluster
 from ._contract import trading_pb2 as trading
 
 Q = TypeVar("Q")
@@ -121,6 +122,7 @@ def _access(name: str) -> Invoke[Any, Any]:
     return _unary(access_pb2_grpc.AccessStub, name)
 
 
+STATUS: Invoke[cluster.StatusRequest, cluster.NodeStatus] = _unary(cluster_pb2_grpc.ClusterStub, "Status")
 COMMAND: Method[trading.SessionCommand, trading.Reply] = Method(_command, _itself)
 OPEN_SESSION: Method[trading.OpenSessionRequest, trading.OpenSessionReply] = Method(_trading("OpenSession"), _itself)
 END_SESSION: Method[trading.EndSessionRequest, trading.EndSessionReply] = Method(_trading("EndSession"), _itself)

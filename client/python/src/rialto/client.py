@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import threading
 import time
+import weakref
 from collections.abc import Sequence
 from pathlib import Path
 from types import TracebackType
@@ -16,6 +17,7 @@ from ._contract import trading_pb2 as trading
 from ._desk import Desk
 from ._endpoints import EndpointRing
 from ._identity import Credentials, Identity
+from ._member_watch import MemberWatch
 from ._methods import LOG_IN, LOG_IN_WITH_CERTIFICATE, SUMMARY
 from ._retries import Calls
 from ._seen_log import SeenLog
@@ -30,7 +32,7 @@ T = TypeVar("T", bound=replies.Reply)
 
 class Client:
     """A connection to a cluster, with one session. It finds the leader, follows it, and sends a command again for as
-    long as that is safe; each is applied once.
+    long as that is safe; each is applied once. It learns who the members are, also while it is idle.
 
     Every method blocks until there is an answer, for `deadline_seconds` at most. A command returns its reply, or raises
 
@@ -53,7 +55,7 @@ class Client:
         token: str = "",
         tls: str | Path | None = None,
     ) -> None:
-        """Returns at once; connections and the session are opened when they are needed.
+        """Returns at once; a thread begins to ask who the members are, and the session is opened when it is needed.
 
         `endpoints`: host:port of one or more nodes. `deadline_seconds` may be infinite.
 
@@ -83,6 +85,10 @@ class Client:
         self._sessions = Sessions(self._calls, self._seen_log)
         self._desk = Desk(self._calls, self._sessions, self._seen_log)
         self._access = Access(self._anybody, self._calls, self._deadline_seconds)
+        self._member_watch = MemberWatch(endpoints, self._ring, self._connections, self._closing)
+        self._member_watch.start()
+        # A client that is dropped unclosed must not ask for ever. At exit, a handler may yet want to close it.
+        weakref.finalize(self, self._closing.set).atexit = False
 
     @property
     def access(self) -> Access:
@@ -216,6 +222,7 @@ class Client:
             pass
         finally:
             self._connections.close()
+            self._member_watch.join()
 
     def __enter__(self) -> Client:
         return self
