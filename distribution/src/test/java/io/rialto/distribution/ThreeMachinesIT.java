@@ -45,7 +45,7 @@ class ThreeMachinesIT {
         ROOT,
         "printf 'IdentityFile ~/.ssh/id\\nStrictHostKeyChecking accept-new\\n' >~/.ssh/config");
     String key = yours.ok(ROOT, "cat ~/.ssh/id.pub").strip();
-    for (int number = 1; number <= 3; number++) {
+    for (int number = 1; number <= 4; number++) {
       Box machine = boot(10 + number);
       machines.add(machine);
       machine.ok(ROOT, "mkdir -p ~/.ssh && echo '" + key + "' >~/.ssh/authorized_keys");
@@ -75,7 +75,7 @@ class ThreeMachinesIT {
   }
 
   @Test
-  void becomeAClosedClusterWithCertificatesConsoleAndBackups(@TempDir Path folder)
+  void becomeAClosedClusterWithCertificatesConsoleAndBackupsAndOneIsReplaced(@TempDir Path folder)
       throws IOException, InterruptedException {
     String commands =
         COMMANDS
@@ -91,6 +91,14 @@ class ThreeMachinesIT {
 
     String summary = "cd " + FOLDER + " && rialto summary alice" + CLUSTER;
     assertThat(said).contains("n1", "n2", "n3", "root is logged in as administrator");
+    assertThat(said).contains("replaced n2");
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () ->
+                assertThat(yours.ok(ROOT, "cd " + FOLDER + " && rialto cluster status" + CLUSTER))
+                    .contains("n2.2", ADDRESSES + "14:7001", "the 3 that answer hold the same")
+                    .doesNotContain(ADDRESSES + "12"));
     assertThat(yours.ok(ROOT, summary)).contains("1000.00");
     assertThat(yours.run("nobody", summary).words()).contains("NOT_LOGGED_IN");
     await()

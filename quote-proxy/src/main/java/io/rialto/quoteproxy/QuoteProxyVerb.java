@@ -27,6 +27,8 @@ import picocli.CommandLine.Option;
     showDefaultValues = true,
     sortOptions = false)
 final class QuoteProxyVerb implements Callable<Integer> {
+  static final String HEALTH =
+      "Also serve health over HTTP here: /live and /ready answer 200 or 503, /metrics is for Prometheus.";
 
   private static final Logger LOG = LoggerFactory.getLogger(QuoteProxyVerb.class);
 
@@ -113,12 +115,7 @@ final class QuoteProxyVerb implements Callable<Integer> {
       description = "Certificates, as ./rialto certs makes them: only nodes can connect.")
   private Path tls;
 
-  @Option(
-      names = "--health",
-      paramLabel = "HOST:PORT",
-      description =
-          "Also serve health over HTTP here: /live and /ready answer 200 or 503, /metrics is for"
-              + " Prometheus.")
+  @Option(names = "--health", paramLabel = "HOST:PORT", description = HEALTH)
   private Endpoint health;
 
   @Option(

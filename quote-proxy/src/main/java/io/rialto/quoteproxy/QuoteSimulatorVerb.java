@@ -78,6 +78,9 @@ final class QuoteSimulatorVerb implements Callable<Integer> {
       })
   private boolean controllable;
 
+  @Option(names = "--health", paramLabel = "HOST:PORT", description = QuoteProxyVerb.HEALTH)
+  private Endpoint health;
+
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
@@ -91,6 +94,9 @@ final class QuoteSimulatorVerb implements Callable<Integer> {
             new SimulatorOptions(
                 listen, seed, delayScale, faultRate, faults, lieAbove, connections, controllable));
     StopOnSignal.close(simulator);
+    if (health != null) {
+      simulator.serveHealth(health);
+    }
     System.out.println("rialto-quote-simulator serving on " + simulator.endpoint());
     simulator.awaitTermination();
     return 0;

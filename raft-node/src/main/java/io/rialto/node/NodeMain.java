@@ -200,7 +200,8 @@ public final class NodeMain implements Callable<Integer> {
             FailStop.process(),
             UnaryOperator.identity());
     Birth birth = new Birth(membership, options.without(), transport);
-    Joining joining = new Joining(membership, MemberForms.of(membership.self()), transport);
+    Joining joining =
+        new Joining(membership, MemberForms.of(membership.self()), node::appliedIndex, transport);
     Supplier<String> waits = () -> birth.reason() == null ? joining.reason() : birth.reason();
     ClusterService status =
         new ClusterService(node, membership, birth, waits, new HostReader(directory));

@@ -1,5 +1,7 @@
 package io.rialto.quoteproxy.simulator;
 
+import io.rialto.metrics.Metrics;
+import io.rialto.metrics.PagePort;
 import io.rialto.quoteproxy.Endpoint;
 import io.rialto.quoteproxy.Limits;
 import java.io.IOException;
@@ -10,6 +12,7 @@ import java.nio.channels.AsynchronousServerSocketChannel;
 import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.channels.CompletionHandler;
 import java.nio.channels.ShutdownChannelGroupException;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -123,6 +126,20 @@ public final class QuoteSimulator implements AutoCloseable {
   /** Requests understood so far, however they were answered: what the real source would charge. */
   public long hits() {
     return desk.hits();
+  }
+
+  /**
+   * Serves {@code /live}, {@code /ready} and {@code /metrics} over HTTP until the process ends.
+   *
+   * @throws IOException if the address cannot be bound
+   */
+  public void serveHealth(Endpoint listen) throws IOException {
+    PagePort port =
+        PagePort.of(
+            listen.resolveToListen(),
+            () -> server.isOpen() ? List.of() : List.of("stopping"),
+            new Metrics().with(new SimulatorMetrics(desk)));
+    LOG.info("health at http://{}/live, /ready and /metrics", listen.withPort(port.port()));
   }
 
   /** Returns when the source has been closed. */

@@ -170,7 +170,9 @@ public record Joined(
   private static String free(String id, List<String> taken) {
     String name = id.replaceFirst("[.][0-9]+$", "");
     String free = id;
-    for (int generation = 2; taken.contains(free); generation++) {
+    int first =
+        id.matches(".*[.][0-9]{1,6}") ? Integer.parseInt(id.substring(name.length() + 1)) : 1;
+    for (int generation = first + 1; taken.contains(free); generation++) {
       free = name + "." + generation;
     }
     return free;

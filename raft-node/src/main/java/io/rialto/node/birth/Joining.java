@@ -7,6 +7,7 @@ import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Transport;
 import io.rialto.proto.cluster.ClusterGrpc;
+import io.rialto.proto.cluster.JoinReply;
 import io.rialto.proto.cluster.JoinRequest;
 import io.rialto.proto.cluster.MembershipGrpc;
 import io.rialto.proto.cluster.NodeStatus;
@@ -14,8 +15,10 @@ import io.rialto.proto.cluster.StatusRequest;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Has the cluster take this node in: asks the leader, whoever that is at the moment, until this
@@ -23,17 +26,26 @@ import org.slf4j.LoggerFactory;
  */
 public final class Joining implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Joining.class);
+  private static final String LISTENS =
+      "this node is a listener, and gets a vote when it has caught up";
 
   private final Membership membership;
   private final io.rialto.proto.cluster.Member self;
   private final Transport transport;
+  private final LongSupplier appliedIndex;
   private final Thread thread = new Thread(this::join, "rialto-joining");
   private volatile String reason;
 
   /**
    * @param self this node as the contract writes it
+   * @param appliedIndex up to which it has applied the log
    */
-  public Joining(Membership membership, io.rialto.proto.cluster.Member self, Transport transport) {
+  public Joining(
+      Membership membership,
+      io.rialto.proto.cluster.Member self,
+      LongSupplier appliedIndex,
+      Transport transport) {
+    this.appliedIndex = appliedIndex;
     this.membership = membership;
     this.self = self;
     this.transport = transport;
@@ -73,12 +85,12 @@ public final class Joining implements AutoCloseable {
   private void explain(String why) {
     String sentence = "joining: " + why;
     if (!sentence.equals(reason)) {
-      LOG.warn("{}", sentence);
+      LOG.atLevel(why.equals(LISTENS) ? Level.INFO : Level.WARN).log("{}", sentence);
     }
     reason = sentence;
   }
 
-  /** Empty if it has taken this node in. */
+  /** Empty if it has given this node a vote. */
   private Optional<String> askLeader() {
     String why = "no member answers";
     for (Member member : membership.others()) {
@@ -107,14 +119,16 @@ public final class Joining implements AutoCloseable {
 
   private Optional<String> ask(ManagedChannel channel) {
     try {
-      MembershipGrpc.newBlockingStub(channel)
-          .withDeadlineAfter(Limits.JOIN_MILLIS_MAX, TimeUnit.MILLISECONDS)
-          .join(
-              JoinRequest.newBuilder()
-                  .setClusterId(membership.clusterId())
-                  .setNewcomer(self)
-                  .build());
-      return Optional.empty();
+      JoinReply reply =
+          MembershipGrpc.newBlockingStub(channel)
+              .withDeadlineAfter(Limits.JOIN_MILLIS_MAX, TimeUnit.MILLISECONDS)
+              .join(
+                  JoinRequest.newBuilder()
+                      .setClusterId(membership.clusterId())
+                      .setNewcomer(self)
+                      .setAppliedLogIndex(appliedIndex.getAsLong())
+                      .build());
+      return reply.getHasVote() ? Optional.empty() : Optional.of(LISTENS);
     } catch (StatusRuntimeException refused) {
       return Optional.of(
           refused.getStatus().getDescription() == null

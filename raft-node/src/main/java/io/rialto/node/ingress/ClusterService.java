@@ -178,7 +178,8 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
                       "node " + id + " hands leadership over: ask its successor",
                       failure));
     } else {
-      node.removeMember(id)
+      node.members()
+          .remove(id)
           .whenComplete(
               (done, failure) -> answer(replies, RemoveMemberReply.getDefaultInstance(), failure));
     }
@@ -265,14 +266,15 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
   private NodeStatus status(long hashAtIndex) throws IOException {
     RaftStatus raft = node.status();
+    boolean isMember = membership.has(membership.nodeId());
     Leadership leadership = node.leadership();
     AppliedMark applied = node.withMachine(Chassis::applied);
     byte[] hashAt = hashAtIndex == 0 ? null : node.hashAt(hashAtIndex);
     NodeStatus.Builder status =
         self()
             .setGroupId(raft.groupId())
-            .setRole(role(raft.role()))
-            .setReady(node.ready())
+            .setRole(isMember ? role(raft.role()) : Role.LISTENER)
+            .setReady(isMember && node.ready())
             .setLifeCycle(raft.lifeCycle())
             .setTerm(leadership.term())
             .setLeaderId(leadership.leaderId() == null ? "" : leadership.leaderId())
@@ -312,7 +314,8 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
             .setVersion(version())
             .setHost(host.read())
             .setWaits(reason == null ? "" : reason);
-    return self.addAllMembers(MemberForms.of(membership));
+    return self.addAllMembers(MemberForms.of(membership.members()))
+        .addAllListeners(MemberForms.of(membership.listeners()));
   }
 
   private static io.rialto.proto.cluster.SnapshotFigures figures(SnapshotFigures figures) {

@@ -1,15 +1,14 @@
 package io.rialto.node.ingress;
 
 import io.rialto.node.ops.Member;
-import io.rialto.node.ops.Membership;
 import java.util.List;
 
 /** Members as the contract writes them. */
 public final class MemberForms {
   private MemberForms() {}
 
-  static List<io.rialto.proto.cluster.Member> of(Membership membership) {
-    return membership.members().stream().map(MemberForms::of).toList();
+  static List<io.rialto.proto.cluster.Member> of(List<Member> members) {
+    return members.stream().map(MemberForms::of).toList();
   }
 
   public static io.rialto.proto.cluster.Member of(Member member) {

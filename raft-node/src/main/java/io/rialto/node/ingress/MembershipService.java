@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +42,7 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
   private final List<String> quoteProxies;
   private final Optional<Path> quoteKeys;
   private final Ways ways = new Ways();
+  private final AtomicReference<String> warned = new AtomicReference<>();
 
   /**
    * @param quoteProxies host:port of each
@@ -64,7 +66,7 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
     Introduction.Builder introduction =
         Introduction.newBuilder()
             .setClusterId(membership.clusterId())
-            .addAllMembers(MemberForms.of(membership))
+            .addAllMembers(MemberForms.of(membership.members()))
             .addAllFormerIds(membership.formerIds())
             .addAllQuoteProxies(quoteProxies);
     try {
@@ -120,25 +122,19 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
       refuse(replies, Status.FAILED_PRECONDITION, objection, null);
       return;
     }
-    tryAllWays(newcomer)
-        .thenCompose(
-            closed -> {
-              if (closed.isEmpty()) {
-                return node.addMember(newcomer);
-              }
-              throw Status.FAILED_PRECONDITION
-                  .withDescription(String.join("; ", closed))
-                  .asRuntimeException();
-            })
+    node.members()
+        .admit(
+            newcomer,
+            request.getAppliedLogIndex(),
+            () -> tryAllWays(newcomer).thenAccept(MembershipService::requireNone))
         .whenComplete(
-            (done, failure) -> {
+            (hasVote, failure) -> {
               if (failure == null) {
-                LOG.info("{} is a member now", newcomer);
-                replies.onNext(JoinReply.getDefaultInstance());
+                replies.onNext(JoinReply.newBuilder().setHasVote(hasVote).build());
                 replies.onCompleted();
               } else {
                 Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-                LOG.warn("{} is not taken in: {}", newcomer, cause.getMessage());
+                warnOnce(newcomer.id() + " is not taken in: " + cause.getMessage());
                 replies.onError(
                     Status.fromThrowable(cause).getCode() == Status.Code.UNKNOWN
                         ? Status.UNAVAILABLE
@@ -148,6 +144,21 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
                         : cause);
               }
             });
+  }
+
+  /** A newcomer asks many times a second. */
+  private void warnOnce(String sentence) {
+    if (!sentence.equals(warned.getAndSet(sentence))) {
+      LOG.warn("{}", sentence);
+    }
+  }
+
+  private static void requireNone(List<String> closed) {
+    if (!closed.isEmpty()) {
+      throw Status.FAILED_PRECONDITION
+          .withDescription(String.join("; ", closed))
+          .asRuntimeException();
+    }
   }
 
   private String objection(String clusterId, Member newcomer) {

@@ -51,6 +51,12 @@ public final class Limits {
   /** So long a newcomer waits for the leader, which sends it the state meanwhile. */
   public static final int JOIN_MILLIS_MAX = 600_000;
 
+  /** Committed entries that a listener may not have applied yet when it gets a vote. */
+  public static final int LISTENER_LAG_ENTRIES_MAX = 500;
+
+  /** A listener that has not asked the leader for a vote for so long is let go. */
+  public static final int LISTENER_SILENT_MILLIS_MAX = 20_000;
+
   /** Threads that run gRPC's callbacks; none of them ever blocks. */
   public static final int CALL_THREADS = 4;
 

@@ -20,10 +20,14 @@ public final class Membership {
   private final boolean isNewcomer;
   private final Map<String, String> endpoints = new ConcurrentHashMap<>();
 
-  /** All members since the start, by id: as the engine, which keeps an id's first address. */
+  /**
+   * All members and newcomers since the start, by id: as the engine, which keeps an id's first
+   * address.
+   */
   private final Map<String, Member> met = new ConcurrentHashMap<>();
 
   private volatile List<Member> members;
+  private volatile List<Member> listeners = List.of();
 
   /**
    * @param members all of them, with the node itself
@@ -56,11 +60,27 @@ public final class Membership {
   /** Takes over what the log says. */
   public void become(List<Member> now) {
     members = now.stream().sorted(Comparator.comparing(Member::id)).toList();
-    now.forEach(member -> met.putIfAbsent(member.id(), member));
+    now.forEach(this::meet);
     Map<String, String> services =
         now.stream().collect(Collectors.toMap(Member::id, member -> member.service().toString()));
     endpoints.putAll(services);
     endpoints.keySet().retainAll(services.keySet());
+  }
+
+  /** Takes over who, by the log, is sent entries and has no vote yet. */
+  public void setListeners(List<Member> now) {
+    listeners = List.copyOf(now);
+    now.forEach(this::meet);
+  }
+
+  /** Newcomers that have no vote yet; they are not among the {@link #members}. */
+  public List<Member> listeners() {
+    return listeners;
+  }
+
+  /** Notes that the engine has learnt a node's address. */
+  public void meet(Member node) {
+    met.putIfAbsent(node.id(), node);
   }
 
   public String clusterId() {
@@ -94,7 +114,7 @@ public final class Membership {
     return members.stream().anyMatch(member -> member.id().equals(id));
   }
 
-  /** Ids of nodes that were members since the start, and are none now. */
+  /** Ids of nodes that were members or newcomers since the start, and are no members now. */
   public NavigableSet<String> formerIds() {
     NavigableSet<String> former = new TreeSet<>(met.keySet());
     former.removeAll(ids());

@@ -1,10 +1,12 @@
 package io.rialto.node.raft;
 
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -13,6 +15,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 
 /** What a node orders its own engine to do beside replicating entries. Thread-safe. */
@@ -79,7 +82,8 @@ final class EngineOrders {
    * @return ends when the new configuration is committed; fails if another change is under way, or
    *     if a newcomer does not get on
    */
-  CompletableFuture<Void> change(List<RaftPeer> now, List<RaftPeer> members) {
+  CompletableFuture<Void> change(
+      RaftConfiguration now, Collection<RaftPeer> voters, List<RaftPeer> listeners) {
     SetConfigurationRequest request =
         new SetConfigurationRequest(
             clientId,
@@ -88,8 +92,10 @@ final class EngineOrders {
             callIds.incrementAndGet(),
             SetConfigurationRequest.Arguments.newBuilder()
                 .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
-                .setServersInCurrentConf(now)
-                .setServersInNewConf(members)
+                .setServersInCurrentConf(List.copyOf(now.getCurrentPeers()))
+                .setListenersInCurrentConf(List.copyOf(now.getCurrentPeers(RaftPeerRole.LISTENER)))
+                .setServersInNewConf(List.copyOf(voters))
+                .setListenersInNewConf(listeners)
                 .build());
     try {
       // The engine answers on the leader's own thread: who gave the next order there would wait for

@@ -43,7 +43,9 @@ final class LeaderLosses {
             .filter(loss -> loss.isSameAs(own) && !loss.nodeId().equals(own.nodeId()))
             .toList();
     int majority = voters.get().size() / 2 + 1;
-    return others.size() + 1 >= majority && others.stream().allMatch(own::precedes);
+    return voters.get().contains(own.nodeId())
+        && others.size() + 1 >= majority
+        && others.stream().allMatch(own::precedes);
   }
 
   /** An old loss may have healed; who said it does not take it back. */

@@ -44,7 +44,6 @@ import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.LifeCycle;
-import org.apache.ratis.util.ProtoUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -422,10 +421,7 @@ final class MachineHost extends BaseStateMachine {
   @Override
   public void notifyConfigurationChanged(
       long term, long index, RaftConfigurationProto configuration) {
-    // While a change is under way both configurations count; the new one comes after it.
-    if (configuration.getOldPeersCount() == 0) {
-      Configuration.read(ProtoUtils.toRaftPeers(configuration.getPeersList()), membership);
-    }
+    Configuration.read(configuration, membership);
   }
 
   /** The others tell a node that they have let go when it asks for their votes. */

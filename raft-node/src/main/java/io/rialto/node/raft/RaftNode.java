@@ -8,7 +8,6 @@ import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Health;
-import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.StoreFigures;
@@ -129,7 +128,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
             .setOption(RaftStorage.StartupOption.RECOVER)
             .build();
     orders = new EngineOrders(server, self, groupId);
-    members = new MemberChanges(server, groupId, orders);
+    members = new MemberChanges(server, groupId, orders, membership);
     maintenance =
         new Maintenance(
             host,
@@ -163,7 +162,8 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
 
   public void start() throws IOException {
     server.start();
-    Configuration.read(division().getRaftConf().getCurrentPeers(), membership);
+    Configuration.read(division().getRaftConf(), membership);
+    new Listening(division(), membership, events).start();
     started = true;
     earlyElection.start(server);
     events.scheduleAtFixedRate(this::watch, WATCH_MILLIS, WATCH_MILLIS, TimeUnit.MILLISECONDS);
@@ -192,6 +192,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
         failStop.halt(ExitCode.ENGINE, "the engine is " + info.getLifeCycleState(), null);
       }
       silentPeers.look(info);
+      members.look(System.nanoTime());
       standstill.look(
           info.isLeader(), lastLogIndex(), info.getLastAppliedIndex(), System.nanoTime());
       announceLeadership();
@@ -255,23 +256,9 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
     return orders.handOver(nodeId);
   }
 
-  /**
-   * Takes a member in, if this node leads; asked again, it goes on where it was. Any thread.
-   *
-   * @return ends when the newcomer has a vote; fails if another change is under way, or if the
-   *     newcomer does not get on
-   */
-  public CompletableFuture<Void> addMember(Member newcomer) {
-    return members.add(newcomer);
-  }
-
-  /**
-   * Lets another member go, if this node leads. Any thread.
-   *
-   * @return ends when the others do without it; fails if another change is under way
-   */
-  public CompletableFuture<Void> removeMember(String nodeId) {
-    return members.remove(nodeId);
+  /** What changes the members while this node leads. */
+  public MemberChanges members() {
+    return members;
   }
 
   @Override
@@ -391,6 +378,15 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
       LOG.debug("stopping: this node has no log", e);
       return null;
     }
+  }
+
+  /**
+   * Of the entry that was applied last, the engine's own too; 0 while it starts or stops. Any
+   * thread.
+   */
+  public long appliedIndex() {
+    LogFigures log = logFigures();
+    return log == null ? 0 : log.appliedIndex();
   }
 
   /** What the database says of itself; null while none is open. Any thread. */

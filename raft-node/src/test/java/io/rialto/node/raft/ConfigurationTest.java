@@ -14,7 +14,8 @@ class ConfigurationTest {
   }
 
   private static void read(String logged, Membership membership) {
-    Configuration.read(members(logged).stream().map(Configuration::peer).toList(), membership);
+    Configuration.read(
+        members(logged).stream().map(Configuration::peer).toList(), List.of(), membership);
   }
 
   /** The log goes on naming the addresses that they had before. */

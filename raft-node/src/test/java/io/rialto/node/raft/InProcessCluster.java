@@ -43,6 +43,7 @@ final class InProcessCluster implements AutoCloseable {
   private final List<Member> members = new ArrayList<>();
   private final Map<String, RaftNode> nodes = new ConcurrentSkipListMap<>();
   private final Map<String, CountDownLatch> held = new ConcurrentHashMap<>();
+  private final Map<String, Member> newcomers = new ConcurrentHashMap<>();
   private volatile String corrupted = "";
   private final Collection<String> halts = new ConcurrentLinkedQueue<>();
 
@@ -50,12 +51,23 @@ final class InProcessCluster implements AutoCloseable {
     this.directory = directory;
     this.settings = settings;
     for (String id : List.of("n1", "n2", "n3")) {
-      Member.Address raft = new Member.Address("127.0.0.1", FreePorts.next());
-      members.add(new Member(id, raft, new Member.Address("127.0.0.1", 1)));
+      members.add(member(id));
     }
     for (Member member : members) {
       start(member.id());
     }
+  }
+
+  static Member member(String id) {
+    return new Member(
+        id, new Member.Address("127.0.0.1", FreePorts.next()), new Member.Address("127.0.0.1", 1));
+  }
+
+  /** Starts a node that is no member. */
+  Member startNewcomer(String id) {
+    newcomers.put(id, member(id));
+    start(id);
+    return newcomers.get(id);
   }
 
   void start(String id) {
@@ -63,7 +75,9 @@ final class InProcessCluster implements AutoCloseable {
       RaftNode node =
           new RaftNode(
               directory.resolve(id),
-              new Membership("test", id, members),
+              newcomers.containsKey(id)
+                  ? Membership.ofNewcomer("test", newcomers.get(id), members)
+                  : new Membership("test", id, members),
               settings,
               StoreOptions.standard(),
               new Trading(MachineLimits.standard()),

@@ -135,6 +135,19 @@ final class ClusterLayout {
     return endpoint.substring(0, endpoint.lastIndexOf(':'));
   }
 
+  /** The ids of the nodes, then those of the services. */
+  static List<String> members(ClusterFile file) {
+    List<String> members = new ArrayList<>();
+    file.nodes().forEach(node -> members.add(node.id()));
+    if (file.quoteProxy() != null) {
+      members.add(ProcessCluster.QUOTE_PROXY);
+    }
+    if (file.quoteSimulator() != null) {
+      members.add(ProcessCluster.QUOTE_SIMULATOR);
+    }
+    return members;
+  }
+
   /** The addresses on which a member listens. */
   static List<String> endpoints(ClusterFile file, String member) {
     return switch (member) {

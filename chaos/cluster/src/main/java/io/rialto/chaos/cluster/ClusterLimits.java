@@ -35,6 +35,12 @@ final class ClusterLimits {
   /** How often a condition is looked at while a process lives. */
   static final Duration LOOK_EVERY = Duration.ofMillis(100);
 
+  /** How often nodes on other machines are asked while a newcomer is waited for. */
+  static final Duration DISTANT_LOOK_EVERY = Duration.ofMillis(500);
+
+  /** How often whoever leads is asked to let a member go. */
+  static final int REMOVALS_TRIED_MAX = 5;
+
   /** How long the quote source may take to obey, or to say what it has done. */
   static final Duration SOURCE_MAX = Duration.ofSeconds(30);
 

@@ -3,6 +3,7 @@ package io.rialto.chaos.cluster;
 import com.google.protobuf.ByteString;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.sdk.ClientOptions;
+import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Role;
 import io.rialto.proto.quotes.QuoteProxyStatus;
@@ -50,7 +51,7 @@ public record ClusterReport(
       long lag,
       String log) {
 
-    /** LEADER, FOLLOWER or CANDIDATE; else why it is none. */
+    /** LEADER, FOLLOWER, CANDIDATE or LISTENER; else why it is none. */
     public String role() {
       if (!alive && !distant) {
         return "DOWN";
@@ -89,6 +90,23 @@ public record ClusterReport(
   /** Whether one node leads, every node takes part, and all hold the same. */
   public boolean isHealthy() {
     return leader.isPresent() && nodes.stream().allMatch(Node::ready) && hashes.agrees();
+  }
+
+  /** Newcomers that have no vote yet, as the leader knows them. */
+  public List<Member> listeners() {
+    return nodes.stream()
+        .filter(node -> leader.equals(Optional.of(node.id())))
+        .flatMap(node -> node.status().stream())
+        .flatMap(status -> status.getListenersList().stream())
+        .toList();
+  }
+
+  /** Says how it stands with one of them. */
+  public static String listens(Member listener) {
+    return listener.getNodeId()
+        + " at "
+        + listener.getEndpoint()
+        + " is a listener, and gets a vote when it has caught up";
   }
 
   /** Looks at a cluster of this launcher. */

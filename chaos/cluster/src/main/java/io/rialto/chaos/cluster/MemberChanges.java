@@ -19,18 +19,11 @@ public final class MemberChanges {
    * @param address where the node is to listen, as RAFTHOST:PORT/HOST:PORT; empty for free ports
    */
   public String add(Optional<String> address) throws ClusterException, InterruptedException {
-    int last =
-        cluster.nodes().stream()
-            .map(MemberChanges::name)
-            .filter(name -> name.matches("n[0-9]{1,6}"))
-            .mapToInt(name -> Integer.parseInt(name.substring(1)))
-            .max()
-            .orElse(0);
-    int next = last + 1;
-    while (cluster.hadNode("n" + next)) {
-      next++;
+    String id = NodeIds.next(cluster.nodes());
+    while (cluster.hadNode(id)) {
+      id = NodeIds.next(List.of(id));
     }
-    return add("n" + next, address);
+    return add(id, address);
   }
 
   /** The same with a name that no node has, or had. */
@@ -87,16 +80,12 @@ public final class MemberChanges {
    */
   public String replace(String id, Optional<String> address)
       throws ClusterException, InterruptedException {
-    int generation = 2;
-    while (cluster.hadNode(name(id) + "." + generation)) {
-      generation++;
+    String successor = NodeIds.successor(id);
+    while (cluster.hadNode(successor)) {
+      successor = NodeIds.successor(successor);
     }
-    String successor = add(name(id) + "." + generation, address);
+    add(successor, address);
     remove(id, true);
     return successor;
-  }
-
-  private static String name(String id) {
-    return id.replaceFirst("[.][0-9]+$", "");
   }
 }

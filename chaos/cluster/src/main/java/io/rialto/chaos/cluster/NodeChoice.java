@@ -26,26 +26,15 @@ public final class NodeChoice {
 
   private static String named(String word, ProcessCluster cluster) throws ClusterException {
     List<String> members = cluster.members();
-    String id = latest(word.matches("[0-9]+") ? "n" + word : word, members);
-    if (!members.contains(id)) {
-      throw new ClusterException(
-          "no "
-              + word
-              + " in this cluster; there are "
-              + String.join(", ", members)
-              + ", leader, follower");
-    }
-    return id;
-  }
-
-  /** Who took a node's place has its name and a number: n1.2 after n1. */
-  private static String latest(String id, List<String> members) {
-    return members.contains(id)
-        ? id
-        : members.stream()
-            .filter(member -> member.replaceFirst("[.][0-9]+$", "").equals(id))
-            .reduce((earlier, later) -> later)
-            .orElse(id);
+    return NodeIds.meant(word, members)
+        .orElseThrow(
+            () ->
+                new ClusterException(
+                    "no "
+                        + word
+                        + " in this cluster; there are "
+                        + String.join(", ", members)
+                        + ", leader, follower"));
   }
 
   private static String leader(ProcessCluster cluster)

@@ -25,7 +25,7 @@ public final class NodeOrders implements AutoCloseable {
     this(cluster, options(cluster));
   }
 
-  private NodeOrders(ClusterFile cluster, ClientOptions options) {
+  NodeOrders(ClusterFile cluster, ClientOptions options) {
     this.cluster = cluster;
     this.client = RialtoClient.connect(options.withDeadline(ClusterLimits.ORDER_MAX));
   }
@@ -111,25 +111,57 @@ public final class NodeOrders implements AutoCloseable {
 
   /**
    * Has whoever leads let a member go. If that one leads itself, it hands over first, and its
-   * successor is asked.
+   * successor is asked; so is that of a leader that is lost meanwhile.
    */
   public void removeMember(String node, boolean isForced)
       throws ClusterException, InterruptedException {
     try (NodeStatuses statuses = new NodeStatuses(cluster)) {
-      String leader = awaitLeader(statuses);
-      if (leader.equals(node)) {
-        leader =
-            statuses.all().entrySet().stream()
-                .filter(other -> other.getValue().getReady() && !other.getKey().equals(node))
-                .map(Map.Entry::getKey)
-                .findFirst()
-                .orElseThrow(() -> new ClusterException("no node could lead without " + node));
-        lead(leader);
+      boolean wasMember = isMember(node, statuses);
+      for (int attempt = 1; ; attempt++) {
+        try {
+          askToRemove(node, isForced, statuses);
+          return;
+        } catch (ClusterException failure) {
+          // A lost answer may have been a yes.
+          if (wasMember && !isMember(node, statuses)) {
+            return;
+          }
+          if (attempt == ClusterLimits.REMOVALS_TRIED_MAX) {
+            throw failure;
+          }
+          TimeUnit.NANOSECONDS.sleep(ClusterLimits.LOOK_EVERY.toNanos());
+        }
       }
-      await(
-          client.removeMember(cluster.node(leader).endpoint(), node, isForced),
-          node + " stays a member");
     }
+  }
+
+  /** Unless a leader says otherwise. */
+  private static boolean isMember(String node, NodeStatuses statuses)
+      throws ClusterException, InterruptedException {
+    return statuses
+        .of(awaitLeader(statuses))
+        .map(
+            leader ->
+                leader.getMembersList().stream()
+                    .anyMatch(member -> member.getNodeId().equals(node)))
+        .orElse(true);
+  }
+
+  private void askToRemove(String node, boolean isForced, NodeStatuses statuses)
+      throws ClusterException, InterruptedException {
+    String leader = awaitLeader(statuses);
+    if (leader.equals(node)) {
+      leader =
+          statuses.all().entrySet().stream()
+              .filter(other -> other.getValue().getReady() && !other.getKey().equals(node))
+              .map(Map.Entry::getKey)
+              .findFirst()
+              .orElseThrow(() -> new ClusterException("no node could lead without " + node));
+      lead(leader);
+    }
+    await(
+        client.removeMember(cluster.node(leader).endpoint(), node, isForced),
+        node + " stays a member");
   }
 
   private static <T> T await(CompletableFuture<T> order, String failure)

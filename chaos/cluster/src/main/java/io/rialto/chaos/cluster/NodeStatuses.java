@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Role;
 import java.nio.file.Path;
@@ -67,19 +68,14 @@ public final class NodeStatuses implements AutoCloseable {
 
   private static ClusterFile clusterOf(NodeStatus status, Path tls) {
     List<ClusterFile.Node> nodes =
-        status.getMembersList().stream()
-            .map(
-                member ->
-                    new ClusterFile.Node(
-                        member.getNodeId(),
-                        member.getRaftEndpoint(),
-                        member.getEndpoint(),
-                        0,
-                        null,
-                        null))
-            .toList();
+        status.getMembersList().stream().map(NodeStatuses::nodeOf).toList();
     return new ClusterFile(
         status.getClusterId(), null, nodes, null, null, tls == null ? null : tls.toString());
+  }
+
+  static ClusterFile.Node nodeOf(Member member) {
+    return new ClusterFile.Node(
+        member.getNodeId(), member.getRaftEndpoint(), member.getEndpoint(), 0, null, null);
   }
 
   /** What each node that answers says, by id. */

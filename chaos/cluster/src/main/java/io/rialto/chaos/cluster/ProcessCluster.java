@@ -182,15 +182,7 @@ public final class ProcessCluster implements Cluster {
 
   @Override
   public synchronized List<String> members() {
-    List<String> members = new ArrayList<>();
-    file.nodes().forEach(node -> members.add(node.id()));
-    if (file.quoteProxy() != null) {
-      members.add(QUOTE_PROXY);
-    }
-    if (file.quoteSimulator() != null) {
-      members.add(QUOTE_SIMULATOR);
-    }
-    return members;
+    return ClusterLayout.members(file);
   }
 
   @Override
@@ -307,6 +299,7 @@ public final class ProcessCluster implements Cluster {
       ledger = ledger.without(id);
       remember(ledger.bootstrapped());
     }
+    new HealthPorts(directory).forget(id);
   }
 
   private synchronized boolean isBootstrapped() {
@@ -341,7 +334,7 @@ public final class ProcessCluster implements Cluster {
     progress.accept("started " + member + " (process " + process.processId() + ")");
   }
 
-  private List<String> command(String member, boolean bootstrap) {
+  private List<String> command(String member, boolean bootstrap) throws ClusterException {
     List<String> program =
         switch (member) {
           case QUOTE_SIMULATOR -> programs.simulator(file, ledger);
@@ -353,6 +346,7 @@ public final class ProcessCluster implements Cluster {
         };
     List<String> command = new ArrayList<>(site.commandPrefix(member));
     command.addAll(program);
+    command.addAll(new HealthPorts(directory).options(member, file));
     return command;
   }
 

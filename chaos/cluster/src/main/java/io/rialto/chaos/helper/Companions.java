@@ -16,6 +16,9 @@ import java.util.concurrent.TimeUnit;
 /** Starts and ends a cluster's console and helper. */
 public final class Companions {
 
+  /** The console's name among a cluster's programs. */
+  public static final String CONSOLE = "console";
+
   private static final String LOG = "helper.log";
   private static final Path NICE = Path.of("/usr/bin/nice");
 

@@ -1,8 +1,10 @@
 package io.rialto.chaos.helper;
 
 import io.rialto.chaos.cluster.ClusterException;
+import io.rialto.chaos.cluster.HealthPorts;
 import io.rialto.chaos.cluster.Ports;
 import io.rialto.chaos.cluster.Programs;
+import io.rialto.client.cli.ClusterFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -70,6 +72,8 @@ final class ConsoleKeeper {
                 Integer.toString(port),
                 "--helper",
                 directory.resolve(HelperFile.NAME).toString()));
+    command.addAll(
+        new HealthPorts(directory).options(Companions.CONSOLE, ClusterFile.load(directory)));
     return new ProcessBuilder(command)
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.appendTo(directory.resolve("console.log").toFile()))

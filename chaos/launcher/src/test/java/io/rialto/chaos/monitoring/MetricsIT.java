@@ -34,10 +34,11 @@ class MetricsIT {
   @TempDir private static Path directory;
   private static String leader;
   private static String proxy;
+  private static String simulator;
 
   @BeforeAll
-  static void scrapeALeaderAndAProxy() throws IOException {
-    List<Integer> ports = freePorts(8);
+  static void scrapeALeaderAProxyAndASimulator() throws IOException {
+    List<Integer> ports = freePorts(9);
     String members =
         "n1=127.0.0.1:%d/127.0.0.1:%d,n2=127.0.0.1:%d/127.0.0.1:%d"
             .formatted(ports.get(0), ports.get(1), ports.get(2), ports.get(3));
@@ -60,8 +61,14 @@ class MetricsIT {
         "--source=127.0.0.1:" + ports.get(7),
         "--data=" + directory.resolve("proxy"));
 
+    start(
+        "quote-proxy",
+        "quote-simulator",
+        "--listen=127.0.0.1:" + ports.get(7),
+        "--health=127.0.0.1:" + ports.get(8));
     leader = awaitScraped(health, "rialto_follower_lag_entries{");
     proxy = awaitScraped(ports.subList(6, 7), "rialto_proxy_hits_total");
+    simulator = awaitScraped(ports.subList(8, 9), "rialto_simulator_hits_total");
   }
 
   @AfterAll
@@ -84,6 +91,7 @@ class MetricsIT {
     String manual = Files.readString(BuiltPrograms.root().resolve("docs/operating/metrics.md"));
     TreeSet<String> there = new TreeSet<>(Monitoring.in(leader));
     there.addAll(Monitoring.in(proxy));
+    there.addAll(Monitoring.in(simulator));
 
     assertThat(there)
         .filteredOn(metric -> metric.startsWith("rialto_"))
@@ -94,7 +102,7 @@ class MetricsIT {
   @Test
   void prometheusFindsNoFaultWithThem() throws Exception {
     Promtool.require();
-    for (String scraped : List.of(leader, proxy)) {
+    for (String scraped : List.of(leader, proxy, simulator)) {
       Path file = Files.writeString(directory.resolve("scraped.txt"), scraped);
 
       Verdict verdict = Promtool.run(file, "check", "metrics");

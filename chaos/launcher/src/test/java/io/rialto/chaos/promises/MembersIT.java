@@ -8,6 +8,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.rialto.chaos.cluster.ClusterException;
 import io.rialto.chaos.cluster.MemberChanges;
+import io.rialto.chaos.cluster.NodeOrders;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.proto.cluster.JoinRequest;
 import io.rialto.proto.cluster.Member;
@@ -96,12 +97,17 @@ class MembersIT {
     load.awaitMore(SOME);
 
     cluster.meetMembers();
+    try (NodeOrders orders = new NodeOrders(cluster.processes().file())) {
+      orders.lead("n1.2");
+    }
     CompletableFuture<String> last = CompletableFuture.supplyAsync(() -> uncheckedReplace("n3"));
-    await()
-        .atMost(TrialCluster.PATIENCE)
-        .until(() -> cluster.processes().isRunning("n3.2") || last.isDone());
-    load.awaitMore(SOME);
-    String leader = cluster.leader();
+    await().atMost(TrialCluster.PATIENCE).until(() -> cluster.processes().isRunning("n3.2"));
+    cluster.meetMembers();
+    // A leader has begun to bring it up.
+    String leader =
+        await()
+            .atMost(TrialCluster.PATIENCE)
+            .until(() -> cluster.status("n3.2").getLeaderId(), id -> !id.isEmpty());
     cluster.processes().kill(leader);
     if (!leader.equals("n3")) {
       cluster.processes().launch(leader);

@@ -99,6 +99,8 @@ final class NodeCalls implements AutoCloseable {
   }
 
   private TradingGrpc.TradingBlockingStub blocking() {
+    // The node may be back long before the channel would look again.
+    channel.resetConnectBackoff();
     return TradingGrpc.newBlockingStub(channel)
         .withDeadlineAfter(CALL_SECONDS_MAX, TimeUnit.SECONDS);
   }

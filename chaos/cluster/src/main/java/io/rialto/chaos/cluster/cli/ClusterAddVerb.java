@@ -2,7 +2,6 @@ package io.rialto.chaos.cluster.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.rialto.chaos.cluster.MemberChanges;
-import io.rialto.chaos.cluster.ProcessCluster;
 import io.rialto.chaos.terminal.ExitCodes;
 import io.rialto.client.cli.Reason;
 import java.io.IOException;
@@ -22,7 +21,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = {
       "Starts one more node, which becomes a member while the others serve; returns when it votes.",
-      "On another machine: ./rialto node --join HOST:PORT --data DIR."
+      NewcomerByHand.HOW
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:done", "1:could not be done", "2:bad options"})
@@ -39,6 +38,8 @@ final class ClusterAddVerb implements Callable<Integer> {
   @Option(names = "--to", paramLabel = "ADDRESS", description = ClusterMoveVerb.TO)
   private Optional<String> address = Optional.empty();
 
+  @Mixin private NewcomerByHand byHand;
+
   @Mixin private ClusterChoice choice;
 
   @Option(names = "--json", description = "Print one JSON object.")
@@ -49,13 +50,11 @@ final class ClusterAddVerb implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter error = spec.commandLine().getErr();
     try {
-      ProcessCluster cluster = choice.openRunning(error);
-      MemberChanges members = new MemberChanges(cluster);
-      String id = node == null ? members.add(address) : members.add(node, address);
+      String id = add(error);
       if (json) {
         out.println(JsonNodeFactory.instance.objectNode().put("node", id).put("action", "added"));
       } else {
-        out.println("added " + id + ": the cluster has " + cluster.nodes().size() + " nodes");
+        out.println("added " + id);
         out.println("Next: ./rialto cluster status");
       }
       out.flush();
@@ -64,5 +63,13 @@ final class ClusterAddVerb implements Callable<Integer> {
       error.println("cluster add: " + Reason.of(e));
       return ExitCodes.FAILED;
     }
+  }
+
+  private String add(PrintWriter error) throws IOException, InterruptedException {
+    if (byHand.isMeant()) {
+      return byHand.members(error).add(Optional.ofNullable(node), address);
+    }
+    MemberChanges members = new MemberChanges(choice.openRunning(error));
+    return node == null ? members.add(address) : members.add(node, address);
   }
 }

@@ -19,10 +19,6 @@ final class ClusterChoice {
       description = "The cluster's directory; without it the current cluster.")
   private Path directory;
 
-  boolean isNamed() {
-    return directory != null;
-  }
-
   Path directory() throws IOException {
     return directory == null
         ? CurrentCluster.directory(Checkout.root())

@@ -1,8 +1,5 @@
 package io.rialto.chaos.cluster.cli;
 
-import io.rialto.chaos.cluster.ClusterException;
-import io.rialto.chaos.cluster.MemberChanges;
-import io.rialto.chaos.cluster.ProcessCluster;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 
@@ -12,13 +9,12 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     description = {
       "Puts a new node, with an empty disk, in the place of one that may be lost.",
-      "The new one votes before the other one goes. It is called n1.2 after n1, and n1 means it then."
+      "The new one votes before the other one goes. It is called n1.2 after n1, and n1 means it then.",
+      NewcomerByHand.HOW
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:done", "1:could not be done", "2:bad options"})
-final class ClusterReplaceVerb extends MemberVerb {
-
-  private String successor;
+final class ClusterReplaceVerb extends SuccessorVerb {
 
   @Override
   String done() {
@@ -26,13 +22,7 @@ final class ClusterReplaceVerb extends MemberVerb {
   }
 
   @Override
-  String next(String id) {
-    return "./rialto cluster status shows " + successor + " in its place";
-  }
-
-  @Override
-  void act(ProcessCluster cluster, String id) throws ClusterException, InterruptedException {
-    requireNode(cluster, id);
-    successor = new MemberChanges(cluster).replace(id, Optional.empty());
+  Optional<String> address() {
+    return Optional.empty();
   }
 }

@@ -45,6 +45,13 @@ final class ClusterReportText {
         .filter(sentence -> !sentence.isEmpty())
         .distinct()
         .forEach(sentence -> text.append(sentence).append('.').append(System.lineSeparator()));
+    report
+        .listeners()
+        .forEach(
+            listener ->
+                text.append(ClusterReport.listens(listener))
+                    .append('.')
+                    .append(System.lineSeparator()));
     text.append(verdict(report)).append(System.lineSeparator());
     return text.toString();
   }
@@ -108,6 +115,15 @@ final class ClusterReportText {
     for (ClusterReport.Node node : report.nodes()) {
       nodes.add(json(node, report.hashes().hex(node.id())));
     }
+    var listeners = json.putArray("listeners");
+    report
+        .listeners()
+        .forEach(
+            one ->
+                listeners
+                    .addObject()
+                    .put("id", one.getNodeId())
+                    .put("endpoint", one.getEndpoint()));
     ObjectNode quoteProxy = json(report.quoteProxy());
     report.quoteFigures().ifPresent(figures -> addFigures(quoteProxy, figures));
     json.set("quoteProxy", quoteProxy);

@@ -57,13 +57,8 @@ final class ClusterStatusVerb implements Callable<Integer> {
   }
 
   private ClusterReport look(PrintWriter error) throws IOException, InterruptedException {
-    if (!byHand.areMeant()) {
-      return ClusterReport.of(choice.open(error));
-    }
-    if (choice.isNamed()) {
-      throw new ParameterException(
-          spec.commandLine(), "--cluster and --endpoints both say which cluster: leave one out");
-    }
-    return ClusterReport.at(byHand.options());
+    return byHand.areMeant()
+        ? ClusterReport.at(byHand.options())
+        : ClusterReport.of(choice.open(error));
   }
 }

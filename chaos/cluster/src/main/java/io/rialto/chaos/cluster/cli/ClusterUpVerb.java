@@ -7,6 +7,7 @@ import io.rialto.chaos.cluster.ClusterException;
 import io.rialto.chaos.cluster.ClusterPlan;
 import io.rialto.chaos.cluster.ClusterReport;
 import io.rialto.chaos.cluster.Folders;
+import io.rialto.chaos.cluster.HealthPorts;
 import io.rialto.chaos.cluster.ProcessCluster;
 import io.rialto.chaos.cluster.Programs;
 import io.rialto.chaos.cluster.StoredCluster;
@@ -25,12 +26,16 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -118,6 +123,12 @@ final class ClusterUpVerb implements Callable<Integer> {
       description = "Without the page in the browser, and the helper that it needs.")
   private boolean withoutConsole;
 
+  @Option(
+      names = "--health",
+      description =
+          "Each program serves /live, /ready and /metrics on a free port, from now on; says where.")
+  private boolean withHealth;
+
   @Option(names = "--json", description = "Print the cluster's status as one JSON object.")
   private boolean json;
 
@@ -126,6 +137,7 @@ final class ClusterUpVerb implements Callable<Integer> {
     PrintWriter error = spec.commandLine().getErr();
     try {
       ProcessCluster cluster = lay(line -> ClusterChoice.say(error, line));
+      prepare(new HealthPorts(cluster.directory()));
       startWithMachine(cluster);
       print(cluster);
       return ExitCodes.DONE;
@@ -174,6 +186,15 @@ final class ClusterUpVerb implements Callable<Integer> {
             + stored.data()
             + ", on other ports");
     return cluster;
+  }
+
+  private void prepare(HealthPorts ports) throws IOException {
+    if (withHealth) {
+      ports.open();
+    }
+    if (withoutConsole) {
+      ports.forget(Companions.CONSOLE);
+    }
   }
 
   private Path place() {
@@ -307,6 +328,15 @@ final class ClusterUpVerb implements Callable<Integer> {
             + String.join(", ", MachineVerbs.synopses(MachineJar.load(cluster.machine())));
   }
 
+  /** Host:port by program. */
+  private static Map<String, String> health(ProcessCluster cluster) {
+    HealthPorts ports = new HealthPorts(cluster.directory());
+    Map<String, String> all = new LinkedHashMap<>();
+    Stream.concat(cluster.members().stream(), Stream.of(Companions.CONSOLE))
+        .forEach(program -> ports.of(program).ifPresent(at -> all.put(program, at)));
+    return all;
+  }
+
   private void print(ProcessCluster cluster) throws InterruptedException, IOException {
     PrintWriter out = spec.commandLine().getOut();
     ClusterReport report = ClusterReport.of(cluster);
@@ -315,9 +345,13 @@ final class ClusterUpVerb implements Callable<Integer> {
       ObjectNode object = ClusterReportText.json(report);
       object.put("directory", cluster.directory().toString());
       object.put("console", page.orElse(null));
+      health(cluster).forEach(object.putObject("health")::put);
       out.println(new ObjectMapper().writeValueAsString(object));
     } else {
       out.print(ClusterReportText.table(report));
+      health(cluster)
+          .forEach(
+              (program, at) -> out.printf(Locale.ROOT, "%-15s http://%s/metrics%n", program, at));
       out.println(
           Files.exists(password(cluster))
               ? "Next: ./rialto login "

@@ -76,15 +76,21 @@ abstract class MemberVerb implements Callable<Integer> {
     }
   }
 
+  /** Acts on the member that the user means; returns its id. */
+  String actOn(String said, PrintWriter error) throws IOException, InterruptedException {
+    ProcessCluster cluster = choice.openRunning(error);
+    String id = NodeChoice.resolve(said, cluster);
+    warn(cluster, id, error);
+    act(cluster, id);
+    return id;
+  }
+
   @Override
   public final Integer call() throws InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter error = spec.commandLine().getErr();
     try {
-      ProcessCluster cluster = choice.openRunning(error);
-      String id = NodeChoice.resolve(member, cluster);
-      warn(cluster, id, error);
-      act(cluster, id);
+      String id = actOn(member, error);
       if (json) {
         out.println(JsonNodeFactory.instance.objectNode().put("node", id).put("action", done()));
       } else {

@@ -19,21 +19,35 @@ class ClusterReportTextTest {
     NodeStatus alone =
         NodeStatus.newBuilder().setRole(Role.FOLLOWER).setWaits("n3 holds data").build();
     ClusterReport report =
-        new ClusterReport(
-            "c1",
-            Optional.empty(),
-            0,
-            new HashComparison(0, Map.of()),
-            List.of(node("n1", waiting), node("n2", waiting), node("n3", alone)),
-            null,
-            null,
-            Optional.empty());
+        report(Optional.empty(), node("n1", waiting), node("n2", waiting), node("n3", alone));
 
     String table = ClusterReportText.table(report);
 
     assertThat(table).containsOnlyOnce("n3 holds data.").contains("n1    WAITING    no");
     assertThat(ClusterReportText.json(report).at("/nodes/2/waits").asText())
         .isEqualTo("n3 holds data");
+  }
+
+  @Test
+  void aListenerIsNamed() {
+    NodeStatus.Builder leader = NodeStatus.newBuilder().setRole(Role.LEADER);
+    leader.addListenersBuilder().setNodeId("n2").setEndpoint("h:2");
+    ClusterReport report = report(Optional.of("n1"), node("n1", leader.build()));
+
+    assertThat(ClusterReportText.table(report)).contains("n2 at h:2 is a listener");
+    assertThat(ClusterReportText.json(report).at("/listeners/0/id").asText()).isEqualTo("n2");
+  }
+
+  private static ClusterReport report(Optional<String> leader, ClusterReport.Node... nodes) {
+    return new ClusterReport(
+        "c1",
+        leader,
+        0,
+        new HashComparison(0, Map.of()),
+        List.of(nodes),
+        null,
+        null,
+        Optional.empty());
   }
 
   private static ClusterReport.Node node(String id, NodeStatus status) {

@@ -12,8 +12,11 @@ import io.rialto.chaos.demo.DemoVerb;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.cli.CurrentCluster;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -109,7 +112,8 @@ class ClusterVerbsIT {
     linkPrograms();
     Path data = root.resolve("data");
     JsonNode up =
-        ok("cluster", "up", "--data", data.toString(), "--delay-scale", "0", "--json").json();
+        ok("cluster", "up", "--data", data.toString(), "--delay-scale", "0", "--health", "--json")
+            .json();
     assertThat(up.get("leader").asText()).startsWith("n");
     assertThat(up.get("directory").asText()).isEqualTo(data.toString());
     assertThat(CurrentCluster.file(root).nodes()).hasSize(3);
@@ -129,6 +133,7 @@ class ClusterVerbsIT {
     assertThat(run("cluster", "kill", "7").error()).contains("no 7 in this cluster");
 
     ok("cluster", "restart", "2");
+    allServeMetricsWhereTheyDidAtFirst(up.get("health"));
     JsonNode whole = ok("cluster", "status", "--json").json();
     assertThat(whole.get("hashesAgree").asBoolean()).isTrue();
     assertThat(whole.get("nodes")).hasSize(3);
@@ -146,6 +151,7 @@ class ClusterVerbsIT {
     JsonNode distant = ok("cluster", "status", "--endpoints", endpoint, "--json").json();
     assertThat(distant.get("leader").asText()).isEqualTo("n2");
     assertThat(distant.get("nodes")).hasSize(3);
+    nobodyGoesForANewcomerThatNeverComes(endpoint);
 
     whatStopsOneClusterNamesTheOther(data);
     setTheClockBack(data);
@@ -157,6 +163,31 @@ class ClusterVerbsIT {
     whatCannotBeMadeCurrentIsStopped(data);
     ok("cluster", "up", "--data", data.toString());
     assertThat(ok("cluster", "status").out()).contains("hold the same");
+  }
+
+  private static void allServeMetricsWhereTheyDidAtFirst(JsonNode health) throws IOException {
+    for (String program : List.of("n1", "n2", "n3", "quote-proxy", "quote-simulator")) {
+      try (InputStream page =
+          URI.create("http://" + health.get(program).asText() + "/metrics").toURL().openStream()) {
+        assertThat(page).asString(StandardCharsets.UTF_8).contains("rialto_");
+      }
+    }
+  }
+
+  private static void nobodyGoesForANewcomerThatNeverComes(String endpoint) throws IOException {
+    String there = "--endpoints=" + endpoint;
+    Said moved = run("cluster", "move", "3", "--to=127.0.0.1:1/127.0.0.1:2", there, "--wait=0");
+
+    assertThat(moved.exitCode()).isEqualTo(1);
+    assertThat(moved.error())
+        .contains(
+            "rialto node --join " + endpoint,
+            "--id n3.2 --address 127.0.0.1:1/127.0.0.1:2",
+            "No node was removed");
+    assertThat(run("cluster", "add", there, "--wait=0").error()).contains("has no vote");
+    assertThat(run("cluster", "replace", "n7", there).error()).contains("there are n1, n2, n3");
+    assertThat(run("cluster", "replace", "n1", there, "--cluster=other").exitCode()).isEqualTo(2);
+    assertThat(ok("cluster", "status", there, "--json").json().get("nodes")).hasSize(3);
   }
 
   /** Its ports may be theirs by now. */
