@@ -1,8 +1,10 @@
 # Three nodes, a simulated price source with its proxy, the console, and Prometheus with its dashboard, on one machine
 # (docs/operating/install.md). Ports are published to this machine alone: everybody who reaches them may do everything.
 
+x-image: &image ${RIALTO_IMAGE:-rialto}
+
 x-node: &node
-  image: rialto
+  image: *image
   restart: on-failure:3
   mem_limit: 1g
   depends_on:
@@ -11,11 +13,11 @@ x-node: &node
 
 services:
   quote-simulator:
-    image: rialto
-    command: quote-simulator
+    image: *image
+    command: quote-simulator --health 0.0.0.0:7201
 
   quote-proxy:
-    image: rialto
+    image: *image
     command: quote-proxy --source quote-simulator:4444
     restart: on-failure:3
     volumes: ["quotes:/data"]
@@ -54,22 +56,23 @@ services:
     volumes: ["n3:/data", "quotes:/quotes:ro"]
 
   console:
-    image: rialto
+    image: *image
     command: console --endpoints n1:7001,n2:7001,n3:7001 --listen 0.0.0.0 --open
     restart: on-failure:3
-    ports: ["127.0.0.1:7400:7400"]
+    depends_on: [n1, n2, n3]
+    ports: ["127.0.0.1:${CONSOLE_PORT:-7400}:7400"]
     volumes: ["console:/data"]
 
   prometheus:
     image: prom/prometheus:v3.5.0
-    ports: ["127.0.0.1:9090:9090"]
+    ports: ["127.0.0.1:${PROMETHEUS_PORT:-9090}:9090"]
     volumes: ["./monitoring:/etc/prometheus:ro", "prometheus:/prometheus"]
 
   grafana:
     image: grafana/grafana:12.1.0
     environment:
       GF_AUTH_ANONYMOUS_ENABLED: "true"
-    ports: ["127.0.0.1:3000:3000"]
+    ports: ["127.0.0.1:${GRAFANA_PORT:-3000}:3000"]
     volumes:
       - ./monitoring:/monitoring:ro
       - ./monitoring/grafana-sources.yml:/etc/grafana/provisioning/datasources/rialto.yml:ro

@@ -6,4 +6,4 @@ rule_files: [alerts.yml]
 scrape_configs:
   - job_name: rialto
     static_configs:
-      - targets: [n1:7201, n2:7201, n3:7201, quote-proxy:7201, console:7201]
+      - targets: [n1:7201, n2:7201, n3:7201, quote-proxy:7201, quote-simulator:7201, console:7201]

@@ -59,9 +59,7 @@ final class Box implements AutoCloseable {
 
   private static Box run(String image, List<String> options, String... command)
       throws IOException, InterruptedException {
-    assumeTrue(
-        docker("image", "inspect", image).exitCode() == 0,
-        () -> "no container engine answers, or it has no image " + image);
+    assumeImage(image);
     List<String> words = new ArrayList<>(List.of("run", "--detach", "--rm"));
     words.addAll(options);
     words.add(image);
@@ -69,6 +67,13 @@ final class Box implements AutoCloseable {
     Ended started = docker(words.toArray(String[]::new));
     assertThat(started.exitCode()).as(started.words()).isZero();
     return new Box(started.words().strip());
+  }
+
+  /** Skips the test without it. */
+  static void assumeImage(String image) throws IOException, InterruptedException {
+    assumeTrue(
+        docker("image", "inspect", image).exitCode() == 0,
+        () -> "no container engine answers, or it has no image " + image);
   }
 
   /** The one file of this ending that the build has left. */
@@ -116,6 +121,11 @@ final class Box implements AutoCloseable {
   static Ended docker(String... words) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of("docker"));
     command.addAll(List.of(words));
+    return onThisMachine(command);
+  }
+
+  /** Runs a program outside of any container, to its end. */
+  static Ended onThisMachine(List<String> command) throws IOException, InterruptedException {
     Path said = Files.createTempFile(Path.of("target"), "docker-", ".txt");
     try {
       Process process =

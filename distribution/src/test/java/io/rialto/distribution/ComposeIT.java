@@ -1,0 +1,175 @@
+package io.rialto.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rialto.client.sdk.ClientOptions;
+import io.rialto.client.sdk.CommandResult;
+import io.rialto.client.sdk.RialtoClient;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The services of compose.yaml, on free ports. Grafana is not started: the test asks Prometheus
+ * what it would ask.
+ */
+@Tag("full")
+class ComposeIT {
+  private static final Path ROOT = Path.of("..");
+  private static final String NAME = "rialto-compose-trial";
+  private static final List<String> PROGRAMS =
+      List.of("n1", "n2", "n3", "quote-proxy", "quote-simulator", "console");
+  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** Queries that rightly find nothing in a cluster without certificates, backups and faults. */
+  private static final Pattern EMPTY = Pattern.compile("certificate|backup|faults|code!=");
+
+  private static List<String> compose;
+  private static String prometheus;
+
+  @BeforeAll
+  static void up() throws IOException, InterruptedException {
+    Box.assumeImage(named("Dockerfile", "FROM (\\S+)"));
+    Box.assumeImage(named("compose.yaml", "image: (prom/\\S+)"));
+    compose = installedCompose();
+    ok(Box.docker("build", "--tag", NAME, ROOT.toString()));
+    compose("down --volumes --timeout 0");
+    compose("up -d prometheus " + String.join(" ", PROGRAMS));
+    prometheus = published("prometheus 9090");
+  }
+
+  @AfterAll
+  static void down() throws IOException, InterruptedException {
+    if (compose != null) {
+      Files.writeString(Path.of("target", "compose.log"), compose("logs --no-color"));
+      compose("down --volumes --timeout 0");
+      Box.docker("image", "rm", NAME);
+    }
+  }
+
+  @Test
+  void prometheusReachesEachProgramAndJudgesByTheAlerts() {
+    soon()
+        .untilAsserted(
+            () -> {
+              assertThat(query("up == 1").findValuesAsText("instance"))
+                  .map(instance -> instance.replace(":7201", ""))
+                  .containsExactlyInAnyOrderElementsOf(PROGRAMS);
+              assertThat(query("rialto_ready == 1")).hasSize(3);
+              assertThat(
+                      JSON.readTree(get(prometheus + "/api/v1/rules")).findValuesAsText("health"))
+                  .containsOnly("ok");
+            });
+  }
+
+  @Test
+  void theDashboardShowsWhatIsTradedFromOutside() throws IOException {
+    List<String> panels =
+        JSON.readTree(ROOT.resolve("monitoring/dashboard.json").toFile()).findValuesAsText("expr");
+    assertThat(panels).isNotEmpty();
+
+    try (RialtoClient client =
+        RialtoClient.connect(ClientOptions.of(List.of("10.78.0.11:7001")).withDeadline(PATIENCE))) {
+      assertThat(client.add("alice", 100_00).kind()).isEqualTo(CommandResult.Kind.DONE);
+      soon()
+          .untilAsserted(
+              () -> {
+                assertThat(client.quote("alice", "ABC").kind()).isEqualTo(CommandResult.Kind.DONE);
+                assertThat(query("rialto_simulator_hits_total > 0")).hasSize(1);
+                for (String panel : panels) {
+                  JsonNode series =
+                      query(panel.replace("$job", "rialto").replace("$__rate_interval", "1m"));
+                  assertThat(!series.isEmpty() || EMPTY.matcher(panel).find()).as(panel).isTrue();
+                }
+              });
+    }
+  }
+
+  @Test
+  void theConsoleServesItsPage() throws IOException, InterruptedException {
+    String console = published("console 7400");
+
+    soon().untilAsserted(() -> assertThat(get(console + "/")).contains("<title>Rialto"));
+  }
+
+  private static String named(String file, String pattern) throws IOException {
+    return Pattern.compile(pattern)
+        .matcher(Files.readString(ROOT.resolve(file)))
+        .results()
+        .findFirst()
+        .orElseThrow()
+        .group(1);
+  }
+
+  /** The engine's plug-in, or the program of its own that Debian 12 has. */
+  private static List<String> installedCompose() throws IOException, InterruptedException {
+    if (Box.docker("compose", "version").exitCode() == 0) {
+      return List.of("docker", "compose");
+    }
+    assumeTrue(
+        Box.onThisMachine(List.of("env", "docker-compose", "version")).exitCode() == 0,
+        "Docker Compose is not installed");
+    return List.of("docker-compose");
+  }
+
+  private static String compose(String words) throws IOException, InterruptedException {
+    List<String> command =
+        new ArrayList<>(
+            List.of("env", "RIALTO_IMAGE=" + NAME, "CONSOLE_PORT=0", "PROMETHEUS_PORT=0"));
+    command.addAll(compose);
+    command.addAll(
+        List.of("--project-name", NAME, "--file", ROOT.resolve("compose.yaml").toString()));
+    command.addAll(List.of(words.split(" ")));
+    return ok(Box.onThisMachine(command));
+  }
+
+  private static String ok(Box.Ended ended) {
+    assertThat(ended.exitCode()).as(ended.words()).isZero();
+    return ended.words();
+  }
+
+  private static String published(String serviceAndPort) throws IOException, InterruptedException {
+    return "http://" + compose("port " + serviceAndPort).strip();
+  }
+
+  private static JsonNode query(String expression) throws IOException {
+    return JSON.readTree(
+            get(
+                prometheus
+                    + "/api/v1/query?query="
+                    + URLEncoder.encode(expression, StandardCharsets.UTF_8)))
+        .at("/data/result");
+  }
+
+  private static String get(String address) throws IOException {
+    try (InputStream page = URI.create(address).toURL().openStream()) {
+      return new String(page.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  private static ConditionFactory soon() {
+    return await()
+        .atMost(PATIENCE)
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofSeconds(1))
+        .ignoreExceptionsInstanceOf(IOException.class);
+  }
+}
