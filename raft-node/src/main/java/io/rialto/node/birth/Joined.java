@@ -12,6 +12,7 @@ import io.rialto.node.ops.Transport;
 import io.rialto.proto.cluster.IntroduceRequest;
 import io.rialto.proto.cluster.Introduction;
 import io.rialto.proto.cluster.MembershipGrpc;
+import io.rialto.proto.shape.NodeIds;
 import java.io.IOException;
 import java.io.Reader;
 import java.net.InetSocketAddress;
@@ -133,7 +134,7 @@ public record Joined(
             Stream.concat(
                     members.stream().map(Member::id), introduction.getFormerIdsList().stream())
                 .toList();
-        String own = free(id == null ? next(taken) : id, taken);
+        String own = free(id == null ? NodeIds.next(taken) : id, taken);
         return new Joined(
             introduction.getClusterId(),
             Member.parseAll(own + "=" + (address == null ? address(endpoint, members) : address))
@@ -156,24 +157,10 @@ public record Joined(
         told.getNodeId(), Address.parse(told.getRaftEndpoint()), Address.parse(told.getEndpoint()));
   }
 
-  private static String next(List<String> taken) {
-    int last =
-        taken.stream()
-            .map(id -> id.replaceFirst("[.][0-9]+$", ""))
-            .filter(id -> id.matches("n[0-9]{1,6}"))
-            .mapToInt(id -> Integer.parseInt(id.substring(1)))
-            .max()
-            .orElse(0);
-    return "n" + (last + 1);
-  }
-
   private static String free(String id, List<String> taken) {
-    String name = id.replaceFirst("[.][0-9]+$", "");
     String free = id;
-    int first =
-        id.matches(".*[.][0-9]{1,6}") ? Integer.parseInt(id.substring(name.length() + 1)) : 1;
-    for (int generation = first + 1; taken.contains(free); generation++) {
-      free = name + "." + generation;
+    while (taken.contains(free)) {
+      free = NodeIds.successor(free);
     }
     return free;
   }

@@ -273,7 +273,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
     NodeStatus.Builder status =
         self()
             .setGroupId(raft.groupId())
-            .setRole(isMember ? role(raft.role()) : Role.LISTENER)
+            .setRole(isMember ? role(raft.role()) : Role.FOLLOWER)
             .setReady(isMember && node.ready())
             .setLifeCycle(raft.lifeCycle())
             .setTerm(leadership.term())

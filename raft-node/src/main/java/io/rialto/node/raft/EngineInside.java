@@ -54,7 +54,7 @@ final class EngineInside {
       try {
         if (((LifeCycle) LIFE_CYCLE.get(engine))
             .compareAndTransition(LifeCycle.State.STARTING, LifeCycle.State.RUNNING)) {
-          call(START_TIMER, call(ROLE, engine), engine, "is in the configuration");
+          call(START_TIMER, call(ROLE, engine), engine, "is a newcomer");
         }
       } catch (IllegalAccessException e) {
         throw new IllegalStateException("the engine hides its life cycle", e);

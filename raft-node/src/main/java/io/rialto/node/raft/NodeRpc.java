@@ -138,7 +138,7 @@ public final class NodeRpc implements RpcType {
         throws RaftLogIOException {
 
       if (wasConfigured && !isConfigured() && isRunning()) {
-        // For such a node that ends this sender, and makes no other.
+        // A restart ends this sender, and makes no new one for a node that has left.
         getLeaderState().restart(this);
         return null;
       }

@@ -62,9 +62,17 @@ public record ClusterReport(
       return status.map(Node::role).orElse("SILENT");
     }
 
-    /** A node has no role before its engine runs. */
+    /**
+     * A node has no role before its engine runs. A listener is not among the members that it names.
+     */
     private static String role(NodeStatus status) {
-      return status.getRole() == Role.ROLE_UNSPECIFIED ? "WAITING" : status.getRole().name();
+      if (status.getRole() == Role.ROLE_UNSPECIFIED) {
+        return "WAITING";
+      }
+      List<String> members = status.getMembersList().stream().map(Member::getNodeId).toList();
+      return members.isEmpty() || members.contains(status.getNodeId())
+          ? status.getRole().name()
+          : "LISTENER";
     }
 
     /** Whom it waits for, and what to do; empty while there is nothing to do. */

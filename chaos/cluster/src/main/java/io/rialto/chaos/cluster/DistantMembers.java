@@ -4,6 +4,7 @@ import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.shape.NodeIds;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;

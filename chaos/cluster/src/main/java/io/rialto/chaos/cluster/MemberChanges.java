@@ -1,5 +1,6 @@
 package io.rialto.chaos.cluster;
 
+import io.rialto.proto.shape.NodeIds;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package io.rialto.chaos.cluster;
 
 import io.rialto.client.cli.ClusterFile;
+import io.rialto.proto.shape.NodeIds;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -14,9 +14,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * What the launcher remembers of a cluster beside {@code cluster.json}: the file {@code
@@ -80,7 +78,7 @@ record ProcessLedger(
   private ProcessLedger recognised(ClusterFile file) {
     Map<String, ProcessMark> known = new TreeMap<>(processes);
     // A change of members that was cut short has written one of the two files.
-    known.keySet().retainAll(members(file));
+    known.keySet().retainAll(ClusterLayout.members(file));
     known.replaceAll((id, process) -> process.recognised(Programs.ownOptions(file, id)));
     return new ProcessLedger(bootstrapped, delayScale, seed, quotePolicy, known, null);
   }
@@ -116,13 +114,6 @@ record ProcessLedger(
               + "): move it away and try again, the processes are found without it",
           damaged);
     }
-  }
-
-  private static Set<String> members(ClusterFile file) {
-    Set<String> members =
-        new TreeSet<>(Set.of(ProcessCluster.QUOTE_PROXY, ProcessCluster.QUOTE_SIMULATOR));
-    file.nodes().forEach(node -> members.add(node.id()));
-    return members;
   }
 
   private static ProcessLedger lost(ClusterFile cluster) {

@@ -39,19 +39,15 @@ final class ClusterReportText {
     report.quoteFigures().ifPresent(figures -> text.append(line(figures)));
     service(text, "quote simulator", report.quoteSimulator());
     // Nodes that wait for the same say so in the same words.
-    Stream.concat(
+    Stream.of(
             report.nodes().stream().map(ClusterReport.Node::waits),
-            report.nodes().stream().map(ClusterReportText::backupAlarm))
+            report.nodes().stream().map(ClusterReportText::backupAlarm),
+            report.listeners().stream().map(ClusterReport::listens))
+        .flatMap(sentences -> sentences)
         .filter(sentence -> !sentence.isEmpty())
         .distinct()
         .forEach(sentence -> text.append(sentence).append('.').append(System.lineSeparator()));
-    report
-        .listeners()
-        .forEach(
-            listener ->
-                text.append(ClusterReport.listens(listener))
-                    .append('.')
-                    .append(System.lineSeparator()));
+
     text.append(verdict(report)).append(System.lineSeparator());
     return text.toString();
   }

@@ -32,9 +32,13 @@ class ClusterReportTextTest {
   void aListenerIsNamed() {
     NodeStatus.Builder leader = NodeStatus.newBuilder().setRole(Role.LEADER);
     leader.addListenersBuilder().setNodeId("n2").setEndpoint("h:2");
-    ClusterReport report = report(Optional.of("n1"), node("n1", leader.build()));
+    NodeStatus.Builder listener = NodeStatus.newBuilder().setNodeId("n2").setRole(Role.FOLLOWER);
+    listener.addMembersBuilder().setNodeId("n1");
+    ClusterReport report =
+        report(Optional.of("n1"), node("n1", leader.build()), node("n2", listener.build()));
 
-    assertThat(ClusterReportText.table(report)).contains("n2 at h:2 is a listener");
+    assertThat(ClusterReportText.table(report))
+        .contains("n2 at h:2 is a listener", "n2    LISTENER");
     assertThat(ClusterReportText.json(report).at("/listeners/0/id").asText()).isEqualTo("n2");
   }
 

@@ -1,4 +1,4 @@
-package io.rialto.chaos.cluster;
+package io.rialto.proto.shape;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
