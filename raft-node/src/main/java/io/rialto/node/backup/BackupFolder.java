@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import io.rialto.node.store.Directories;
 import io.rialto.proto.cluster.BackupCheckpoint;
+import io.rialto.proto.cluster.BackupContents;
 import io.rialto.proto.cluster.BackupFile;
 import io.rialto.proto.cluster.BackupRecord;
 import java.io.Closeable;
@@ -31,13 +32,18 @@ import java.util.stream.Stream;
  * SHA-256 and there once however many checkpoints have it; {@code log} are pieces of the Raft log;
  * {@code backups} says what belongs together, one text a backup, written last. What no such text
  * needs is what an interrupted backup has left.
+ *
+ * <p>The folder may hold other people's files too, so only names that Rialto generates are deleted.
  */
 final class BackupFolder {
   static final int FORMAT = 1;
   private static final String RECORD = ".txt";
-  private static final String WORK = "work-";
+  private static final String WORK = ".rialto-work-";
   private static final String UNFINISHED = ".part";
-  private static final Pattern LOG_FILE = Pattern.compile("log_\\d{1,19}-(\\d{1,19})");
+  private static final Pattern LOG_FILE = Pattern.compile("log_(\\d{1,18})-(\\d{1,18})");
+  private static final Pattern HASH_FILE = Pattern.compile("[0-9a-f]{64}");
+  private static final Pattern RECORD_FILE = Pattern.compile("\\d{19}" + Pattern.quote(RECORD));
+  private static final Pattern WORK_DIRECTORY = Pattern.compile(Pattern.quote(WORK) + "\\d+");
   private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,99}");
 
   private final Path root;
@@ -204,9 +210,15 @@ final class BackupFolder {
     return Files.createTempDirectory(root, WORK);
   }
 
-  /** Deletes what no good backup needs. The folder must be locked. */
+  /**
+   * Deletes Rialto's own files that no good backup needs. Without a record it deletes nothing: the
+   * folder may be a copy whose records have not arrived yet. The folder must be locked.
+   */
   void tidy() throws IOException {
     List<BackupRecord> backups = backups();
+    if (backups.isEmpty()) {
+      return;
+    }
     Set<String> needed = new HashSet<>();
     for (BackupRecord backup : backups) {
       for (BackupFile file : backup.getContents().getCheckpoint().getFilesList()) {
@@ -214,26 +226,58 @@ final class BackupFolder {
       }
     }
     for (Path file : inside(files())) {
-      if (!needed.contains(file.getFileName().toString())) {
+      if (isGenerated(file, HASH_FILE) && !needed.contains(name(file))) {
         Files.delete(file);
       }
     }
     tidyLog(backups);
     for (Path file : inside(root)) {
-      if (file.getFileName().toString().startsWith(WORK)) {
+      if (WORK_DIRECTORY.matcher(name(file)).matches()) {
         Directories.deleteFully(file);
       }
     }
   }
 
   private void tidyLog(List<BackupRecord> backups) throws IOException {
-    long first = backups.isEmpty() ? 0 : backups.get(0).getContents().getCheckpoint().getLogIndex();
-    long last = last(backups).map(latest -> latest.getContents().getLastLogIndex()).orElse(0L);
+    long first = backups.get(0).getContents().getCheckpoint().getLogIndex();
+    long last = backups.get(backups.size() - 1).getContents().getLastLogIndex();
     for (Path file : inside(log())) {
-      Matcher name = LOG_FILE.matcher(file.getFileName().toString());
-      long end = name.matches() ? Long.parseLong(name.group(1)) : 0;
-      if (end <= first || end > last) {
+      Matcher name = LOG_FILE.matcher(name(file));
+      long end = name.matches() ? Long.parseLong(name.group(2)) : 0;
+      if (isGenerated(file, LOG_FILE) && (end <= first || end > last)) {
         Files.delete(file);
+      }
+    }
+  }
+
+  /** Whether it is a file with such a name, finished or not. */
+  private static boolean isGenerated(Path file, Pattern names) {
+    String name = name(file);
+    int end = name.length() - (name.endsWith(UNFINISHED) ? UNFINISHED.length() : 0);
+    return names.matcher(name.substring(0, end)).matches() && Files.isRegularFile(file);
+  }
+
+  private static String name(Path file) {
+    return file.getFileName().toString();
+  }
+
+  /**
+   * Before the first backup is written, moves log files that overlap it into a directory {@code
+   * unrecorded-log-*}. They may be another cluster's, so they must not be replayed, and without a
+   * record they must not be deleted. The folder must be locked.
+   */
+  void setAsideUnrecordedLog(BackupContents coming) throws IOException {
+    if (!recordFiles().isEmpty()) {
+      return;
+    }
+    Path aside = null;
+    for (Path file : inside(log())) {
+      Matcher name = LOG_FILE.matcher(name(file));
+      if (name.matches()
+          && Long.parseLong(name.group(1)) <= coming.getLastLogIndex()
+          && Long.parseLong(name.group(2)) >= coming.getFirstLogIndex()) {
+        aside = aside == null ? Files.createTempDirectory(root, "unrecorded-log-") : aside;
+        Files.move(file, aside.resolve(name(file)));
       }
     }
   }
@@ -248,7 +292,9 @@ final class BackupFolder {
     List<BackupRecord> backups = backups();
     long old = backups.stream().filter(backup -> backup.getTakenMillis() < sinceMillis).count();
     for (Path file : recordFiles().subList(0, (int) Math.max(0, old - 1))) {
-      Files.delete(file);
+      if (RECORD_FILE.matcher(name(file)).matches()) {
+        Files.delete(file);
+      }
     }
     tidy();
   }

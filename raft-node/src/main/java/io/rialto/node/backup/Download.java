@@ -62,6 +62,7 @@ final class Download {
     try {
       Iterator<BackupPart> parts = nodes.calls(node.endpoint()).backup(request);
       BackupContents contents = parts.next().getContents();
+      folder.setAsideUnrecordedLog(contents);
       while (parts.hasNext()) {
         take(parts.next());
       }

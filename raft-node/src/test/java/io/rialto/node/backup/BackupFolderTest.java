@@ -112,6 +112,56 @@ class BackupFolderTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "log/postgres.log",
+        "log/download.part",
+        "log/nginx/access.log",
+        "files/contract.pdf",
+        "files/2026/contract.pdf",
+        "work-2026/thesis/chapter1.tex",
+        "work-1798229665123456789/notes"
+      })
+  void otherPeoplesFilesStay(String name) throws IOException {
+    Path theirs = root.resolve(name);
+    Files.createDirectories(theirs.getParent());
+    Files.writeString(theirs, "mine");
+
+    folder.tidy();
+    for (int number = 1; number <= 3; number++) {
+      add(number);
+    }
+    folder.forgetBefore(3);
+
+    assertThat(taken()).containsExactly(2L, 3L);
+    assertThat(theirs).hasContent("mine");
+  }
+
+  @Test
+  void nothingIsDeletedFromACopyWhoseRecordsHaveNotArrived() throws IOException {
+    add(1);
+    Files.delete(root.resolve("backups/0000000000000000010.txt"));
+
+    folder.tidy();
+
+    assertThat(folder.place(file(1))).exists();
+    assertThat(logFiles()).containsExactly("log_1-10");
+  }
+
+  @Test
+  void unrecordedLogThatOverlapsTheFirstBackupIsKeptButNotReplayed() throws IOException {
+    for (BackupFile file : List.of(log(1, 10), log(11, 20), log(21, 30))) {
+      Files.write(folder.place(file), new byte[1]);
+    }
+
+    folder.setAsideUnrecordedLog(
+        BackupContents.newBuilder().setFirstLogIndex(11).setLastLogIndex(20).build());
+
+    assertThat(logFiles()).containsExactly("log_1-10", "log_21-30");
+    assertThat(root).isDirectoryRecursivelyContaining("glob:**/unrecorded-log-*/log_11-20");
+  }
+
   @Test
   void oneBackupIsTakenAtATime() throws IOException {
     try (Closeable held = folder.lock()) {
