@@ -1,30 +1,53 @@
 package io.rialto.node.machine.chassis;
 
 import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The log index at which each sequence of a window has been recorded. Grows with the window that is
  * in use.
+ *
+ * <p>A sequence beyond the ring's reach goes into a map, and the ring doubles only after many such
+ * sequences. Memory thus follows the number of commands and not the numbers that a client gives
+ * them, and a client that numbers densely is soon served by the ring alone.
  */
 final class SequenceRing {
   private static final int CAPACITY_MIN = 16;
 
+  /** The slots that one sequence beyond the reach earns the ring. */
+  private static final int SLOTS_PER_SEQUENCE = 4;
+
   /** By the sequence's lowest bits; 0 where nothing is recorded. */
   private long[] indexes = new long[CAPACITY_MIN];
 
+  /** Holds only sequences beyond the ring's reach. */
+  private final TreeMap<Long, Long> beyond = new TreeMap<>();
+
+  private int putBeyondSinceGrowth;
   private long lowest = 1;
 
   /** The log index, or 0 if the sequence is not recorded, or below the window. */
   long indexOf(long sequence) {
-    return isInReach(sequence) ? indexes[slot(sequence)] : 0;
+    if (isInReach(sequence)) {
+      return indexes[slot(sequence)];
+    }
+    return beyond.isEmpty() ? 0 : beyond.getOrDefault(sequence, 0L);
   }
 
   /** Records a sequence that is not below the window. */
   void put(long sequence, long index) {
-    while (!isInReach(sequence)) {
-      grow();
+    if (isInReach(sequence)) {
+      indexes[slot(sequence)] = index;
+      return;
     }
-    indexes[slot(sequence)] = index;
+    beyond.put(sequence, index);
+    putBeyondSinceGrowth++;
+    if (putBeyondSinceGrowth * SLOTS_PER_SEQUENCE >= indexes.length) {
+      putBeyondSinceGrowth = 0;
+      grow();
+      takeInReached();
+    }
   }
 
   /** Moves the window's lower end up. */
@@ -37,6 +60,17 @@ final class SequenceRing {
       }
     }
     lowest = Math.max(lowest, newLowest);
+    takeInReached();
+  }
+
+  /** Moves what the ring reaches now out of the map, and drops what lies below the window. */
+  private void takeInReached() {
+    while (!beyond.isEmpty() && beyond.firstKey() - lowest < indexes.length) {
+      Map.Entry<Long, Long> reached = beyond.pollFirstEntry();
+      if (reached.getKey() >= lowest) {
+        indexes[slot(reached.getKey())] = reached.getValue();
+      }
+    }
   }
 
   private boolean isInReach(long sequence) {
