@@ -251,6 +251,11 @@ final class AccessService extends AccessGrpc.AccessImplBase {
 
   @Override
   public void makeCode(MakeCodeRequest request, StreamObserver<MakeCodeReply> out) {
+    Optional<String> fault = CommandShape.checkUser(request.getUser());
+    if (fault.isPresent()) {
+      UserOrders.refuse(out, MakeCodeReply.getDefaultInstance(), Refusal.invalid(fault.get()));
+      return;
+    }
     String code = passwords.newCode();
     SetCode order =
         SetCode.newBuilder()

@@ -45,6 +45,9 @@ public final class Limits {
   /** How long a member has to say which addresses it cannot reach. */
   public static final int WAYS_TRIED_MILLIS_MAX = 2 * PEER_CONNECT_MILLIS_MAX;
 
+  /** Characters of a host in a member's address, which goes into the log. */
+  public static final int HOST_LENGTH_MAX = 255;
+
   /** Addresses that are tried for one question. */
   public static final int WAYS_TRIED_MAX = 100;
 
@@ -109,8 +112,11 @@ public final class Limits {
   /** Operations in one log entry. */
   public static final int ENTRY_OPERATIONS_MAX = 4_096;
 
-  /** Bytes of one log entry, an order of magnitude under the engine's limit. */
+  /** Bytes that the sequencer puts into one log entry. */
   public static final int ENTRY_BYTES_MAX = 512 * 1024;
+
+  /** A larger entry is refused before Ratis sees it, whose own limit is 1 MiB. */
+  public static final int RATIS_ENTRY_BYTES_MAX = 1_000_000;
 
   /** Quotes in one log entry. */
   public static final int ENTRY_QUOTES_MAX = 64;

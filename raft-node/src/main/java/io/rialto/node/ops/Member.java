@@ -27,6 +27,10 @@ public record Member(String id, Address raft, Address service) {
       if (colon < 1) {
         throw new IllegalArgumentException("address '" + text + "' is not HOST:PORT");
       }
+      if (colon > Limits.HOST_LENGTH_MAX) {
+        throw new IllegalArgumentException(
+            "a host has at most " + Limits.HOST_LENGTH_MAX + " characters, not " + colon);
+      }
       int port;
       try {
         port = Integer.parseInt(text.substring(colon + 1));

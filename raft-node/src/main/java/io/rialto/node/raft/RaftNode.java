@@ -8,6 +8,7 @@ import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Health;
+import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.StoreFigures;
@@ -207,6 +208,11 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
 
   @Override
   public CompletableFuture<EntryResult> submit(LogEntry entry) {
+    if (entry.getSerializedSize() > Limits.RATIS_ENTRY_BYTES_MAX) {
+      // Ratis would answer by making the leader step down.
+      String reason = "an entry of " + entry.getSerializedSize() + " bytes is too large";
+      return CompletableFuture.failedFuture(new NotReplicatedException(reason, false, null));
+    }
     EntryMessage message = new EntryMessage(entry);
     if (!host.leaderReady()) {
       message

@@ -140,6 +140,32 @@ class AccessServiceTest {
   }
 
   @Test
+  void noCallTakesAnOverlongNameIntoTheLog() {
+    String name = "a".repeat(1_500_000);
+    AccessGrpc.AccessBlockingStub anybody = access("");
+
+    assertThat(
+            List.of(
+                anybody.makeCode(MakeCodeRequest.newBuilder().setUser(name).build()).getCode(),
+                anybody.putUser(PutUserRequest.newBuilder().setUser(name).build()).getCode(),
+                anybody
+                    .signUp(SignUpRequest.newBuilder().setUser(name).setPassword(PASSWORD).build())
+                    .getCode(),
+                anybody
+                    .close(CloseRequest.newBuilder().setUser(name).setPassword(PASSWORD).build())
+                    .getCode(),
+                anybody
+                    .setPassword(
+                        SetPasswordRequest.newBuilder()
+                            .setUser(name)
+                            .setNewPassword(PASSWORD)
+                            .build())
+                    .getCode(),
+                logIn(name, PASSWORD).getCode()))
+        .containsOnly(ResultCode.INVALID_ARGUMENT);
+  }
+
+  @Test
   void aTraderActsForNobodyElseAndSeesNobodyElse() {
     String token = user("tom", Role.TRADER);
 

@@ -50,4 +50,10 @@ class MemberTest {
   void aNodeAloneNeedsNoNameThatOthersReach() {
     assertThat(Member.parseAll("n1=no_de:1/no_de:2")).hasSize(1);
   }
+
+  @Test
+  void aHostThatWouldBloatTheLogIsRefused() {
+    assertThatThrownBy(() -> Address.parse("h".repeat(256) + ":7001"))
+        .hasMessage("a host has at most 255 characters, not 256");
+  }
 }

@@ -1,5 +1,8 @@
 package io.rialto.node.raft;
 
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.ops.Limits;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -49,6 +52,23 @@ class RaftNodeTest {
   @BeforeAll
   static void neverExitTheTest() {
     ExitUtils.disableSystemExit();
+  }
+
+  @Tag("P7")
+  @Test
+  void anOversizedEntryIsRefusedAndTheLeaderStays() throws Exception {
+    try (LoneNode node = new LoneNode(directory)) {
+      long term = node.submit(1).term();
+      Entry oversized = new Entry(0, 0, "n".repeat(1_500_000), 2, List.of(), List.of());
+
+      assertThatThrownBy(() -> node.submit(oversized))
+          .cause()
+          .isInstanceOfSatisfying(
+              NotReplicatedException.class, refusal -> assertThat(refusal.mayStillApply()).isFalse());
+
+      String largest = "n".repeat(Limits.RATIS_ENTRY_BYTES_MAX - 16);
+      assertThat(node.submit(new Entry(0, 0, largest, 3, List.of(), List.of())).term()).isEqualTo(term);
+    }
   }
 
   @Tag("P3")
