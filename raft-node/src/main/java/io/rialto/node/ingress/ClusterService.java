@@ -162,13 +162,32 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
       return;
     }
     String id = request.getNodeId();
-    String objection =
-        !node.leadership().leading()
-            ? "node " + membership.nodeId() + " does not lead"
-            : !membership.has(id) ? "no member " + id : spareLeft(id, request.getForce());
-    if (objection != null) {
-      fail(replies, Status.FAILED_PRECONDITION, objection, null);
-    } else if (id.equals(membership.nodeId())) {
+    if (!node.leadership().leading()) {
+      fail(
+          replies,
+          Status.FAILED_PRECONDITION,
+          "node " + membership.nodeId() + " does not lead",
+          null);
+    } else if (!membership.has(id)) {
+      fail(replies, Status.FAILED_PRECONDITION, "no member " + id, null);
+    } else {
+      node.members()
+          .objectionToRemoving(id, request.getForce())
+          .thenAccept(
+              objection ->
+                  objection.ifPresentOrElse(
+                      reason -> fail(replies, Status.FAILED_PRECONDITION, reason, null),
+                      () -> remove(id, replies)))
+          .exceptionally(
+              failure -> {
+                answer(replies, null, failure);
+                return null;
+              });
+    }
+  }
+
+  private void remove(String id, StreamObserver<RemoveMemberReply> replies) {
+    if (id.equals(membership.nodeId())) {
       node.transferLeadership(null)
           .whenComplete(
               (done, failure) ->
@@ -183,28 +202,6 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
           .whenComplete(
               (done, failure) -> answer(replies, RemoveMemberReply.getDefaultInstance(), failure));
     }
-  }
-
-  /** Why a member should stay; null if a further node may still fail without it. */
-  private String spareLeft(String id, boolean isForced) {
-    List<String> left = membership.ids().stream().filter(other -> !other.equals(id)).toList();
-    if (isForced) {
-      return null;
-    }
-    List<String> silent = unheard.get();
-    long answering = left.stream().filter(other -> !silent.contains(other)).count();
-    int majority = left.size() / 2 + 1;
-    return answering > majority
-        ? null
-        : "without "
-            + id
-            + " the cluster has "
-            + left.size()
-            + " nodes, of which "
-            + answering
-            + " answer and "
-            + majority
-            + " are needed: none could fail. Add one first, or insist with force";
   }
 
   @Override

@@ -54,6 +54,9 @@ public final class Limits {
   /** So long a newcomer waits for the leader, which sends it the state meanwhile. */
   public static final int JOIN_MILLIS_MAX = 600_000;
 
+  /** Before a member is removed, the others have this long to answer the leader. */
+  public static final int QUORUM_CHECK_MILLIS_MAX = 2_000;
+
   /** Committed entries that a listener may not have applied yet when it gets a vote. */
   public static final int LISTENER_LAG_ENTRIES_MAX = 500;
 

@@ -6,6 +6,7 @@ import io.rialto.node.ops.Membership;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -113,6 +114,19 @@ public final class MemberChanges {
       return orders
           .change(now, voters, List.of())
           .thenRun(() -> LOG.info("{} is a member now", newcomer.id()));
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /**
+   * Why the cluster cannot do without a member; empty if it can.
+   *
+   * @param isForced gives up the spare node, but never the majority
+   */
+  public CompletableFuture<Optional<String>> objectionToRemoving(String id, boolean isForced) {
+    try {
+      return new QuorumCheck(server.getDivision(group), id, isForced).objection();
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }

@@ -1,17 +1,16 @@
 package io.rialto.node.raft;
 
-import io.rialto.node.machine.chassis.Entry;
-import io.rialto.node.ops.Limits;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.ops.DirectoryMark;
+import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.RaftSettings.UpkeepSettings;
 import io.rialto.node.store.Directories;
 import io.rialto.proto.log.LogEntry;
@@ -19,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -64,10 +64,12 @@ class RaftNodeTest {
       assertThatThrownBy(() -> node.submit(oversized))
           .cause()
           .isInstanceOfSatisfying(
-              NotReplicatedException.class, refusal -> assertThat(refusal.mayStillApply()).isFalse());
+              NotReplicatedException.class,
+              refusal -> assertThat(refusal.mayStillApply()).isFalse());
 
       String largest = "n".repeat(Limits.RATIS_ENTRY_BYTES_MAX - 16);
-      assertThat(node.submit(new Entry(0, 0, largest, 3, List.of(), List.of())).term()).isEqualTo(term);
+      assertThat(node.submit(new Entry(0, 0, largest, 3, List.of(), List.of())).term())
+          .isEqualTo(term);
     }
   }
 
@@ -106,6 +108,43 @@ class RaftNodeTest {
       cluster.add("alice", "after");
       assertThat(cluster.halts()).isEmpty();
     }
+  }
+
+  @Test
+  void forceGivesUpTheSpareButNeverTheMajority() throws Exception {
+    try (InProcessCluster cluster = new InProcessCluster(directory, RaftSettings.standard())) {
+      cluster.awaitAgreementAt(cluster.add("alice", "before").index());
+      String down = cluster.follower();
+      awaitObjection(cluster, down, false, ".*2 answer and 2 are needed: none could fail.*force");
+      awaitObjection(cluster, down, true, "");
+
+      cluster.stop(down);
+      String up = cluster.follower();
+
+      for (boolean isForced : new boolean[] {true, false}) {
+        assertThat(objection(cluster, up, isForced))
+            .contains("1 answer and 2 are needed: it would lose its quorum")
+            .doesNotContain("force");
+      }
+      awaitObjection(cluster, down, true, "");
+    }
+  }
+
+  private static String objection(InProcessCluster cluster, String id, boolean isForced) {
+    return cluster
+        .node(cluster.leader())
+        .members()
+        .objectionToRemoving(id, isForced)
+        .join()
+        .orElse("");
+  }
+
+  /** A node that is slow counts as down for that one check. */
+  private static void awaitObjection(
+      InProcessCluster cluster, String id, boolean isForced, String pattern) {
+    await()
+        .atMost(InProcessCluster.PATIENCE)
+        .untilAsserted(() -> assertThat(objection(cluster, id, isForced)).matches(pattern));
   }
 
   @Test
