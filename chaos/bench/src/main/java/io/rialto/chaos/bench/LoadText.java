@@ -215,15 +215,14 @@ public final class LoadText {
     return text.toString();
   }
 
-  /** Two lines, ended: what etcd does with a load of the same shape. */
-  public static String text(LoadOutcome outcome, EtcdPeer peer) {
+  /** Two lines, ended: what etcd does with one put a request. A ratio would only show batching. */
+  public static String text(EtcdPeer peer) {
     FigureTable text = new FigureTable(NAME_WIDTH);
     text.row(
         "etcd",
-        "%,.0f puts a second, %,d failed: the load reaches %.1f times as many",
+        "%,.0f puts a second, %,d failed; unbatched, unlike the commands above",
         peer.putsPerSecond(),
-        peer.failed(),
-        outcome.commandsPerSecond() / peer.putsPerSecond());
+        peer.failed());
     text.row("", "%s", latencies(peer.micros()));
     return text.toString();
   }

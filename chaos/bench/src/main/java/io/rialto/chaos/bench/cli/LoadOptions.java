@@ -120,7 +120,7 @@ final class LoadOptions {
       description =
           "Measure a peer in the same run: ${COMPLETION-CANDIDATES}. noop-ratis: the engine alone"
               + " with entries of the same size, and nodes that do nothing with them. etcd: as many"
-              + " nodes of it, with puts of 100 bytes. secure: the same cluster with certificates and"
+              + " nodes of it, with unbatched puts of 100 bytes. secure: the same cluster with certificates and"
               + " log-ins, and then beside 20 more log-ins a second.")
   private LoadPeer peer;
 
@@ -167,7 +167,7 @@ final class LoadOptions {
               } else if (peer == LoadPeer.ETCD) {
                 EtcdPeer etcd = EtcdPeer.of(plan, screen);
                 LoadText.putEtcd(figures, etcd);
-                text += LoadText.text(outcome, etcd);
+                text += LoadText.text(etcd);
               } else if (peer == LoadPeer.SECURE) {
                 SecurePeer secure = SecurePeer.of(plan, programs, screen);
                 LoadText.putSecure(figures, outcome, secure);
