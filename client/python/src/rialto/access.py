@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 
 from ._contract import access_pb2 as access
 from ._methods import LOG_IN, LOG_OUT, MAKE_CODE, PUT_USER, SET_PASSWORD, Method, Q, R
+from ._process import OwningProcess
 from ._retries import Calls
 from .codes import ResultCode, Role
 from .errors import RejectedError, RetryError, RialtoError
@@ -29,7 +30,8 @@ class Access:
     deadline, and RialtoError with the code UNKNOWN_OUTCOME if it may have. Thread-safe.
     """
 
-    def __init__(self, anybody: Calls, calls: Calls, deadline_seconds: float) -> None:
+    def __init__(self, anybody: Calls, calls: Calls, deadline_seconds: float, process: OwningProcess) -> None:
+        self._process = process
         self._anybody = anybody
         self._calls = calls
         self._deadline_seconds = deadline_seconds
@@ -77,6 +79,7 @@ class Access:
         return self._call(self._calls, MAKE_CODE, access.MakeCodeRequest(user=user)).password_code
 
     def _call(self, calls: Calls, method: Method[Q, R], request: Q) -> R:
+        self._process.require()
         ending = calls.call(method, lambda: request, time.monotonic() + self._deadline_seconds)
         if ending.reply is not None and ending.is_settled:
             coded = method.coded(ending.reply)

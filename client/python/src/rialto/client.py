@@ -19,6 +19,7 @@ from ._endpoints import EndpointRing
 from ._identity import Credentials, Identity
 from ._member_watch import MemberWatch
 from ._methods import LOG_IN, LOG_IN_WITH_CERTIFICATE, SUMMARY
+from ._process import OwningProcess
 from ._retries import Calls
 from ._seen_log import SeenLog
 from ._sessions import Sessions
@@ -42,7 +43,7 @@ class Client:
       for its outcome.
 
     Amounts and prices are whole cents. Thread-safe: commands of one user are applied one after the other, users do not
-    wait for each other. A process that forks makes its client afterwards.
+    wait for each other. A client belongs to the process that made it: in a forked child every call raises RuntimeError.
     """
 
     def __init__(
@@ -75,6 +76,7 @@ class Client:
         if user and not password and tls is None:
             raise ValueError("a user logs in with a password, or with a certificate in the folder tls")
         self._deadline_seconds = min(deadline_seconds, _limits.DEADLINE_SECONDS_MAX)
+        self._process = OwningProcess()
         self._ring = EndpointRing(endpoints)
         self._connections = Connections(None if tls is None else Path(tls))
         self._closing = threading.Event()
@@ -84,7 +86,7 @@ class Client:
         self._seen_log = SeenLog()
         self._sessions = Sessions(self._calls, self._seen_log)
         self._desk = Desk(self._calls, self._sessions, self._seen_log)
-        self._access = Access(self._anybody, self._calls, self._deadline_seconds)
+        self._access = Access(self._anybody, self._calls, self._deadline_seconds, self._process)
         self._member_watch = MemberWatch(endpoints, self._ring, self._connections, self._closing)
         self._member_watch.start()
         # A client that is dropped unclosed must not ask for ever. At exit, a handler may yet want to close it.
@@ -171,6 +173,7 @@ class Client:
         amount_cents: int = 0,
         filename: str = "",
     ) -> T:
+        self._process.require()
         if not isinstance(amount_cents, int) or isinstance(amount_cents, bool):
             raise TypeError(f"amounts and prices are whole cents (int), not {amount_cents!r}")
         command = trading.Command(
@@ -191,6 +194,7 @@ class Client:
         Returns the reply of the command, of the same type as its own method does, or raises its RejectedError. With the
         code CANCELLED it was not applied and never will be. Raises UnknownOutcomeError if nobody could tell.
         """
+        self._process.require()
         return _reading.reply(handle.command, self._desk.resolve(handle, self._deadline()))
 
     def summary(self, user: str, consistency: Consistency = Consistency.STRICT) -> replies.Summary:
@@ -198,6 +202,7 @@ class Client:
 
         Raises RejectedError, as with UNKNOWN_USER, or RetryError if no node could answer by the deadline.
         """
+        self._process.require()
         read = SummaryRead(user, consistency, self._seen_log)
         ending = self._calls.call(SUMMARY.reading(read.answered), read.request, self._deadline())
         if ending.reply is None or not ending.is_settled:
@@ -209,9 +214,10 @@ class Client:
     def close(self) -> None:
         """Ends the session, which makes room for another, unless an outcome is unknown: that can still be resolved.
 
-        It takes a second at most. What other threads have under way ends at once, as unknown if it was sent.
+        It takes a second at most. What other threads have under way ends at once, as unknown if it was sent. In a
+        forked child it does nothing: the session and the connections are the parent's.
         """
-        if self._closing.is_set():
+        if not self._process.is_current() or self._closing.is_set():
             return
         self._closing.set()
         try:
