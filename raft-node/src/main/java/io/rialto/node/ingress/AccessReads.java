@@ -7,6 +7,8 @@ import io.rialto.node.machine.chassis.AccessState;
 import io.rialto.node.machine.chassis.User;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
+import io.rialto.node.sequencer.Refusal;
+import io.rialto.node.sequencer.Replies;
 import io.rialto.proto.access.AccessEvent;
 import io.rialto.proto.access.UserEntry;
 import io.rialto.proto.access.WhoAmIReply;
@@ -23,20 +25,44 @@ final class AccessReads {
 
   private static final int STRETCH_GROWTH = 8;
 
+  private static final Refusal REPLAYING =
+      Refusal.unavailable(
+          "this node has not replayed its log yet, and does not know whether authentication is enabled");
+
   private final ReplicatedMachine machine;
   private final ReadThreads threads;
 
-  AccessReads(ReplicatedMachine machine, ReadThreads threads) {
+  /** An entry that was written after this node's start has been applied, so all older ones have. */
+  private volatile boolean hasReplayed;
+
+  /**
+   * @param startedMillis this node's wall clock at its start
+   */
+  AccessReads(ReplicatedMachine machine, ReadThreads threads, long startedMillis) {
     this.machine = machine;
     this.threads = threads;
+    machine.onApplied(
+        result -> {
+          if (!hasReplayed && result.logTimeMillis() >= startedMillis) {
+            hasReplayed = true;
+          }
+        });
   }
 
+  /** Every cluster begins open, so a node that is still replaying must not say that it is. */
   WhoAmIReply whoAmI() {
+    boolean isReplaying = !hasReplayed && !machine.leadership().leading();
     try (StateView view = machine.view()) {
       AccessState state = AccessReader.state(view);
+      if (isReplaying && !state.isClosed()) {
+        return Replies.refused(WhoAmIReply.getDefaultInstance(), REPLAYING).toBuilder()
+            .setIsReplaying(true)
+            .build();
+      }
       Identity identity = Authentication.identity();
       WhoAmIReply.Builder reply =
           WhoAmIReply.newBuilder()
+              .setIsReplaying(isReplaying)
               .setIsClosed(state.isClosed())
               .setAllowsSignUp(state.allowsSignUp())
               .setUser(identity.caller().user());

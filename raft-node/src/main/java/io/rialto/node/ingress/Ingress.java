@@ -106,7 +106,7 @@ public final class Ingress implements AutoCloseable {
             passwords,
             new Proofs(machine, passwords, notes),
             new UserOrders(machine, sequencer),
-            new AccessReads(machine, readThreads),
+            new AccessReads(machine, readThreads, options.clock().millis()),
             logIns);
     NettyServerBuilder builder =
         transport

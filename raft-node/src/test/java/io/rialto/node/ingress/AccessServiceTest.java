@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
 import io.rialto.node.access.Token;
+import io.rialto.node.raft.LocalMachine;
 import io.rialto.proto.access.AccessEvent;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.AccessReply;
@@ -23,7 +24,9 @@ import io.rialto.proto.access.Role;
 import io.rialto.proto.access.SetAccessRequest;
 import io.rialto.proto.access.SetPasswordRequest;
 import io.rialto.proto.access.SignUpRequest;
+import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.access.WhoAmIRequest;
+import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.trading.DumpLogRequest;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.OpenSessionRequest;
@@ -199,6 +202,24 @@ class AccessServiceTest {
         .singleElement()
         .extracting(AccessEvent::getKind, AccessEvent::getActor, AccessEvent::getUser)
         .containsExactly(AccessEvent.Kind.COMMANDS, "root", "alice");
+  }
+
+  @Test
+  void aNodeSaysOpenOnlyOnceItHasReplayedItsLogAndThenAlsoWithoutALeader() {
+    try (LocalMachine machine = new LocalMachine("n1");
+        ReadThreads threads = new ReadThreads()) {
+      AccessReads reads = new AccessReads(machine, threads, 2_000);
+      LogEntry.Builder tick = LogEntry.newBuilder().setFormatVersion(1).setServer("n2");
+      machine.submit(tick.setStampMillis(1_000).build()).join();
+      machine.elect(null, false);
+      assertThat(reads.whoAmI().getCode()).isEqualTo(ResultCode.UNAVAILABLE);
+      assertThat(reads.whoAmI().getIsReplaying()).isTrue();
+
+      machine.elect("n1", true);
+      machine.submit(tick.setStampMillis(2_000).build()).join();
+      machine.elect(null, false);
+      assertThat(reads.whoAmI()).isEqualTo(WhoAmIReply.newBuilder().setIsReplaying(false).build());
+    }
   }
 
   @Test

@@ -46,7 +46,7 @@ abstract class AccessCall {
     Console console = new Console(spec.commandLine());
     ClientOptions options;
     try {
-      options = options(place);
+      options = options();
     } catch (IOException | IllegalArgumentException fault) {
       console.complain(verb() + ": " + fault.getMessage());
       return ExitCodes.USAGE;
@@ -63,6 +63,10 @@ abstract class AccessCall {
       console.complain(verb() + ": " + fault.getMessage());
       return ExitCodes.USAGE;
     }
+  }
+
+  ClientOptions options() throws IOException {
+    return options(place);
   }
 
   /** How the cluster is reached, and as whom. */

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.client.console.access.AccessCalls;
 import io.rialto.client.console.machines.MachineDesk;
 import io.rialto.client.console.operate.Playground;
-import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.console.ops.ConsoleOptions;
 import io.rialto.client.console.view.ClusterView;
 import io.rialto.client.console.view.Frames;
@@ -13,6 +12,7 @@ import io.rialto.client.console.view.History;
 import io.rialto.client.console.web.Viewers;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
@@ -29,7 +29,7 @@ final class Broadcast {
   private final Viewers viewers;
   private final Frames frames;
   private final Queue<String> told = new ConcurrentLinkedQueue<>();
-  private long beats;
+  private CompletableFuture<Void> question = CompletableFuture.completedFuture(null);
   private volatile boolean isClosed = true;
   private volatile ClusterView latest = new ClusterView(0, List.of());
 
@@ -62,9 +62,7 @@ final class Broadcast {
   void beat(ClusterView cluster) {
     latest = cluster;
     playground.look();
-    if (beats++ % ConsoleLimits.BEATS_BETWEEN_QUESTIONS == 0) {
-      askWhetherClosed();
-    }
+    askWhetherClosed();
     for (String text = told.poll(); text != null; text = told.poll()) {
       frames.note(cluster.timeMillis(), text);
     }
@@ -74,10 +72,12 @@ final class Broadcast {
     viewers.show(beat);
   }
 
-  /** An administrator may open a cluster at any time. */
+  /** An administrator may open or close a cluster at any time, and the quorum may go next. */
   private void askWhetherClosed() {
     try {
-      access.isClosed().thenAccept(closed -> isClosed = closed);
+      if (question.isDone()) {
+        question = access.isClosed().thenAccept(closed -> isClosed = closed);
+      }
     } catch (RejectedExecutionException busy) {
       LOG.debug("the nodes are asked another time", busy);
     }

@@ -34,6 +34,9 @@ public final class ScriptedGuard extends AccessGrpc.AccessImplBase implements Se
   /** Null while everybody may come in. */
   public volatile String password;
 
+  /** What WhoAmI answers instead, as a node that lags does; null for the truth. */
+  public volatile WhoAmIReply who;
+
   private volatile String valid = "";
 
   /** What the call that is being answered has shown. */
@@ -68,7 +71,7 @@ public final class ScriptedGuard extends AccessGrpc.AccessImplBase implements Se
     if (password != null && letsIn(shown())) {
       reply.setUser("scripted").setRole(Role.TRADER);
     }
-    response.onNext(reply.build());
+    response.onNext(who == null ? reply.build() : who);
     response.onCompleted();
   }
 

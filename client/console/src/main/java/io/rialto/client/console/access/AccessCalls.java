@@ -31,6 +31,7 @@ public final class AccessCalls {
   private static final long MILLIS_PER_SECOND = 1_000;
 
   private final Visitors visitors;
+  private final AccessMode mode;
 
   /**
    * What nodes said of each log-in last. While none answers it counts for some minutes more:
@@ -47,6 +48,7 @@ public final class AccessCalls {
 
   public AccessCalls(Visitors visitors) {
     this.visitors = visitors;
+    this.mode = new AccessMode(visitors);
   }
 
   /** By their names. */
@@ -65,8 +67,14 @@ public final class AccessCalls {
    * @throws IOException if no node tells
    */
   public static WhoAmIReply whoIs(AccessClient access) throws IOException {
-    WhoAmIReply reply =
-        access.call(AccessGrpc.getWhoAmIMethod(), WhoAmIRequest.getDefaultInstance());
+    return answered(ask(access));
+  }
+
+  private static WhoAmIReply ask(AccessClient access) {
+    return access.call(AccessGrpc.getWhoAmIMethod(), WhoAmIRequest.getDefaultInstance());
+  }
+
+  private static WhoAmIReply answered(WhoAmIReply reply) throws IOException {
     if (reply.getCode() != ResultCode.OK) {
       throw new IOException(reply.getMessage());
     }
@@ -78,7 +86,12 @@ public final class AccessCalls {
         token,
         client -> {
           try {
-            WhoAmIReply who = whoIs(client.access());
+            WhoAmIReply who = ask(client.access());
+            if (who.getCode() != ResultCode.OK && who.getIsReplaying() && mode.isOpen()) {
+              // The node knows nothing newer, however long the quorum has been gone.
+              return WhoAmIReply.getDefaultInstance();
+            }
+            mode.check(answered(who));
             known.values().removeIf(each -> !each.counts());
             known.put(token, new Known(who, System.nanoTime()));
             if (!token.isEmpty() && who.getUser().isEmpty()) {
@@ -87,7 +100,9 @@ public final class AccessCalls {
             return who;
           } catch (IOException silence) {
             Known before = known.get(token);
-            if (before == null || !before.counts()) {
+            if (before == null
+                || !before.counts()
+                || !(before.who().getIsClosed() || mode.isOpen())) {
               throw silence;
             }
             return before.who();

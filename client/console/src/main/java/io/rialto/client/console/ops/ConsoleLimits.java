@@ -60,7 +60,7 @@ public final class ConsoleLimits {
   /** While no node answers, what was said of a log-in before counts for so long. */
   public static final int ROLE_MILLIS_KEPT = 600_000;
 
-  /** Viewers are asked for their rights again, and the cluster whether it is closed, so often. */
+  /** Viewers are asked for their rights again so often. */
   public static final int BEATS_BETWEEN_QUESTIONS = 10;
 
   /** How long the line counts that adds a machine, and for how many. */

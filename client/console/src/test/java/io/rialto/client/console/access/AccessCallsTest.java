@@ -1,0 +1,104 @@
+package io.rialto.client.console.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rialto.client.scripted.ScriptedLog;
+import io.rialto.client.scripted.ScriptedNode;
+import io.rialto.client.sdk.ClientOptions;
+import io.rialto.proto.access.Role;
+import io.rialto.proto.access.WhoAmIReply;
+import io.rialto.proto.trading.ResultCode;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Who may start and kill nodes from the page while nodes restart. */
+@Timeout(60)
+class AccessCallsTest {
+
+  /** Stands for UNAVAILABLE, which the SDK would retry until its deadline. */
+  private static final ResultCode NO_ANSWER = ResultCode.INVALID_ARGUMENT;
+
+  private static final WhoAmIReply OPEN_BY_AN_OLDER_NODE = WhoAmIReply.getDefaultInstance();
+  private static final WhoAmIReply OPEN = WhoAmIReply.newBuilder().setIsReplaying(false).build();
+  private static final WhoAmIReply CLOSED = OPEN.toBuilder().setIsClosed(true).build();
+  private static final WhoAmIReply ROOT =
+      CLOSED.toBuilder().setUser("root").setRole(Role.ADMINISTRATOR).build();
+  private static final WhoAmIReply SILENCE = WhoAmIReply.newBuilder().setCode(NO_ANSWER).build();
+  private static final WhoAmIReply REPLAYING = SILENCE.toBuilder().setIsReplaying(true).build();
+
+  private ScriptedNode node;
+  private Visitors visitors;
+  private AccessCalls access;
+
+  @BeforeEach
+  void start() throws IOException {
+    node = new ScriptedNode(new ScriptedLog());
+    visitors = new Visitors(ClientOptions.of(List.of(node.endpoint())));
+    access = new AccessCalls(visitors);
+  }
+
+  @AfterEach
+  void stop() {
+    visitors.close();
+    node.close();
+  }
+
+  private void loseTheQuorum() {
+    node.refusal = () -> ScriptedLog.refusal(NO_ANSWER);
+  }
+
+  private boolean administers(String token, WhoAmIReply told) {
+    node.guard.who = told;
+    return access.isAtLeast(Role.ADMINISTRATOR, token).exceptionally(unknown -> false).join();
+  }
+
+  @Test
+  void aRestartedSecureClusterLetsInOnlyWhoWasAnAdministratorBefore() {
+    assertThat(administers("root", ROOT)).isTrue();
+    loseTheQuorum();
+    for (WhoAmIReply told : List.of(OPEN_BY_AN_OLDER_NODE, OPEN, REPLAYING, SILENCE)) {
+      assertThat(administers("", told)).as("%s", told).isFalse();
+      assertThat(administers("root", told)).as("%s", told).isTrue();
+    }
+  }
+
+  @Test
+  void aConsoleThatStartsBesideANodeThatHasNotReplayedLetsNobodyIn() {
+    loseTheQuorum();
+    assertThat(administers("", OPEN_BY_AN_OLDER_NODE)).isFalse();
+    assertThat(administers("", REPLAYING)).isFalse();
+  }
+
+  @Test
+  void anOpenClusterCanBeRestartedWithoutAQuorum() {
+    assertThat(administers("", OPEN_BY_AN_OLDER_NODE)).isTrue();
+    loseTheQuorum();
+    for (WhoAmIReply told : List.of(OPEN_BY_AN_OLDER_NODE, OPEN, SILENCE, REPLAYING)) {
+      assertThat(administers("", told)).as("%s", told).isTrue();
+    }
+  }
+
+  @Test
+  void aConsoleThatStartsBesideTheSurvivorOfAnOpenClusterCanRestartIt() {
+    loseTheQuorum();
+    assertThat(administers("", OPEN)).isTrue();
+  }
+
+  @Test
+  void whatVisitorsCouldDoBeforeTheClusterWasClosedIsForgotten() {
+    assertThat(administers("", OPEN)).isTrue();
+    assertThat(administers("root", ROOT)).isTrue();
+    loseTheQuorum();
+    assertThat(administers("", SILENCE)).isFalse();
+  }
+
+  @Test
+  void aClusterThatIsOpenedAgainLetsEverybodyIn() {
+    assertThat(administers("", CLOSED)).isFalse();
+    assertThat(administers("", OPEN)).isTrue();
+  }
+}
