@@ -3,11 +3,13 @@ package io.rialto.client.scripted;
 import com.google.protobuf.ByteString;
 import io.grpc.ForwardingServerCall;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
@@ -44,6 +46,7 @@ import io.rialto.proto.trading.WatchRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -134,16 +137,21 @@ public final class ScriptedNode implements AutoCloseable {
   public final ScriptedGuard guard = new ScriptedGuard();
 
   private final ScriptedLog log;
+  private final List<ServerServiceDefinition> services;
+  private final List<Runnable> closeListeners = new CopyOnWriteArrayList<>();
   private final Server server;
   private final int port;
 
   public ScriptedNode(ScriptedLog log) throws IOException {
     this.log = log;
+    services =
+        List.of(
+            ServerInterceptors.intercept(new Trading(), new LeaderInHeader(), guard),
+            guard.bindService(),
+            new Cluster().bindService());
     server =
         NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
-            .addService(ServerInterceptors.intercept(new Trading(), new LeaderInHeader(), guard))
-            .addService(guard)
-            .addService(new Cluster())
+            .addServices(services)
             .build()
             .start();
     port = server.getPort();
@@ -165,9 +173,29 @@ public final class ScriptedNode implements AutoCloseable {
     return batches.stream().flatMap(batch -> batch.getCommandsList().stream()).toList();
   }
 
+  @SuppressWarnings("unchecked") // A method's name fixes its types.
+  <Q, R> ServerCallHandler<Q, R> handler(MethodDescriptor<Q, R> method) {
+    return (ServerCallHandler<Q, R>)
+        services.stream()
+            .map(service -> service.getMethod(method.getFullMethodName()))
+            .filter(Objects::nonNull)
+            .findAny()
+            .orElseThrow()
+            .getServerCallHandler();
+  }
+
+  boolean isClosed() {
+    return server.isShutdown();
+  }
+
+  void whenClosed(Runnable listener) {
+    closeListeners.add(listener);
+  }
+
   @Override
   public void close() {
     server.shutdownNow();
+    closeListeners.forEach(Runnable::run);
     try {
       server.awaitTermination();
     } catch (InterruptedException interrupted) {

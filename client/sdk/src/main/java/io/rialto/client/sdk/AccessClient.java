@@ -44,7 +44,7 @@ public final class AccessClient implements AutoCloseable {
   }
 
   public static AccessClient connect(ClientOptions options) {
-    return new AccessClient(options, new Wires(options, Pace.standard()), true);
+    return new AccessClient(options, new Wires(options), true);
   }
 
   /** A part of another client, over its connections. */

@@ -3,19 +3,13 @@ package io.rialto.client.sdk;
 import io.grpc.CallCredentials;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
-import io.grpc.ChannelCredentials;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
-import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
-import io.grpc.ProxyDetector;
-import io.grpc.netty.NettyChannelBuilder;
-import io.rialto.tls.TlsFolder;
-import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,18 +27,18 @@ final class Channels {
       Pattern.compile("([^\\s,:]+|\\[[0-9a-fA-F:]+\\]):([1-9][0-9]{0,4})");
 
   private final Executor executor;
-  private final ChannelCredentials credentials;
+  private final Transport transport;
   private final List<ClientInterceptor> interceptors;
   private final Map<String, ManagedChannel> channels = new HashMap<>();
   private boolean closed;
 
   /**
    * @param identity shown with each call, unless the options name nobody
-   * @throws IllegalArgumentException if the nodes' authority cannot be read
    */
-  Channels(Executor executor, ClientOptions options, CallCredentials identity) {
+  Channels(
+      Transport transport, Executor executor, ClientOptions options, CallCredentials identity) {
     this.executor = executor;
-    this.credentials = credentials(options.tls());
+    this.transport = transport;
     this.interceptors =
         options.credentials().areNone() ? List.of() : List.of(new Showing(identity));
   }
@@ -55,14 +49,6 @@ final class Channels {
     public <Q, R> ClientCall<Q, R> interceptCall(
         MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
       return next.newCall(method, options.withCallCredentials(identity));
-    }
-  }
-
-  private static ChannelCredentials credentials(Path tls) {
-    try {
-      return tls == null ? InsecureChannelCredentials.create() : new TlsFolder(tls).ofClient();
-    } catch (IOException e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
     }
   }
 
@@ -84,7 +70,7 @@ final class Channels {
     return parts.matches() && Integer.parseInt(parts.group(2)) <= 65_535;
   }
 
-  synchronized ManagedChannel to(String endpoint) {
+  synchronized Channel to(String endpoint) {
     ManagedChannel channel = channels.get(endpoint);
     if (channel != null && channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
       channel.shutdown();
@@ -94,7 +80,7 @@ final class Channels {
       channel = open(endpoint);
       channels.put(endpoint, channel);
     }
-    return channel;
+    return ClientInterceptors.intercept(channel, interceptors);
   }
 
   /**
@@ -112,16 +98,7 @@ final class Channels {
     if (closed) {
       throw new IllegalStateException("the client is closed");
     }
-    InetSocketAddress address = address(endpoint);
-    // One that is set for the whole JVM is meant for the web; it would refuse or log commands.
-    ProxyDetector noProxy = target -> null;
-    return NettyChannelBuilder.forAddress(address.getHostString(), address.getPort(), credentials)
-        .proxyDetector(noProxy)
-        .executor(executor)
-        .intercept(interceptors)
-        .disableRetry()
-        .maxInboundMessageSize(ClientLimits.MESSAGE_BYTES_MAX)
-        .build();
+    return transport.open(endpoint, executor);
   }
 
   synchronized void close() {

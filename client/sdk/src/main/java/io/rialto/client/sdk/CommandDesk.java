@@ -189,7 +189,9 @@ final class CommandDesk implements LeaderLink.Listener {
       }
       default -> {
         int asked = reply.getRetryAfterMillis();
-        pause(command, asked > 0 ? Pace.jittered(asked) : wires.pace().backoff(command.attempts));
+        pause(
+            command,
+            asked > 0 ? wires.pace().jittered(asked) : wires.pace().backoff(command.attempts));
       }
     }
   }

@@ -9,7 +9,7 @@ import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ReplyBatch;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -36,7 +36,7 @@ final class LeaderLink implements CommandStream.Owner {
 
   private final Wires wires;
   private final Listener listener;
-  private final Set<CommandStream> retiring = new HashSet<>();
+  private final Set<CommandStream> retiring = new LinkedHashSet<>();
 
   private CommandStream current;
   private long gateNanos;
@@ -231,7 +231,7 @@ final class LeaderLink implements CommandStream.Owner {
           wires.channels().to(stream.endpoint),
           ClusterGrpc.getStatusMethod(),
           StatusRequest.getDefaultInstance(),
-          wires.pace().probe(),
+          wires.deadlineAfter(wires.pace().probe()),
           answer -> wires.loop().guarded(() -> probed(stream, answer.status())).run());
     }
   }

@@ -2,9 +2,6 @@ package io.rialto.client.sdk;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
@@ -13,26 +10,11 @@ import java.util.function.Consumer;
  */
 final class Loop implements Executor {
 
-  private static final AtomicInteger NUMBER = new AtomicInteger();
-
-  private final ScheduledThreadPoolExecutor executor;
-  private final String name = "rialto-client-" + NUMBER.incrementAndGet();
+  private final Scheduler scheduler;
   private volatile Consumer<Throwable> broken = failure -> {};
 
-  Loop() {
-    executor = new ScheduledThreadPoolExecutor(1, task -> daemon(task, name));
-    executor.setRemoveOnCancelPolicy(true);
-    executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-  }
-
-  static Thread daemon(Runnable task, String name) {
-    Thread thread = new Thread(task, name);
-    thread.setDaemon(true);
-    return thread;
-  }
-
-  String name() {
-    return name;
+  Loop(Scheduler scheduler) {
+    this.scheduler = scheduler;
   }
 
   void whenBroken(Consumer<Throwable> listener) {
@@ -44,7 +26,7 @@ final class Loop implements Executor {
   public void execute(Runnable task) {
     Runnable guarded = guarded(task);
     try {
-      executor.execute(guarded);
+      scheduler.execute(guarded);
     } catch (RejectedExecutionException ended) {
       guarded.run();
     }
@@ -52,13 +34,11 @@ final class Loop implements Executor {
 
   /** To be called on the loop. Dropped if the client is closed before. */
   void after(long millis, Runnable task) {
-    if (!executor.isShutdown()) {
-      executor.schedule(guarded(task), Math.max(0, millis), TimeUnit.MILLISECONDS);
-    }
+    scheduler.schedule(Math.max(0, millis), guarded(task));
   }
 
   void shutdown() {
-    executor.shutdown();
+    scheduler.shutdown();
   }
 
   /**

@@ -31,7 +31,7 @@ final class MemberWatch {
         wires.channels().to(wires.ring().after(turn)),
         ClusterGrpc.getStatusMethod(),
         StatusRequest.getDefaultInstance(),
-        wires.pace().probe(),
+        wires.deadlineAfter(wires.pace().probe()),
         answer -> wires.loop().guarded(() -> heard(answer.reply())).run());
   }
 

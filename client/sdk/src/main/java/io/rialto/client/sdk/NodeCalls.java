@@ -45,7 +45,7 @@ final class NodeCalls {
         wires.channels().to(endpoint),
         method,
         request,
-        timeoutMillis,
+        wires.deadlineAfter(timeoutMillis),
         answer -> {
           wires.forget(abandonment);
           if (answer.reply() != null) {

@@ -1,6 +1,6 @@
 package io.rialto.client.sdk;
 
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.random.RandomGenerator;
 
 /**
  * How long the client waits for what, in milliseconds.
@@ -18,6 +18,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * @param pauseMax greatest pause between attempts while there is no leader
  * @param backoffMax greatest pause between attempts of what keeps failing
  * @param shunned how long a leader hint is passed over after its node could not be reached
+ * @param random the source of jitter; used from any thread
  */
 record Pace(
     long dial,
@@ -29,12 +30,13 @@ record Pace(
     long pauseMin,
     long pauseMax,
     long backoffMax,
-    long shunned) {
+    long shunned,
+    RandomGenerator random) {
 
   private static final int HALVINGS = 2;
 
-  static Pace standard() {
-    return new Pace(1_000, 2_000, 1_000, 10_000, 5_000, 15_000, 40, 80, 500, 500);
+  static Pace standard(RandomGenerator random) {
+    return new Pace(1_000, 2_000, 1_000, 10_000, 5_000, 15_000, 40, 80, 500, 500, random);
   }
 
   /**
@@ -46,7 +48,7 @@ record Pace(
    */
   long pause(int round) {
     int halvings = Math.max(0, HALVINGS - round);
-    return ThreadLocalRandom.current().nextLong(pauseMin >> halvings, (pauseMax >> halvings) + 1);
+    return random.nextLong(pauseMin >> halvings, (pauseMax >> halvings) + 1);
   }
 
   /**
@@ -62,7 +64,7 @@ record Pace(
    * What a node asked for, a quarter more at most, so that those sent away together do not return
    * together.
    */
-  static long jittered(long millis) {
-    return millis + ThreadLocalRandom.current().nextLong(millis / 4 + 1);
+  long jittered(long millis) {
+    return millis + random.nextLong(millis / 4 + 1);
   }
 }

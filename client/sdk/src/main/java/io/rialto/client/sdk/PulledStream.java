@@ -1,7 +1,6 @@
 package io.rialto.client.sdk;
 
 import io.grpc.CallOptions;
-import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -10,7 +9,6 @@ import io.grpc.StatusException;
 import java.io.InterruptedIOException;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A call with many replies, read by a thread that blocks. A few replies are fetched ahead of the
@@ -24,10 +22,12 @@ final class PulledStream<R> extends ClientCall.Listener<R> implements AutoClosea
   private record Arrival<R>(R reply, Status end) {}
 
   private final BlockingQueue<Arrival<R>> arrivals = new LinkedBlockingQueue<>();
+  private final Scheduler scheduler;
   private final ClientCall<?, R> call;
 
-  private <Q> PulledStream(Channel channel, MethodDescriptor<Q, R> method, Q request) {
-    ClientCall<Q, R> started = channel.newCall(method, CallOptions.DEFAULT);
+  private <Q> PulledStream(Wires wires, String endpoint, MethodDescriptor<Q, R> method, Q request) {
+    scheduler = wires.scheduler();
+    ClientCall<Q, R> started = wires.channels().to(endpoint).newCall(method, CallOptions.DEFAULT);
     call = started;
     started.start(this, new Metadata());
     started.request(AHEAD);
@@ -35,8 +35,9 @@ final class PulledStream<R> extends ClientCall.Listener<R> implements AutoClosea
     started.halfClose();
   }
 
-  static <Q, R> PulledStream<R> start(Channel channel, MethodDescriptor<Q, R> method, Q request) {
-    return new PulledStream<>(channel, method, request);
+  static <Q, R> PulledStream<R> start(
+      Wires wires, String endpoint, MethodDescriptor<Q, R> method, Q request) {
+    return new PulledStream<>(wires, endpoint, method, request);
   }
 
   /**
@@ -47,7 +48,7 @@ final class PulledStream<R> extends ClientCall.Listener<R> implements AutoClosea
   R next(long timeoutMillis) throws StatusException, InterruptedIOException {
     Arrival<R> arrival;
     try {
-      arrival = arrivals.poll(timeoutMillis, TimeUnit.MILLISECONDS);
+      arrival = scheduler.poll(arrivals, timeoutMillis);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while waiting for a node");

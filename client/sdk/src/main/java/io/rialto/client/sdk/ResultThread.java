@@ -2,9 +2,6 @@ package io.rialto.client.sdk;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -21,30 +18,18 @@ final class ResultThread {
   private final ConcurrentLinkedQueue<Runnable> results = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean awake = new AtomicBoolean();
   private final Runnable afterSome;
-  private final ThreadPoolExecutor executor;
-  private volatile Thread thread;
+  private final Scheduler scheduler;
 
   /**
    * @param afterSome run after each few results, and before the thread rests
    */
-  ResultThread(String name, Runnable afterSome) {
+  ResultThread(Scheduler scheduler, Runnable afterSome) {
     this.afterSome = afterSome;
-    executor =
-        new ThreadPoolExecutor(
-            1,
-            1,
-            0,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            task -> {
-              thread = Loop.daemon(task, name);
-              return thread;
-            },
-            (task, ended) -> task.run());
+    this.scheduler = scheduler;
   }
 
   boolean isCurrent() {
-    return Thread.currentThread() == thread;
+    return scheduler.isCallbackThread();
   }
 
   void run(Runnable task) {
@@ -54,7 +39,7 @@ final class ResultThread {
 
   private void wake() {
     if (!results.isEmpty() && awake.compareAndSet(false, true)) {
-      executor.execute(this::runAll);
+      scheduler.executeCallbacks(this::runAll);
     }
   }
 
@@ -88,10 +73,5 @@ final class ResultThread {
 
   void fail(CompletableFuture<?> future, Throwable failure) {
     run(() -> future.completeExceptionally(failure));
-  }
-
-  /** What is queued still completes. */
-  void shutdown() {
-    executor.shutdown();
   }
 }

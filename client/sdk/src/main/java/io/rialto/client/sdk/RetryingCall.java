@@ -119,7 +119,8 @@ final class RetryingCall<Q, R> {
             method,
             request.get(),
             // Who gives a call up that may not be made again gives up what it was for.
-            reading.mayRepeat() ? Math.min(left, wires.pace().attempt()) : left,
+            wires.deadlineAfter(
+                reading.mayRepeat() ? Math.min(left, wires.pace().attempt()) : left),
             answer -> wires.loop().guarded(() -> answered(endpoint, answer)).run());
     wires.loop().after(wires.pace().dial(), () -> call.cancelUnlessSent(wires.pace().dial()));
   }
@@ -202,7 +203,7 @@ final class RetryingCall<Q, R> {
               ? 0
               : wires.pace().pause(failuresInARow - ClientLimits.QUICK_MOVES_MAX - 1));
     } else if (note.retryAfterMillis() > 0) {
-      again(Pace.jittered(note.retryAfterMillis()));
+      again(wires.pace().jittered(note.retryAfterMillis()));
     } else {
       again(wires.pace().backoff(failuresInARow));
     }

@@ -69,10 +69,10 @@ public final class RialtoClient implements Trader, AutoCloseable {
 
   private final CompletableFuture<Void> disconnected = new CompletableFuture<>();
 
-  private RialtoClient(ClientOptions options, Pace pace) {
+  RialtoClient(ClientOptions options, Wires wires) {
     this.options = options;
-    this.wires = new Wires(options, pace);
-    this.resultThread = new ResultThread(wires.loop().name() + "-results", this::releasePermits);
+    this.wires = wires;
+    this.resultThread = new ResultThread(wires.scheduler(), this::releasePermits);
     this.desk = new CommandDesk(wires, inbox, seenLog, this::ended);
     this.resolver = new Resolver(wires, options.deadlineNanos(), desk, seenLog);
     this.streamedReads = new StreamedReads(wires, options.deadlineNanos());
@@ -84,11 +84,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
 
   /** Returns at once; the session is opened with the first command. */
   public static RialtoClient connect(ClientOptions options) {
-    return connect(options, Pace.standard());
-  }
-
-  static RialtoClient connect(ClientOptions options, Pace pace) {
-    return new RialtoClient(options, pace);
+    return new RialtoClient(options, new Wires(options));
   }
 
   /**
@@ -416,14 +412,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
    */
   @Override
   public void close() {
-    wires
-        .loop()
-        .execute(
-            () -> {
-              if (endAll("the client was closed")) {
-                desk.sessions().end(this::disconnect);
-              }
-            });
+    beginClose();
     ended.join();
     try {
       disconnected.get();
@@ -432,6 +421,18 @@ public final class RialtoClient implements Trader, AutoCloseable {
     } catch (ExecutionException failed) {
       throw new IllegalStateException("a client disconnects, whatever happens", failed);
     }
+  }
+
+  /** As {@link #close}, without waiting. */
+  void beginClose() {
+    wires
+        .loop()
+        .execute(
+            () -> {
+              if (endAll("the client was closed")) {
+                desk.sessions().end(this::disconnect);
+              }
+            });
   }
 
   /** On the loop. Whatever failed, the session may still be needed to find out what it did. */
@@ -467,7 +468,6 @@ public final class RialtoClient implements Trader, AutoCloseable {
 
   private void disconnect() {
     wires.disconnect();
-    resultThread.shutdown();
     wires.loop().shutdown();
     disconnected.complete(null);
   }

@@ -139,9 +139,9 @@ final class StreamedReads {
     return CompletableFuture.supplyAsync(question, wires.loop()).join();
   }
 
-  private static void pauseFor(long millis) throws IOException {
+  private void pauseFor(long millis) throws IOException {
     try {
-      Thread.sleep(millis);
+      wires.scheduler().sleep(millis);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted between two attempts");
@@ -171,8 +171,7 @@ final class StreamedReads {
               .setMinLogIndex(question.minLogIndex())
               .build();
       try (PulledStream<SummaryReply> replies =
-          PulledStream.start(
-              wires.channels().to(endpoint), TradingGrpc.getSummariesMethod(), request)) {
+          PulledStream.start(wires, endpoint, TradingGrpc.getSummariesMethod(), request)) {
         for (SummaryReply reply = replies.next(firstMillis);
             reply != null;
             reply = replies.next(wires.pace().silenceMax())) {
@@ -238,8 +237,7 @@ final class StreamedReads {
               .build();
       long position = 0;
       try (PulledStream<DumpLogChunk> chunks =
-          PulledStream.start(
-              wires.channels().to(endpoint), TradingGrpc.getDumpLogMethod(), request)) {
+          PulledStream.start(wires, endpoint, TradingGrpc.getDumpLogMethod(), request)) {
         for (DumpLogChunk chunk = chunks.next(firstMillis);
             chunk != null;
             chunk = chunks.next(wires.pace().silenceMax())) {
@@ -292,8 +290,7 @@ final class StreamedReads {
     @Override
     public void from(String endpoint, long firstMillis) throws StatusException, IOException {
       try (PulledStream<WatchReply> replies =
-          PulledStream.start(
-              wires.channels().to(endpoint), TradingGrpc.getWatchMethod(), request)) {
+          PulledStream.start(wires, endpoint, TradingGrpc.getWatchMethod(), request)) {
         for (WatchReply reply = replies.next(firstMillis);
             reply != null;
             reply = replies.next(wires.pace().silence() + wires.pace().probe())) {
@@ -340,8 +337,7 @@ final class StreamedReads {
     @Override
     public void from(String endpoint, long firstMillis) throws StatusException, IOException {
       List<R> read = new ArrayList<>();
-      try (PulledStream<R> stream =
-          PulledStream.start(wires.channels().to(endpoint), method, request)) {
+      try (PulledStream<R> stream = PulledStream.start(wires, endpoint, method, request)) {
         for (R reply = stream.next(firstMillis);
             reply != null;
             reply = stream.next(wires.pace().silenceMax())) {

@@ -4,10 +4,10 @@ import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientStreamTracer;
+import io.grpc.Deadline;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -39,13 +39,11 @@ final class UnaryCall<R> extends ClientCall.Listener<R> {
       Channel channel,
       MethodDescriptor<Q, R> method,
       Q request,
-      long timeoutMillis,
+      Deadline deadline,
       Consumer<Answer<R>> whenDone) {
     UnaryCall<R> listener = new UnaryCall<>(whenDone);
     CallOptions options =
-        CallOptions.DEFAULT
-            .withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS)
-            .withStreamTracerFactory(listener.mark);
+        CallOptions.DEFAULT.withDeadline(deadline).withStreamTracerFactory(listener.mark);
     ClientCall<Q, R> call = channel.newCall(method, options);
     call.start(listener, new Metadata());
     call.request(2);

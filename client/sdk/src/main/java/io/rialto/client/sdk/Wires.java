@@ -1,12 +1,16 @@
 package io.rialto.client.sdk;
 
+import io.grpc.Deadline;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 
 /**
  * What every part of a client shares: its loop, the channels to the nodes, and what is known of the
@@ -19,6 +23,8 @@ final class Wires {
   /** What gRPC says when one side speaks TLS and the other does not. */
   private static final String CLOSED = "Network closed for unknown reason";
 
+  private final Scheduler scheduler;
+  private final Deadline.Ticker clock;
   private final Loop loop;
   private final Pace pace;
   private final Identity identity;
@@ -27,13 +33,33 @@ final class Wires {
   private final Set<Runnable> endings = new LinkedHashSet<>();
   private volatile boolean closed;
 
-  Wires(ClientOptions options, Pace pace) {
-    this.loop = new Loop();
-    this.pace = pace;
-    this.identity = new Identity(options, this);
-    this.channels = new Channels(loop, options, identity);
-    this.ring = new EndpointRing(options.endpoints(), pace, System::nanoTime);
+  /**
+   * On the system's clock, threads and network.
+   *
+   * @throws IllegalArgumentException if the nodes' CA certificate cannot be read
+   */
+  Wires(ClientOptions options) {
+    this(
+        options,
+        new ThreadScheduler(),
+        new NettyTransport(options.tls()),
+        () -> ThreadLocalRandom.current().nextLong());
     new MemberWatch(this).start();
+  }
+
+  /** Without a {@link MemberWatch}, whose timer never rests: who wants one starts it. */
+  Wires(ClientOptions options, Scheduler scheduler, Transport transport, RandomGenerator random) {
+    this.scheduler = scheduler;
+    this.clock = scheduler.clock();
+    this.loop = new Loop(scheduler);
+    this.pace = Pace.standard(random);
+    this.identity = new Identity(options, this);
+    this.channels = new Channels(transport, loop, options, identity);
+    this.ring = new EndpointRing(options.endpoints(), pace, clock::nanoTime);
+  }
+
+  Scheduler scheduler() {
+    return scheduler;
   }
 
   Loop loop() {
@@ -59,7 +85,11 @@ final class Wires {
 
   /** The monotonic clock, in nanoseconds. */
   long now() {
-    return System.nanoTime();
+    return clock.nanoTime();
+  }
+
+  Deadline deadlineAfter(long millis) {
+    return Deadline.after(millis, TimeUnit.MILLISECONDS, clock);
   }
 
   boolean isClosed() {

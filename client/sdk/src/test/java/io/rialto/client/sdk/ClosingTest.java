@@ -2,7 +2,6 @@ package io.rialto.client.sdk;
 
 import static io.rialto.client.sdk.Commands.add;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.rialto.client.scripted.ScriptedLog;
 import io.rialto.client.scripted.ScriptedNode;
@@ -29,17 +28,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Execution(ExecutionMode.CONCURRENT)
 class ClosingTest {
 
-  /** Far less than the client's deadline, on a busy machine. */
-  private static final Duration SOON = Duration.ofSeconds(8);
-
   private final ScriptedLog log = new ScriptedLog();
   private ScriptedNode node;
+  private VirtualClients virtual;
   private RialtoClient client;
 
   @BeforeEach
   void start() throws IOException {
     node = new ScriptedNode(log);
-    client = RialtoClient.connect(ClientOptions.of(List.of(node.endpoint())));
+    virtual = new VirtualClients(node);
+    client = virtual.connect(ClientOptions.of(List.of(node.endpoint())));
   }
 
   @AfterEach
@@ -66,13 +64,14 @@ class ClosingTest {
   @Test
   void aSessionWithAnUnknownOutcomeLivesOnSoThatAnotherClientCanResolveIt() {
     node.script = command -> ScriptedNode.APPLY_SILENTLY;
+    virtual.hold();
     CompletableFuture<CommandResult> sent = client.submit(add("alice", 1));
-    await().until(() -> !log.applied().isEmpty());
+    assertThat(log.applied()).isNotEmpty();
     client.close();
     CommandResult unknown = sent.join();
     assertThat(unknown.kind()).isEqualTo(Kind.UNKNOWN);
 
-    try (RialtoClient later = RialtoClient.connect(ClientOptions.of(List.of(node.endpoint())))) {
+    try (RialtoClient later = virtual.connect(ClientOptions.of(List.of(node.endpoint())))) {
       assertThat(later.resolve(unknown.session(), unknown.sequence()).join().kind())
           .isEqualTo(Kind.DONE);
     }
@@ -83,7 +82,7 @@ class ClosingTest {
     node.script = command -> ScriptedNode.answer(ResultCode.UNKNOWN_OUTCOME);
     client.close();
     client =
-        RialtoClient.connect(
+        virtual.connect(
             ClientOptions.of(List.of(node.endpoint())).withDeadline(Duration.ofSeconds(3)));
     CommandResult unknown = client.execute(add("alice", 1));
     assertThat(unknown.kind()).isEqualTo(Kind.UNKNOWN);
@@ -97,8 +96,7 @@ class ClosingTest {
   void closingTakesASecondAtMostWhateverTheNodeAnswers(ScriptedNode.SessionEnd end) {
     node.sessionEnd = end;
     client.execute(add("alice", 1));
-    CompletableFuture<Void> closing = CompletableFuture.runAsync(client::close);
-    assertThat(closing).succeedsWithin(SOON);
+    assertClosesWithinASecond();
     assertThat(node.endedSessions).hasSize(1);
   }
 
@@ -106,17 +104,28 @@ class ClosingTest {
   void closingWithoutAnyNodeLeftTakesASecondAtMost() {
     client.execute(add("alice", 1));
     node.close();
-    assertThat(CompletableFuture.runAsync(client::close)).succeedsWithin(SOON);
+    assertClosesWithinASecond();
+  }
+
+  private void assertClosesWithinASecond() {
+    virtual.hold();
+    client.beginClose();
+    virtual.advance(Duration.ofSeconds(1));
+    // The clock stands: this returns only if the client has disconnected.
+    client.close();
   }
 
   @Test
   void anInterruptedCallerClosesTheClientAndDoesNotWaitForItsSessionsEnd() {
     client.execute(add("alice", 1));
+    node.sessionEnd = ScriptedNode.SessionEnd.SILENCE;
+    virtual.hold();
     Thread.currentThread().interrupt();
     client.close();
     assertThat(Thread.interrupted()).isTrue();
     assertThat(client.submit(add("alice", 2)).join().kind()).isEqualTo(Kind.RETRY);
-    await().until(() -> log.openSessions() == 0);
+    assertThat(node.endedSessions).hasSize(1);
+    virtual.advance(Duration.ofSeconds(1));
   }
 
   @Test

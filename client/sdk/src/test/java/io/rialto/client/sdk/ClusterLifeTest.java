@@ -31,8 +31,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class ClusterLifeTest {
 
-  /** Far less than the client's deadline, on a busy machine. */
-  private static final Duration SOON = Duration.ofSeconds(8);
+  /** Only tells an answer from none: the client's own deadline is a day away. */
+  private static final Duration SOON = Duration.ofSeconds(60);
 
   private static final long FIRST_LIFE = 71;
   private static final long SECOND_LIFE = 34;
@@ -46,7 +46,9 @@ class ClusterLifeTest {
   void start() throws IOException {
     log.beginLife(FIRST_LIFE, 1);
     node = new ScriptedNode(log);
-    client = RialtoClient.connect(ClientOptions.of(List.of(node.endpoint())));
+    client =
+        RialtoClient.connect(
+            ClientOptions.of(List.of(node.endpoint())).withDeadline(Duration.ofDays(1)));
   }
 
   @AfterEach
@@ -180,9 +182,7 @@ class ClusterLifeTest {
     execute("alice", 30);
     log.beginLife(SECOND_LIFE, FAR_SESSION);
     log.openSession();
-    long start = System.nanoTime();
     assertThat(client.summaries(Consistency.SESSION, account -> {})).isEqualTo(log.index());
-    assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(SOON);
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.rialto.client.sdk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class EndpointRingTest {
@@ -11,7 +12,8 @@ class EndpointRingTest {
 
   private long now = 1;
   private final EndpointRing ring =
-      new EndpointRing(List.of("a:1", "b:1", "c:1"), Pace.standard(), () -> now += 10);
+      new EndpointRing(
+          List.of("a:1", "b:1", "c:1"), Pace.standard(new SplittableRandom(1)), () -> now += 10);
 
   @Test
   void itKnowsNewMembersAndStaysWhereItIs() {

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,6 +32,7 @@ class LeaderChangeTest {
 
   private final ScriptedLog log = new ScriptedLog();
   private final List<ScriptedNode> nodes = new ArrayList<>();
+  private VirtualClients virtual;
   private RialtoClient client;
 
   @BeforeEach
@@ -40,12 +40,18 @@ class LeaderChangeTest {
     for (int i = 0; i < 3; i++) {
       nodes.add(new ScriptedNode(log));
     }
-    client =
-        RialtoClient.connect(ClientOptions.of(nodes.stream().map(ScriptedNode::endpoint).toList()));
+    virtual = new VirtualClients(nodes.toArray(ScriptedNode[]::new));
+    client = virtual.connect(allNodes());
+  }
+
+  private ClientOptions allNodes() {
+    return ClientOptions.of(nodes.stream().map(ScriptedNode::endpoint).toList());
   }
 
   @AfterEach
   void stop() {
+    client.beginClose();
+    virtual.advance(Duration.ofSeconds(1));
     client.close();
     nodes.forEach(ScriptedNode::close);
   }
@@ -91,13 +97,8 @@ class LeaderChangeTest {
   void theHeaderOfANodeThatForwardsLeadsTheClientToTheLeader() {
     nodes.get(0).leaderHeader = nodes.get(1).endpoint();
     assertThat(client.execute(add("alice", 1)).kind()).isEqualTo(Kind.DONE);
-    await()
-        .atMost(LONG)
-        .until(
-            () -> {
-              client.execute(add("alice", 2));
-              return !nodes.get(1).received().isEmpty();
-            });
+    client.execute(add("alice", 2));
+    assertThat(nodes.get(1).received()).isNotEmpty();
   }
 
   @Test
@@ -117,6 +118,8 @@ class LeaderChangeTest {
 
   @Test
   void aDeadLeaderIsReplacedAndNothingIsLostOrAppliedTwice() {
+    client.close();
+    client = RialtoClient.connect(allNodes());
     lead(0, true);
     List<CompletableFuture<CommandResult>> futures = new ArrayList<>();
     for (long amount = 1; amount <= 400; amount++) {
@@ -136,7 +139,8 @@ class LeaderChangeTest {
   }
 
   @Test
-  void aNewLeaderIsFoundSoonAfterThereIsOne() throws Exception {
+  void aNewLeaderIsFoundSoonAfterThereIsOne() {
+    virtual.hold();
     lead(0, true);
     client.execute(add("alice", 1));
     lead(-1, false);
@@ -145,63 +149,87 @@ class LeaderChangeTest {
     for (long amount = 2; amount <= 1_000; amount++) {
       futures.add(client.submit(add("alice", amount)));
     }
-    int others = nodes.get(1).received().size() + nodes.get(2).received().size();
-    await()
-        .atMost(LONG)
-        .until(
-            () -> nodes.get(1).received().size() + nodes.get(2).received().size() > others + 100);
-    long elected = System.nanoTime();
+    virtual.advance(Duration.ofSeconds(10));
+    assertThat(nodes.get(1).received().size() + nodes.get(2).received().size()).isGreaterThan(100);
     lead(2, true);
-    assertThat(futures.get(0).get(60, TimeUnit.SECONDS).kind()).isEqualTo(Kind.DONE);
-    long millis = (System.nanoTime() - elected) / 1_000_000;
 
-    assertThat(millis).isLessThan(2_000);
+    virtual.advance(Duration.ofSeconds(1));
+
+    assertThat(futures).allMatch(CompletableFuture::isDone);
     futures.forEach(future -> assertThat(future.join().kind()).isEqualTo(Kind.DONE));
     assertThat(log.appliedFor("alice"))
         .isEqualTo(LongStream.rangeClosed(1, 1_000).boxed().toList());
   }
 
   @Test
-  void aPausedLeaderIsLeftWithinSeconds() throws Exception {
-    try (PausableRoute route = new PausableRoute(nodes.get(0).endpoint());
-        RialtoClient patient =
-            RialtoClient.connect(
-                ClientOptions.of(List.of(route.endpoint(), nodes.get(1).endpoint())))) {
-      assertThat(patient.execute(add("alice", 1)).kind()).isEqualTo(Kind.DONE);
+  void aPausedLeaderIsLeftWithinSeconds() {
+    virtual.hold();
+    assertThat(client.execute(add("alice", 1)).kind()).isEqualTo(Kind.DONE);
+    virtual.network.pause(nodes.get(0));
+    CompletableFuture<CommandResult> second = client.submit(add("alice", 2));
+
+    virtual.advance(Duration.ofMillis(2_900));
+    assertThat(second).isNotDone();
+    virtual.advance(Duration.ofMillis(200));
+
+    assertThat(second).isCompletedWithValueMatching(result -> result.kind() == Kind.DONE);
+    assertThat(nodes.get(1).received()).isNotEmpty();
+    assertThat(log.appliedFor("alice")).containsExactly(1L, 2L);
+  }
+
+  @Test
+  void aLeaderWhoseSocketFallsSilentIsLeft() throws IOException {
+    try (PausableRoute route = new PausableRoute(nodes.get(0).endpoint())) {
+      connectThrough(route);
+      assertThat(client.execute(add("alice", 1)).kind()).isEqualTo(Kind.DONE);
       route.pause();
-      long paused = System.nanoTime();
-      assertThat(patient.execute(add("alice", 2)).kind()).isEqualTo(Kind.DONE);
-      assertThat((System.nanoTime() - paused) / 1_000_000).isBetween(1_500L, 20_000L);
+      assertThat(whileTimePasses(client.submit(add("alice", 2))).kind()).isEqualTo(Kind.DONE);
       assertThat(nodes.get(1).received()).isNotEmpty();
       assertThat(log.appliedFor("alice")).containsExactly(1L, 2L);
     }
   }
 
   @Test
-  void aNodeThatIsPausedFromTheStartIsPassedOver() throws Exception {
+  void aNodeThatIsPausedFromTheStartIsPassedOver() throws IOException {
     try (PausableRoute route = new PausableRoute(nodes.get(0).endpoint())) {
       route.pause();
-      try (RialtoClient fresh =
-          RialtoClient.connect(
-              ClientOptions.of(List.of(route.endpoint(), nodes.get(1).endpoint())))) {
-        assertThat(fresh.request("id-1", add("alice", 1)).join().kind()).isEqualTo(Kind.DONE);
-        assertThat(fresh.execute(add("alice", 2)).kind()).isEqualTo(Kind.DONE);
-        assertThat(nodes.get(0).requests).isEmpty();
-      }
+      connectThrough(route);
+      assertThat(whileTimePasses(client.request("id-1", add("alice", 1))).kind())
+          .isEqualTo(Kind.DONE);
+      assertThat(whileTimePasses(client.submit(add("alice", 2))).kind()).isEqualTo(Kind.DONE);
+      assertThat(nodes.get(0).requests).isEmpty();
     }
+  }
+
+  private void connectThrough(PausableRoute route) {
+    client.close();
+    client =
+        virtual.connectOverSockets(
+            ClientOptions.of(List.of(route.endpoint(), nodes.get(1).endpoint()))
+                .withDeadline(Duration.ofDays(1)));
+  }
+
+  private CommandResult whileTimePasses(CompletableFuture<CommandResult> result) {
+    await()
+        .pollInterval(Duration.ofMillis(10))
+        .atMost(LONG)
+        .until(
+            () -> {
+              virtual.advance(Duration.ofMillis(200));
+              return result.isDone();
+            });
+    return result.join();
   }
 
   @Test
   void aLeaderThatIsOnlySlowIsNotLeft() {
-    CompletableFuture<CommandResult> slow = new CompletableFuture<>();
+    virtual.hold();
     nodes.get(0).script =
         command ->
             command.getCommand().getAmountCents() == 1 ? ScriptedNode.IGNORE : ScriptedNode.APPLY;
-    client.submit(add("alice", 1)).thenAccept(slow::complete);
-    await()
-        .pollDelay(Duration.ofSeconds(5))
-        .atMost(LONG)
-        .until(() -> nodes.get(0).received().size() == 1);
+    CompletableFuture<CommandResult> slow = client.submit(add("alice", 1));
+    virtual.advance(Duration.ofSeconds(9));
+    assertThat(nodes.get(0).received()).hasSize(1);
     assertThat(slow).isNotDone();
     assertThat(nodes.get(1).received()).isEmpty();
     assertThat(client.execute(add("bob", 2)).kind()).isEqualTo(Kind.DONE);

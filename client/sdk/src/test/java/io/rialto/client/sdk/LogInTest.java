@@ -3,7 +3,6 @@ package io.rialto.client.sdk;
 import static io.rialto.client.sdk.Commands.add;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.rialto.client.scripted.ScriptedLog;
 import io.rialto.client.scripted.ScriptedNode;
@@ -13,6 +12,7 @@ import io.rialto.proto.access.PutUserRequest;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
@@ -49,23 +49,26 @@ class LogInTest {
 
   @Test
   void aClientLogsInWithItsFirstCallAndAgainWhenThatCountsNoMore() {
-    try (RialtoClient client = RialtoClient.connect(options().withLogIn("alice", PASSWORD))) {
+    VirtualClients virtual = new VirtualClients(node);
+    virtual.hold();
+    try (RialtoClient client = virtual.connect(options().withLogIn("alice", PASSWORD))) {
       assertThat(client.execute(add("alice", 1)).kind()).isEqualTo(Kind.DONE);
       client.summary("alice", Consistency.STRICT).join();
       assertThat(node.guard.logIns).hasValue(1);
 
-      await().until(() -> isRenewed(client));
-      assertThat(node.guard.logIns.get()).isGreaterThan(1);
+      assertThat(isRenewed(virtual, client)).as("a login that was made just now").isFalse();
+      assertThat(isRenewed(virtual, client)).isTrue();
+      assertThat(node.guard.logIns).hasValue(2);
     }
   }
 
-  /** A log-in that was made just now is not made again. */
-  private boolean isRenewed(RialtoClient client) {
+  private boolean isRenewed(VirtualClients virtual, RialtoClient client) {
     node.guard.endLogIns();
     List<CompletableFuture<CommandResult>> sent =
         LongStream.rangeClosed(1, 50)
             .mapToObj(cents -> client.submit(add("alice", cents)))
             .toList();
+    virtual.advance(Duration.ofSeconds(2));
     return sent.stream().allMatch(result -> result.join().kind() == Kind.DONE)
         && client.summary("alice", Consistency.STRICT).join().getCode() == ResultCode.OK;
   }

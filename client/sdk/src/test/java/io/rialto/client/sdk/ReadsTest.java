@@ -37,6 +37,7 @@ class ReadsTest {
 
   private ScriptedNode first;
   private ScriptedNode second;
+  private VirtualClients virtual;
   private RialtoClient client;
 
   @BeforeEach
@@ -45,6 +46,7 @@ class ReadsTest {
     assertThat(log.openSession()).isEqualTo(OTHER_SESSION);
     first = new ScriptedNode(log);
     second = new ScriptedNode(log);
+    virtual = new VirtualClients(first, second);
     client = connect(Duration.ofSeconds(60));
   }
 
@@ -56,7 +58,7 @@ class ReadsTest {
   }
 
   private RialtoClient connect(Duration deadline) {
-    return RialtoClient.connect(
+    return virtual.connect(
         ClientOptions.of(List.of(first.endpoint(), second.endpoint())).withDeadline(deadline));
   }
 
@@ -126,6 +128,15 @@ class ReadsTest {
     client.summaries(Consistency.SESSION, account -> {});
     assertThat(first.sessionReads.get(0)).isEqualTo(shown);
     assertThat(first.sessionReads.get(1)).isGreaterThanOrEqualTo(shown);
+  }
+
+  @Test
+  void aSessionReadIsNotOlderAtTheNextNodeWhenTheFirstIsSlowToConnect() {
+    virtual.network.pause(first);
+    long shown = client.execute(add("alice", 1)).reply().getLogIndex();
+    client.summary("alice", Consistency.SESSION).join();
+    assertThat(first.sessionReads).isEmpty();
+    assertThat(second.sessionReads).containsExactly(shown);
   }
 
   @Test

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The SDK against one scripted node over a real socket. */
+/** The SDK against one scripted node over a real socket, or on virtual time where time matters. */
 @Tag("P2")
 @Tag("P6")
 @Timeout(120)
@@ -41,12 +41,14 @@ class RialtoClientTest {
 
   private final ScriptedLog log = new ScriptedLog();
   private ScriptedNode node;
+  private VirtualClients virtual;
   private RialtoClient client;
 
   @BeforeEach
   void start() throws IOException {
     node = new ScriptedNode(log);
-    client = connect(LONG);
+    virtual = new VirtualClients(node);
+    client = RialtoClient.connect(options(LONG));
   }
 
   @AfterEach
@@ -55,14 +57,14 @@ class RialtoClientTest {
     node.close();
   }
 
-  private RialtoClient connect(Duration deadline) {
-    return RialtoClient.connect(ClientOptions.of(List.of(node.endpoint())).withDeadline(deadline));
+  private ClientOptions options(Duration deadline) {
+    return ClientOptions.of(List.of(node.endpoint())).withDeadline(deadline);
   }
 
-  private RialtoClient impatient() {
+  /** Goes on with a client on virtual time. */
+  private void impatient() {
     client.close();
-    client = connect(Duration.ofSeconds(5));
-    return client;
+    client = virtual.connect(options(Duration.ofSeconds(5)));
   }
 
   @Test
@@ -102,19 +104,20 @@ class RialtoClientTest {
   }
 
   @Test
-  void commandsGatherWhileNothingIsAnswered() throws InterruptedException {
+  void commandsGatherWhileNothingIsAnswered() {
+    impatient();
+    virtual.hold();
     assertThat(client.execute(add("first", 1)).kind()).as("it is connected").isEqualTo(Kind.DONE);
     node.batches.clear();
     node.script = command -> ScriptedNode.IGNORE;
-    long start = System.nanoTime();
     int count = 200;
     for (int sent = 0; sent < count; sent++) {
       client.submit(add("user" + sent, 1));
-      TimeUnit.MILLISECONDS.sleep(1);
+      virtual.advance(Duration.ofMillis(1));
     }
-    await().until(() -> node.received().size() >= count);
-    long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
-    assertThat(node.batches).as("in %d ms", millis).hasSizeLessThanOrEqualTo(5 + (int) millis / 5);
+    virtual.advance(Duration.ofMillis(2 * CommandStream.HOLD_MILLIS_MAX));
+    assertThat(node.received()).hasSize(count);
+    assertThat(node.batches).hasSizeLessThanOrEqualTo(5 + count / 5);
   }
 
   @Test
@@ -312,10 +315,8 @@ class RialtoClientTest {
 
   @Test
   void withoutAnyNodeACommandEndsAsRetryThatNamesTheTrouble() {
-    // A port that no test's node ever has: those are used again as soon as they are free.
     String nobody = "127.0.0.1:1";
-    ClientOptions options = ClientOptions.of(List.of(nobody)).withDeadline(Duration.ofSeconds(3));
-    try (RialtoClient alone = RialtoClient.connect(options)) {
+    try (RialtoClient alone = virtual.connect(ClientOptions.of(List.of(nobody)))) {
       CommandResult result = alone.execute(add("alice", 1));
       assertThat(result.kind()).isEqualTo(Kind.RETRY);
       assertThat(result.attempts()).isZero();

@@ -40,8 +40,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.CONCURRENT)
 class WaitingTest {
 
-  /** Far less than the deadlines and the waits that it is to be told from, on a busy machine. */
-  private static final Duration SOON = Duration.ofSeconds(8);
+  /** Only tells an answer from none: the client's own deadline is a day away. */
+  private static final Duration SOON = Duration.ofSeconds(60);
 
   private final ScriptedLog log = new ScriptedLog();
   private ScriptedNode node;
@@ -50,7 +50,7 @@ class WaitingTest {
   @BeforeEach
   void start() throws IOException {
     node = new ScriptedNode(log);
-    client = connect(Duration.ofSeconds(60));
+    client = connect(Duration.ofDays(1));
   }
 
   @AfterEach
@@ -60,7 +60,11 @@ class WaitingTest {
   }
 
   private RialtoClient connect(Duration deadline) {
-    return RialtoClient.connect(ClientOptions.of(List.of(node.endpoint())).withDeadline(deadline));
+    return RialtoClient.connect(options(deadline));
+  }
+
+  private ClientOptions options(Duration deadline) {
+    return ClientOptions.of(List.of(node.endpoint())).withDeadline(deadline);
   }
 
   /** A call on a thread of its own that can be interrupted. */
@@ -135,6 +139,8 @@ class WaitingTest {
   void anInterruptedCallerDoesNotWaitForAContinuationThatBlocks() {
     CountDownLatch release = new CountDownLatch(1);
     CountDownLatch blocked = new CountDownLatch(1);
+    // No result before the continuation is attached: it would run, and block, on this thread.
+    node.script = command -> ScriptedNode.answer(ResultCode.OVERLOADED);
     CompletableFuture<Void> blocking =
         client
             .submit(add("bob", 1))
@@ -143,6 +149,7 @@ class WaitingTest {
                   blocked.countDown();
                   await().forever().until(() -> release.getCount() == 0);
                 });
+    node.script = command -> ScriptedNode.APPLY;
     await().until(() -> blocked.getCount() == 0);
     Caller<CommandResult> caller = new Caller<>(() -> client.execute(add("alice", 2)));
     await().until(() -> log.appliedFor("alice").size() == 1);
@@ -184,10 +191,10 @@ class WaitingTest {
   @MethodSource("readsThatBlock")
   void aReadThatNobodyAnswersEndsAtItsDeadline(String name, Read read) {
     node.silentReads = true;
-    try (RialtoClient impatient = connect(Duration.ofMillis(500))) {
-      long start = System.nanoTime();
+    VirtualClients virtual = new VirtualClients(node);
+    try (RialtoClient impatient = virtual.connect(options(Duration.ofMillis(500)))) {
       assertThatIOException().isThrownBy(() -> read.through(impatient));
-      assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(SOON);
+      assertThat(virtual.elapsed()).hasMillis(500);
     }
   }
 
@@ -198,16 +205,17 @@ class WaitingTest {
             ScriptedLog.refusal(ResultCode.OVERLOADED).toBuilder()
                 .setRetryAfterMillis(60_000)
                 .build();
-    try (RialtoClient impatient = connect(Duration.ofSeconds(3))) {
-      assertThat(impatient.request("id-1", add("alice", 1))).succeedsWithin(SOON);
+    VirtualClients virtual = new VirtualClients(node);
+    try (RialtoClient impatient = virtual.connect(options(Duration.ofSeconds(3)))) {
+      assertThat(impatient.request("id-1", add("alice", 1))).isCompleted();
+      assertThat(virtual.elapsed()).hasSeconds(3);
     }
   }
 
   @Test
   void whoeverWaitsToSubmitIsToldWhenTheClientCloses() {
     client.close();
-    client =
-        RialtoClient.connect(ClientOptions.of(List.of(node.endpoint())).withCommandsInFlightMax(1));
+    client = RialtoClient.connect(options(Duration.ofDays(1)).withCommandsInFlightMax(1));
     node.script = command -> ScriptedNode.IGNORE;
     client.submit(add("alice", 1));
     List<Caller<CommandResult>> callers =

@@ -1,0 +1,44 @@
+package io.rialto.client.sdk;
+
+import io.grpc.ChannelCredentials;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.grpc.ProxyDetector;
+import io.grpc.netty.NettyChannelBuilder;
+import io.rialto.tls.TlsFolder;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.concurrent.Executor;
+
+/** gRPC over TCP, with or without TLS. */
+final class NettyTransport implements Transport {
+
+  private final ChannelCredentials credentials;
+
+  /**
+   * @param tls the folder with the nodes' CA certificate; null for plain text
+   * @throws IllegalArgumentException if the certificate cannot be read
+   */
+  NettyTransport(Path tls) {
+    try {
+      credentials =
+          tls == null ? InsecureChannelCredentials.create() : new TlsFolder(tls).ofClient();
+    } catch (IOException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public ManagedChannel open(String endpoint, Executor executor) {
+    InetSocketAddress address = Channels.address(endpoint);
+    // One that is set for the whole JVM is meant for the web; it would refuse or log commands.
+    ProxyDetector noProxy = target -> null;
+    return NettyChannelBuilder.forAddress(address.getHostString(), address.getPort(), credentials)
+        .proxyDetector(noProxy)
+        .executor(executor)
+        .disableRetry()
+        .maxInboundMessageSize(ClientLimits.MESSAGE_BYTES_MAX)
+        .build();
+  }
+}

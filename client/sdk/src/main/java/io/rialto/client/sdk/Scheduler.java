@@ -1,0 +1,40 @@
+package io.rialto.client.sdk;
+
+import io.grpc.Deadline;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+
+/**
+ * A client's clock and threads. {@link ThreadScheduler} is the real one; tests and the simulation
+ * run the same client on virtual time.
+ */
+interface Scheduler {
+
+  /** The monotonic clock, in the form that gRPC's deadlines take. */
+  Deadline.Ticker clock();
+
+  /**
+   * Runs a task on the event loop: one at a time, in the order of the calls. Any thread.
+   *
+   * @throws RejectedExecutionException after {@link #shutdown}; a task that is accepted runs
+   */
+  void execute(Runnable task);
+
+  /** Runs a task on the event loop after a delay, unless {@link #shutdown} comes first. */
+  void schedule(long millis, Runnable task);
+
+  /** Runs a task that completes futures, and so user code, outside the event loop. */
+  void executeCallbacks(Runnable task);
+
+  /** Whether the caller runs on the thread of {@link #executeCallbacks}. */
+  boolean isCallbackThread();
+
+  /** Blocks the caller until the queue has an element; null if the time passes first. */
+  <T> T poll(BlockingQueue<T> queue, long millis) throws InterruptedException;
+
+  /** Blocks the caller. */
+  void sleep(long millis) throws InterruptedException;
+
+  /** Drops delayed tasks; those that are due still run. */
+  void shutdown();
+}
