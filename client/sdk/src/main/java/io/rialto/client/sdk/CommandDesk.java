@@ -241,6 +241,10 @@ final class CommandDesk implements LeaderLink.Listener {
 
   private void tick() {
     ticking = false;
+    if (wires.isClosed()) {
+      // What is in the inbox now is refused by whoever put it there; nothing would end it here.
+      return;
+    }
     takeIn();
     long now = wires.now();
     while (!unfinished.isEmpty()) {

@@ -55,8 +55,12 @@ final class ThreadScheduler implements Scheduler {
     return Deadline.getSystemTicker();
   }
 
+  /**
+   * Excludes {@link #shutdown}: a scheduled executor that terminates during this call neither runs
+   * nor rejects the task.
+   */
   @Override
-  public void execute(Runnable task) {
+  public synchronized void execute(Runnable task) {
     loop.execute(task);
   }
 
@@ -89,7 +93,7 @@ final class ThreadScheduler implements Scheduler {
   }
 
   @Override
-  public void shutdown() {
+  public synchronized void shutdown() {
     callbacks.shutdown();
     loop.shutdown();
   }
