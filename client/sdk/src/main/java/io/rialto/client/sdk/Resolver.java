@@ -66,6 +66,12 @@ final class Resolver {
         (ResolveReply reply) -> Readings.ofReply(reply.getReply()),
         deadlineNanos,
         ending -> {
+          CommandResult meanwhile = desk.sessions().resolution(session, sequence);
+          if (meanwhile != null) {
+            // Another call settled it, so the service may have forgotten it before this one came.
+            whenDone.accept(meanwhile);
+            return;
+          }
           CommandResult result = Readings.resolution(ending, session, sequence);
           // Before the caller learns of it: a session read from then on is not older.
           seenLog.seen(0, result.reply().getLogIndex());

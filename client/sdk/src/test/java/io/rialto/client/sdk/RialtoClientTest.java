@@ -283,6 +283,28 @@ class RialtoClientTest {
   }
 
   @Test
+  void resolvesThatOverlapAgreeThoughTheServiceForgetsTheReplyBetweenThem() {
+    impatient();
+    node.script = command -> ScriptedNode.APPLY_SILENTLY;
+    CommandResult earlier = client.execute(add("alice", 1));
+    CommandResult later = client.execute(add("alice", 2));
+    // Resolving the later one asks for the earlier one too, and arrives second.
+    node.refusal =
+        () -> node.resolves.size() == 2 ? ScriptedLog.refusal(ResultCode.SEQUENCE_FORGOTTEN) : null;
+    List<CompletableFuture<CommandResult>> resolves = new ArrayList<>();
+
+    virtual.execute(
+        () -> {
+          resolves.add(client.resolve(earlier.session(), earlier.sequence()));
+          resolves.add(client.resolve(later.session(), later.sequence()));
+        });
+
+    assertThat(resolves)
+        .extracting(resolve -> resolve.join().kind())
+        .containsExactly(Kind.DONE, Kind.DONE);
+  }
+
+  @Test
   void whenTheSessionHasEndedWhatWasSurelyNotAppliedGoesOnInANewOne() {
     client.execute(add("alice", 1));
     log.endSessions();
