@@ -69,6 +69,12 @@
       <artifactId>slf4j-simple</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <!-- The simulation runs the real client. -->
+    <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>sdk</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>

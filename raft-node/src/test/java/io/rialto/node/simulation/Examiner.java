@@ -195,6 +195,10 @@ final class Examiner {
         "%s is executed twice, first: %s",
         operation,
         earlier);
+    check(
+        !promisedNothing.contains(operation.command().number()),
+        "%s is executed, though its client was told that nothing happened",
+        operation);
     requests.put(operation.requestId(), new Recorded(logTimeMillis, reply));
     executed.put(operation.command().number(), reply);
   }

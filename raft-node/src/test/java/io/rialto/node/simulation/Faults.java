@@ -7,10 +7,10 @@ final class Faults {
   private final World world;
   private final RaftGroup group;
   private final List<SimulatedNode> nodes;
-  private final List<SimulatedClient> clients;
+  private final List<TradingProgram> clients;
   private final long gapMillisMax;
 
-  Faults(World world, RaftGroup group, List<SimulatedNode> nodes, List<SimulatedClient> clients) {
+  Faults(World world, RaftGroup group, List<SimulatedNode> nodes, List<TradingProgram> clients) {
     this.world = world;
     this.group = group;
     this.nodes = nodes;
@@ -78,7 +78,7 @@ final class Faults {
     } else if (die < 97) {
       killForAWhile(leader(node));
     } else if (world.chance().percent(25)) {
-      SimulatedClient client = world.chance().of(clients);
+      TradingProgram client = world.chance().of(clients);
       if (!client.isFinished()) {
         client.die();
       }

@@ -39,10 +39,13 @@ enum Happening {
   GIVEN_UP_AS_RETRY,
   SESSION_ENDED,
   CLIENT_DIED,
+  CLIENT_CLOSED,
   /** An entry brought rows into the fifth form, in a cluster that had begun without it. */
   ROWS_UPGRADED,
   STRICT_READ,
   STRICT_READ_REFUSED,
+  /** A session read met a node that had not applied what its client had been shown. */
+  SESSION_READ_REFUSED,
   ORDER_EXPIRED,
   TRIGGER_FIRED,
   REJECTED_BY_A_RULE,

@@ -1,5 +1,6 @@
 package io.rialto.node.simulation;
 
+import io.rialto.client.sdk.ClientOptions;
 import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.chassis.Table;
 import io.rialto.node.machine.trading.AccountReader;
@@ -13,6 +14,7 @@ import io.rialto.node.raft.StateView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +38,7 @@ final class Simulation {
   private static final long GRACE_MICROS = 30 * VirtualTime.SECONDS;
 
   /** A client that waits this long for an answer gets one when nothing goes wrong. */
-  private static final long PATIENT_MICROS = 20 * VirtualTime.SECONDS;
+  private static final Duration PATIENT = Duration.ofSeconds(20);
 
   /** Every second cluster is of an earlier version, and its rows are upgraded from here on. */
   private static final long UPGRADE_INDEX = 60;
@@ -54,9 +56,9 @@ final class Simulation {
   private final World world;
   private final RaftGroup group;
   private final List<SimulatedNode> nodes = new ArrayList<>();
-  private final List<SimulatedClient> clients = new ArrayList<>();
-  private final StrictReader reader;
-  private final RequestCaller caller;
+  private final List<TradingProgram> clients = new ArrayList<>();
+  private final ReadingProgram reader;
+  private final RequestingProgram caller;
   private final Faults faults;
   private final long faultsMicros;
   private final long callsUntilMicros;
@@ -90,9 +92,11 @@ final class Simulation {
     makeNodes(members, directory);
     faultsMicros = chance.between(15, 40) * VirtualTime.SECONDS;
     callsUntilMicros = faultsMicros + GRACE_MICROS;
-    makeClients();
-    reader = new StrictReader(world, nodes, USERS, callsUntilMicros);
-    caller = new RequestCaller(world, nodes, USERS, new CommandMix(chance), 900, callsUntilMicros);
+    ClientNetwork network = new ClientNetwork(world, nodes);
+    makeClients(network);
+    reader = new ReadingProgram(world, network, USERS, callsUntilMicros);
+    caller =
+        new RequestingProgram(world, network, USERS, new CommandMix(chance), 900, callsUntilMicros);
     faults = new Faults(world, group, nodes, clients);
   }
 
@@ -103,7 +107,7 @@ final class Simulation {
     for (int place = 0; place < count; place++) {
       RaftMember member = new RaftMember(place, new NodeProcess(world));
       members.add(member);
-      endpoints.put(member.id, member.id + ":7001");
+      endpoints.put(member.id, ClientNetwork.endpointOf(member.id));
     }
     for (RaftMember member : members) {
       MachineLimits limits = nodes.size() % 2 == 0 ? LIMITS : PACKING;
@@ -122,16 +126,17 @@ final class Simulation {
     }
   }
 
-  private void makeClients() {
+  private void makeClients(ClientNetwork network) {
     Chance chance = world.chance();
     CommandMix mix = new CommandMix(chance);
     int count = (int) chance.between(2, 3);
     for (int i = 1; i <= count; i++) {
-      NodeRing ring = new NodeRing(nodes, chance.below(nodes.size()));
-      long patienceMicros = chance.of(List.of(3L, 8L, 20L, 30L)) * VirtualTime.SECONDS;
-      SimulatedClient client =
-          new SimulatedClient(world, "client" + i, ring, LIMITS.sequenceWindow(), patienceMicros);
-      if (patienceMicros >= PATIENT_MICROS) {
+      Duration deadline = Duration.ofSeconds(chance.of(List.of(3L, 8L, 20L, 30L)));
+      ClientOptions options = network.options(deadline);
+      TradingProgram client =
+          new TradingProgram(
+              world, new ClientProcess(world, network, "client" + i, options, chance.percent(50)));
+      if (deadline.compareTo(PATIENT) >= 0) {
         client.expectSettlementFrom(callsUntilMicros);
       }
       clients.add(client);
@@ -140,7 +145,7 @@ final class Simulation {
   }
 
   /** Most commands come while faults happen, in bursts; the last ones when all is calm again. */
-  private void planCommands(SimulatedClient client, long number, CommandMix mix) {
+  private void planCommands(TradingProgram client, long number, CommandMix mix) {
     Chance chance = world.chance();
     long at = 0;
     long commands = chance.between(30, 70);
@@ -200,7 +205,7 @@ final class Simulation {
   }
 
   private boolean isComplete() {
-    return clients.stream().allMatch(SimulatedClient::isFinished)
+    return clients.stream().allMatch(TradingProgram::isFinished)
         && reader.isFinished()
         && caller.isFinished()
         && nodes.stream().allMatch(node -> node.appliedIndex() == world.examiner().logIndex());

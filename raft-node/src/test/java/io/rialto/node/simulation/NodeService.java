@@ -1,0 +1,115 @@
+package io.rialto.node.simulation;
+
+import com.google.protobuf.Message;
+import io.grpc.Metadata;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.StatusRequest;
+import io.rialto.proto.trading.CommandBatch;
+import io.rialto.proto.trading.Consistency;
+import io.rialto.proto.trading.ExecuteRequest;
+import io.rialto.proto.trading.OpenSessionReply;
+import io.rialto.proto.trading.OpenSessionRequest;
+import io.rialto.proto.trading.Reply;
+import io.rialto.proto.trading.ReplyBatch;
+import io.rialto.proto.trading.ResolveReply;
+import io.rialto.proto.trading.ResolveRequest;
+import io.rialto.proto.trading.ResultCode;
+import io.rialto.proto.trading.SessionCommand;
+import io.rialto.proto.trading.SessionReply;
+import io.rialto.proto.trading.SummaryReply;
+import io.rialto.proto.trading.SummaryRequest;
+import java.util.function.Consumer;
+
+/** A node's public gRPC services: hands each request that arrives to the part that answers it. */
+final class NodeService {
+  private final World world;
+  private final SimulatedNode node;
+
+  NodeService(World world, SimulatedNode node) {
+    this.world = world;
+    this.node = node;
+  }
+
+  SimulatedNode node() {
+    return node;
+  }
+
+  /**
+   * Runs in the node's process.
+   *
+   * @param headers of the call, with the token if the client has a login
+   * @param answer takes one reply, or one for each command of a batch
+   * @return false if the call is not implemented
+   */
+  boolean serve(Metadata headers, Message request, Consumer<Message> answer) {
+    if (request instanceof CommandBatch batch) {
+      for (SessionCommand command : batch.getCommandsList()) {
+        node.sequencer().command(command, reply -> answer.accept(replied(command, reply)));
+      }
+    } else if (request instanceof OpenSessionRequest) {
+      node.sequencer().openSession(reply -> answer.accept(opened(reply)));
+    } else if (request instanceof ExecuteRequest execute) {
+      node.sequencer().request(execute, answer::accept);
+    } else if (request instanceof ResolveRequest resolve) {
+      node.sequencer()
+          .resolve(
+              resolve, reply -> answer.accept(ResolveReply.newBuilder().setReply(reply).build()));
+    } else if (request instanceof SummaryRequest read) {
+      read(read, answer);
+    } else if (request instanceof StatusRequest) {
+      answer.accept(NodeStatus.getDefaultInstance());
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  private ReplyBatch replied(SessionCommand command, Reply reply) {
+    if (reply.getCode() == ResultCode.UNKNOWN_OUTCOME) {
+      world.met(Happening.UNKNOWN_OUTCOME);
+    } else if (reply.getCode() == ResultCode.QUOTE_UNAVAILABLE) {
+      world.met(Happening.PRICE_NOT_TO_BE_HAD);
+    }
+    return ReplyBatch.newBuilder()
+        .addReplies(
+            SessionReply.newBuilder()
+                .setSession(command.getSession())
+                .setSequence(command.getSequence())
+                .setReply(reply))
+        .build();
+  }
+
+  private OpenSessionReply opened(OpenSessionReply reply) {
+    if (reply.getCode() == ResultCode.OK) {
+      world.examiner().acknowledged(reply.getLogIndex());
+      world.event(node.id(), "opens session " + reply.getSession());
+    }
+    return reply;
+  }
+
+  private void read(SummaryRequest request, Consumer<Message> answer) {
+    if (request.getConsistency() == Consistency.SESSION) {
+      answer.accept(sessionRead(request.getMinLogIndex()));
+      return;
+    }
+    node.sequencer()
+        .strictRead(
+            request.getUser(),
+            reply -> {
+              if (reply.getCodeValue() >= 8_000) {
+                world.met(Happening.STRICT_READ_REFUSED);
+              }
+              answer.accept(reply);
+            });
+  }
+
+  /** Only the log index: what is checked is that the SDK asks for the right one. */
+  private SummaryReply sessionRead(long minLogIndex) {
+    long applied = node.state().machine().applied().index();
+    if (applied < minLogIndex) {
+      world.met(Happening.SESSION_READ_REFUSED);
+      return SummaryReply.newBuilder().setCode(ResultCode.UNAVAILABLE).build();
+    }
+    return SummaryReply.newBuilder().setLogIndex(applied).build();
+  }
+}

@@ -1,0 +1,97 @@
+package io.rialto.node.simulation;
+
+import io.rialto.client.sdk.CommandResult;
+import io.rialto.proto.trading.Command;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Sends one command after the other without a session, each with a request id and a client of its
+ * own. It settles an unknown outcome by asking again with the same id.
+ */
+final class RequestingProgram {
+  /** Request ids are kept a little longer than this; a careful caller repeats none later. */
+  private static final long LEAP_TOO_FAR_MILLIS = 500_000;
+
+  private static final List<Duration> DEADLINES =
+      List.of(Duration.ofSeconds(3), Duration.ofSeconds(20));
+
+  /**
+   * @param leapMillis how far the clocks had leapt when it was first sent
+   */
+  private record Request(ClientProcess process, Command command, long leapMillis) {}
+
+  private final World world;
+  private final ClientNetwork network;
+  private final List<String> users;
+  private final CommandMix mix;
+  private final long client;
+  private final long untilMicros;
+  private long calls;
+  private boolean calling;
+
+  RequestingProgram(
+      World world,
+      ClientNetwork network,
+      List<String> users,
+      CommandMix mix,
+      long client,
+      long untilMicros) {
+    this.world = world;
+    this.network = network;
+    this.users = users;
+    this.mix = mix;
+    this.client = client;
+    this.untilMicros = untilMicros;
+  }
+
+  boolean isFinished() {
+    return !calling && world.time().nowMicros() >= untilMicros;
+  }
+
+  void callSoon() {
+    world
+        .time()
+        .after(
+            world.chance().between(300, 3_000) * VirtualTime.MILLIS,
+            () -> {
+              if (world.time().nowMicros() < untilMicros) {
+                call();
+              }
+            });
+  }
+
+  private void call() {
+    calling = true;
+    Duration deadline = world.chance().of(DEADLINES);
+    ClientProcess process =
+        new ClientProcess(world, network, "caller", network.options(deadline), true);
+    Command command = mix.next(world.chance().of(users), Numbers.of(client, ++calls));
+    send(new Request(process, command, world.weather().leapMillis()), true);
+  }
+
+  private void send(Request request, boolean first) {
+    ClientProcess process = request.process();
+    process.when(
+        process.sdk().request("request" + request.command().getNumber(), request.command()),
+        result -> ended(request, first, result));
+  }
+
+  private void ended(Request request, boolean first, CommandResult result) {
+    long number = request.command().getNumber();
+    boolean remembered = world.weather().leapMillis() - request.leapMillis() <= LEAP_TOO_FAR_MILLIS;
+    boolean settled =
+        result.kind() == CommandResult.Kind.DONE || result.kind() == CommandResult.Kind.REJECTED;
+    if (first && result.kind() == CommandResult.Kind.RETRY) {
+      world.examiner().promisedNothing(number);
+    } else if (remembered && settled) {
+      world.examiner().answered(number, result.reply());
+    } else if (remembered) {
+      send(request, false);
+      return;
+    }
+    request.process().close();
+    calling = false;
+    callSoon();
+  }
+}
