@@ -12,7 +12,7 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /** A data directory in a zip file. */
-final class Archive {
+public final class Archive {
 
   /** What a process leaves for itself or for people, and the next one makes anew. */
   private static final Set<String> LEFT_OUT = Set.of("LOCK", "LOG", "in_use.lock");
@@ -48,7 +48,7 @@ final class Archive {
     return Files.isRegularFile(file) && !LEFT_OUT.contains(name) && !name.startsWith("LOG.old");
   }
 
-  static void unpack(Path archive, Path directory) throws IOException {
+  public static void unpack(Path archive, Path directory) throws IOException {
     try (ZipFile zip = new ZipFile(archive.toFile())) {
       for (ZipEntry entry : List.copyOf(zip.stream().toList())) {
         Path file = directory.resolve(entry.getName());

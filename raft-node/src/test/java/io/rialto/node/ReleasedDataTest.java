@@ -1,0 +1,275 @@
+package io.rialto.node;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.Message;
+import com.google.protobuf.TextFormat;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
+import io.rialto.machine.Context;
+import io.rialto.machine.plugin.Contract;
+import io.rialto.machine.plugin.MachineJar;
+import io.rialto.node.backup.BackupMain;
+import io.rialto.node.birth.Joined;
+import io.rialto.node.ingress.Ingress;
+import io.rialto.node.ingress.IngressOptions;
+import io.rialto.node.machine.chassis.AccessReader;
+import io.rialto.node.machine.chassis.Answer;
+import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Role;
+import io.rialto.node.machine.chassis.User;
+import io.rialto.node.machine.trading.AccountReader;
+import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.Summary;
+import io.rialto.node.machine.trading.Trading;
+import io.rialto.node.ops.FailStop;
+import io.rialto.node.ops.Identity;
+import io.rialto.node.ops.Member;
+import io.rialto.node.ops.Membership;
+import io.rialto.node.plugged.Plugged;
+import io.rialto.node.plugged.PluggedReply;
+import io.rialto.node.quotes.QuoteKeys;
+import io.rialto.node.raft.RaftNode;
+import io.rialto.node.raft.RaftSettings;
+import io.rialto.node.raft.StateView;
+import io.rialto.node.store.Directories;
+import io.rialto.node.store.StoreOptions;
+import io.rialto.proto.access.AccessGrpc;
+import io.rialto.proto.access.LogInRequest;
+import io.rialto.proto.shape.MachineCalls;
+import io.rialto.proto.trading.ResultCode;
+import io.rialto.tls.NodeCertificates;
+import io.rialto.tls.TlsFolder;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What release 9b0dc7b stored opens whole, and its log gives the hashes that it gave there. */
+@Tag("P3")
+class ReleasedDataTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Trading TRADING = new Trading(MachineLimits.standard());
+
+  @TempDir Path work;
+
+  private final Collection<String> halts = new ConcurrentLinkedQueue<>();
+  private final FailStop failStop =
+      (code, reason, cause) -> halts.add(code + " " + reason + " " + cause);
+
+  @AfterEach
+  void nothingHalted() {
+    assertThat(halts).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aNodeThatJoinedKeepsAccountsUsersAndMembers(boolean isReplayed) throws Exception {
+    Path directory = ReleasedData.unpack("users.zip", work);
+    if (isReplayed) {
+      forgetLatestState(directory);
+    }
+    Joined joined = Joined.in(directory).orElseThrow();
+    Membership membership =
+        Membership.ofNewcomer(joined.clusterId(), onFreePort(joined.self().id()), joined.members());
+    assertThat(membership.ids()).containsExactly("n1");
+
+    try (RaftNode node = start(directory, membership, TRADING)) {
+      assertThat(membership.ids()).containsExactly("n1.2");
+      assertThat(node.withMachine(Chassis::rowForm)).isEqualTo(5);
+      assertThat(hex(node.withMachine(Chassis::applied).hash()))
+          .isEqualTo("ceb164b21728f96c2cfca25a3676825bdd77eceb90fb9ce8b90214b37267f0ab");
+      if (isReplayed) {
+        assertThat(hex(node.hashAt(263)))
+            .isEqualTo("7b89a4dd4ee5cefc4e33f4b2387dcc83518f0c18638d7c13e6b16fa4d0d54066");
+      }
+      assertHoldsAccountsAndUsers(node, membership, 0);
+    }
+  }
+
+  @Test
+  void aBackupIsRestoredAndServes() throws Exception {
+    Path folder = ReleasedData.unpack("backup.zip", work.resolve("backup"));
+    Path data = work.resolve("data");
+
+    assertThat(
+            BackupMain.commandLine()
+                .execute("restore", folder.toString(), "--data", data.toString()))
+        .isZero();
+
+    Path directory = data.resolve("n1.2");
+    Identity identity = Identity.in(directory).orElseThrow();
+    Membership membership = alone(identity);
+    try (RaftNode node = start(directory, membership, TRADING)) {
+      assertThat(hex(node.withMachine(Chassis::applied).hash()))
+          .isEqualTo("9d7401f6f81c4631617fc871b1b844c0dbff13948e121048e02a5cccd2bdfe73");
+      assertHoldsAccountsAndUsers(node, membership, identity.life());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theBookstoresJarRunsOnItsRows(boolean isReplayed) throws Exception {
+    Path directory = ReleasedData.unpack("bookstore.zip", work);
+    if (isReplayed) {
+      forgetLatestState(directory);
+    }
+    Plugged bookstore =
+        new Plugged(MachineJar.load(work, ReleasedData.file("bookstore.jar").toString()).service());
+
+    try (RaftNode node = start(directory, alone(Identity.in(directory).orElseThrow()), bookstore);
+        StateView view = node.view()) {
+      assertThat(hex(view.applied().hash()))
+          .isEqualTo("bbc145bc6b01ca48f702320fd7dd9855022e5689f7e2de8c1d5f26ed77ba9bf9");
+      if (isReplayed) {
+        assertThat(hex(node.hashAt(38)))
+            .isEqualTo("ed80a96cc53b7b5b1b9b2faaac4dd6fa4a8a70f78bf5f4ec92f193846c179c32");
+      }
+      assertThat(lookUp(1, bookstore, view)).contains("stock: 9", "price_cents: 3000");
+      assertThat(lookUp(2, bookstore, view))
+          .contains("RPCs for Dummies", "stock: 8", "price_cents: 4250");
+      assertThat(lookUp(3, bookstore, view)).contains("stock: 10", "price_cents: 7500");
+      assertThat(lookUp(4, bookstore, view)).contains("stock: 5", "price_cents: 15000");
+    }
+  }
+
+  @Test
+  void aCertificateFolderIsRead() throws IOException {
+    Path folder = ReleasedData.unpack("certificates.zip", work);
+
+    assertThat(NodeCertificates.of(new TlsFolder(folder)).end()).isEqualTo("2027-12-25T19:30:35Z");
+    TlsFolder client = new TlsFolder(folder.resolve("client-alice"));
+    assertThat(client.hasClient()).isTrue();
+    assertThat(client.ofClient()).isNotNull();
+  }
+
+  /**
+   * Deletes the live state and the snapshot taken at the stop, so that the log is applied again.
+   */
+  private static void forgetLatestState(Path directory) throws IOException {
+    Directories.deleteFully(directory.resolve("live"));
+    Path latest;
+    try (Stream<Path> files = Files.walk(directory)) {
+      latest =
+          files
+              .filter(file -> file.getParent().endsWith("sm"))
+              .max(Comparator.comparingLong(ReleasedDataTest::snapshotIndex))
+              .orElseThrow();
+    }
+    Directories.deleteFully(latest);
+  }
+
+  private static long snapshotIndex(Path snapshot) {
+    String termAndIndex = snapshot.getFileName().toString();
+    return Long.parseLong(termAndIndex.substring(termAndIndex.indexOf('_') + 1));
+  }
+
+  private static Member onFreePort(String id) {
+    return new Member(
+        id, new Member.Address("127.0.0.1", FreePorts.next()), new Member.Address("127.0.0.1", 1));
+  }
+
+  private static Membership alone(Identity identity) {
+    return new Membership(
+        identity.clusterId(), identity.nodeId(), List.of(onFreePort(identity.nodeId())));
+  }
+
+  /** A node that leads has applied its whole log, and without an ingress it adds no tick. */
+  private RaftNode start(Path directory, Membership membership, Blueprint machine)
+      throws Exception {
+    Identity.claim(directory, membership.clusterId(), membership.nodeId(), false);
+    RaftNode node =
+        new RaftNode(
+            directory,
+            membership,
+            RaftSettings.standard(),
+            StoreOptions.standard(),
+            machine,
+            failStop,
+            UnaryOperator.identity());
+    node.start();
+    await().atMost(PATIENCE).until(() -> node.leadership().leading());
+    return node;
+  }
+
+  private void assertHoldsAccountsAndUsers(RaftNode node, Membership membership, long life)
+      throws IOException {
+    try (StateView view = node.view()) {
+      assertThat(AccountReader.summary(view, "alice").cashCents()).isEqualTo(100_000);
+      Summary bob = AccountReader.summary(view, "bob");
+      assertThat(bob.cashCents()).isEqualTo(5_860);
+      assertThat(bob.holdings()).containsExactly(new Summary.HoldingLine("ABC", 10, 10, 0));
+      assertThat(AccessReader.state(view).isClosed()).isTrue();
+      List<User> users = new ArrayList<>();
+      AccessReader.users(view, users::add);
+      assertThat(users)
+          .extracting(User::id, User::role, User::isDisabled)
+          .containsExactlyInAnyOrder(
+              tuple("root", Role.ADMINISTRATOR, false), tuple("alice", Role.TRADER, false));
+    }
+    IngressOptions options =
+        new IngressOptions(
+            membership.nodeId(),
+            new InetSocketAddress("127.0.0.1", 0),
+            membership.endpoints(),
+            List.of(),
+            QuoteKeys.none(),
+            InstantSource.system(),
+            life);
+    try (Ingress ingress = new Ingress(node, options, node::stepDown, failStop, List.of())) {
+      ManagedChannel channel =
+          NettyChannelBuilder.forAddress("127.0.0.1", ingress.start()).usePlaintext().build();
+      try {
+        for (String user : List.of("root", "alice")) {
+          await()
+              .atMost(PATIENCE)
+              .pollInSameThread()
+              .untilAsserted(() -> assertThat(logIn(channel, user)).isEqualTo(ResultCode.OK));
+        }
+      } finally {
+        channel.shutdownNow();
+      }
+    }
+  }
+
+  private static ResultCode logIn(ManagedChannel channel, String user) {
+    return AccessGrpc.newBlockingStub(channel)
+        .withDeadlineAfter(PATIENCE.toSeconds(), SECONDS)
+        .logIn(LogInRequest.newBuilder().setUser(user).setPassword("correct horse battery").build())
+        .getCode();
+  }
+
+  private static String lookUp(int item, Plugged bookstore, StateView view) throws IOException {
+    Contract.Method lookup = bookstore.contract().query("bookstore.LookupRequest");
+    Message.Builder request = lookup.request().newBuilderForType();
+    TextFormat.merge("item: " + item, request);
+    Context context = new Context(view.applied().logTimeMillis(), "", true, 1);
+    Answer answer = bookstore.query(MachineCalls.of(request.build()), context, view);
+    return TextFormat.printer()
+        .printToString(lookup.parseReply(PluggedReply.bytesOf(answer.body())));
+  }
+
+  private static String hex(byte[] hash) {
+    return HexFormat.of().formatHex(hash);
+  }
+}
