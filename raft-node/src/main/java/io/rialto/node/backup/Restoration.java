@@ -62,7 +62,8 @@ final class Restoration {
             files,
             checkpoint.getTerm(),
             checkpoint.getLogIndex())) {
-      state.replay(folder.log(), moment::includes);
+      // An unfinished backup may have left log behind the latest record.
+      state.replay(folder.log(), latest().getLastLogIndex(), moment::includes);
       T made = use.of(state);
       prove(state);
       return made;
@@ -114,8 +115,7 @@ final class Restoration {
             .findFirst()
             .orElseThrow();
     state.replay(
-        folder.log(),
-        (next, time) -> state.provenIndex() < restored && next <= end.getLastLogIndex());
+        folder.log(), end.getLastLogIndex(), (next, time) -> state.provenIndex() < restored);
     boolean isAtEnd =
         state.index() == end.getLastLogIndex()
             && Arrays.equals(state.applied().hash(), end.getHash().toByteArray());

@@ -39,11 +39,11 @@ final class Verification {
       try (ReplayedState state = open(own, work.resolve("own"))) {
         if (before != null && before.getLogIndex() < own.getLogIndex()) {
           try (ReplayedState earlier = open(before, work.resolve("before"))) {
-            earlier.replay(folder.log(), (index, time) -> index <= own.getLogIndex());
+            earlier.replay(folder.log(), own.getLogIndex(), (index, time) -> true);
             require(earlier, own.getLogIndex(), state.applied());
           }
         }
-        state.replay(folder.log(), (index, time) -> index <= taken.getLastLogIndex());
+        state.replay(folder.log(), taken.getLastLogIndex(), (index, time) -> true);
         require(
             state,
             taken.getLastLogIndex(),

@@ -75,12 +75,14 @@ public final class ReplayedState implements AutoCloseable {
   }
 
   /**
-   * Applies entries as long as they are wanted and there.
+   * Applies entries as long as they are wanted.
    *
    * @param log a directory of files of the Raft log
-   * @throws IOException also if the log is damaged, or lacks the next entry but has later ones
+   * @param last the log is known to go up to this entry; what lies behind it is not applied
+   * @throws IOException also if the log is damaged, or lacks an entry that may be wanted
    */
-  public void replay(Path log, Wish wish) throws IOException {
+  public void replay(Path log, long last, Wish wanted) throws IOException {
+    Wish wish = (next, time) -> next <= last && wanted.wants(next, time);
     for (LogSegment segment : LogSegment.in(log)) {
       if (segment.end() <= index) {
         continue;
@@ -89,13 +91,19 @@ public final class ReplayedState implements AutoCloseable {
         return;
       }
       if (segment.start() > index + 1) {
-        throw new IOException(
-            "the log from entry " + (index + 1) + " to " + (segment.start() - 1) + " is missing");
+        throw missingUpTo(segment.start() - 1);
       }
       if (!replay(segment, wish)) {
         return;
       }
     }
+    if (wish.wants(index + 1, state.applied().logTimeMillis())) {
+      throw missingUpTo(last);
+    }
+  }
+
+  private IOException missingUpTo(long last) {
+    return new IOException("the log from entry " + (index + 1) + " to " + last + " is missing");
   }
 
   private boolean replay(LogSegment segment, Wish wish) throws IOException {
