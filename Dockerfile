@@ -4,8 +4,8 @@
 FROM eclipse-temurin:25-jre
 
 # Libraries first: they change seldom, so that a new build of Rialto is a small layer. Programs share most of them.
-COPY raft-node/target/lib/ quote-proxy/target/lib/ chaos/launcher/target/lib/ /opt/rialto/programs/lib/
-COPY raft-node/target/raft-node.jar quote-proxy/target/quote-proxy.jar chaos/launcher/target/rialto.jar \
+COPY raft-node/server/target/lib/ quote-proxy/target/lib/ chaos/launcher/target/lib/ /opt/rialto/programs/lib/
+COPY raft-node/server/target/raft-node.jar quote-proxy/target/quote-proxy.jar chaos/launcher/target/rialto.jar \
   /opt/rialto/programs/
 COPY docker/ /opt/rialto/bin/
 COPY jvm/ /opt/rialto/jvm/

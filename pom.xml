@@ -18,18 +18,19 @@
   <!-- The order matters: chaos/launcher runs the packaged programs of raft-node and quote-proxy, and the bookstore. -->
   <modules>
     <module>proto</module>
-    <module>tls</module>
-    <module>metrics</module>
-    <module>machine/api</module>
-    <module>machine/parent</module>
-    <module>raft-node</module>
+    <module>common/tls</module>
+    <module>common/metrics</module>
+    <module>common/net</module>
+    <module>raft-node/api</module>
+    <module>raft-node/parent</module>
+    <module>raft-node/server</module>
     <module>quote-proxy</module>
     <module>examples/bookstore</module>
     <module>client</module>
     <module>workloads</module>
     <module>chaos</module>
     <module>distribution</module>
-    <module>mutants</module>
+    <module>chaos/mutants</module>
   </modules>
 
   <properties>
@@ -163,6 +164,11 @@
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>faults</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rialto</groupId>
+        <artifactId>net</artifactId>
         <version>${project.version}</version>
       </dependency>
       <!-- Ratis: the Raft engine; 3.3.0 closes several log and snapshot holes of 3.2. -->
@@ -657,7 +663,7 @@
         </property>
       </activation>
       <modules>
-        <module>microbench</module>
+        <module>chaos/microbench</module>
       </modules>
     </profile>
     <!-- The formatter works on the compiler's own classes: the one for JDK 17 does not run on 25. Of those that do, this

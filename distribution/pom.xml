@@ -107,7 +107,7 @@
             <configuration>
               <target>
                 <checksum algorithm="SHA-256" totalproperty="sum" todir="${project.build.directory}/sums">
-                  <fileset dir="${project.basedir}/.." includes="raft-node/target/*.jar,raft-node/target/lib/*.jar"/>
+                  <fileset dir="${project.basedir}/.." includes="raft-node/server/target/*.jar,raft-node/server/target/lib/*.jar"/>
                   <fileset dir="${project.basedir}/.." includes="quote-proxy/target/*.jar,quote-proxy/target/lib/*.jar"/>
                   <fileset dir="${project.basedir}/../chaos/launcher/target" includes="rialto.jar,lib/*.jar"/>
                   <fileset dir="${project.basedir}/../jvm"/>

@@ -7,7 +7,7 @@
     <groupId>io.rialto</groupId>
     <artifactId>machine-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>../../machine/parent/pom.xml</relativePath>
+    <relativePath>../../raft-node/parent/pom.xml</relativePath>
   </parent>
 
   <artifactId>bookstore</artifactId>

@@ -17,7 +17,7 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../raft-node/target/raft-node.jar</source>
+      <source>../raft-node/server/target/raft-node.jar</source>
       <outputDirectory>programs</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
@@ -50,7 +50,7 @@
   <fileSets>
     <!-- Programs share most libraries; each names its own in its manifest. -->
     <fileSet>
-      <directory>../raft-node/target/lib</directory>
+      <directory>../raft-node/server/target/lib</directory>
       <outputDirectory>programs/lib</outputDirectory>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

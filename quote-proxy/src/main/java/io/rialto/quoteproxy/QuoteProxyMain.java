@@ -1,5 +1,6 @@
 package io.rialto.quoteproxy;
 
+import io.rialto.net.NameLookups;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -21,10 +21,11 @@ final class LauncherCheckout {
   private static final List<String> JARS =
       List.of(
           "proto/target/proto-0.1.0-SNAPSHOT.jar",
-          "tls/target/tls-0.1.0-SNAPSHOT.jar",
-          "machine/api/target/machine-0.1.0-SNAPSHOT.jar",
+          "common/tls/target/tls-0.1.0-SNAPSHOT.jar",
+          "raft-node/api/target/machine-0.1.0-SNAPSHOT.jar",
           "examples/bookstore/target/bookstore.jar",
-          "metrics/target/metrics-0.1.0-SNAPSHOT.jar",
+          "common/metrics/target/metrics-0.1.0-SNAPSHOT.jar",
+          "common/net/target/net-0.1.0-SNAPSHOT.jar",
           "client/sdk/target/sdk-0.1.0-SNAPSHOT.jar",
           "client/cli/target/cli-0.1.0-SNAPSHOT.jar",
           "client/console/target/console-0.1.0-SNAPSHOT.jar",
@@ -33,7 +34,7 @@ final class LauncherCheckout {
           "chaos/checker/target/checker-0.1.0-SNAPSHOT.jar",
           "chaos/bench/target/bench-0.1.0-SNAPSHOT.jar",
           "chaos/faults/target/faults-0.1.0-SNAPSHOT.jar",
-          "raft-node/target/raft-node.jar",
+          "raft-node/server/target/raft-node.jar",
           "quote-proxy/target/quote-proxy.jar",
           USER_JAR);
 

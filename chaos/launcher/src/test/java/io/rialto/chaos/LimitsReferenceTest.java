@@ -29,7 +29,7 @@ class LimitsReferenceTest {
   private static final List<String> MODULES =
       List.of(
           "proto",
-          "raft-node",
+          "raft-node/server",
           "quote-proxy",
           "client/sdk",
           "client/console",

@@ -15,7 +15,7 @@ class ReadableJarsIT {
 
   @Test
   void everybodyMayReadTheProgramsAndTheirLibraries() throws IOException {
-    for (String module : List.of("raft-node", "quote-proxy", "chaos/launcher")) {
+    for (String module : List.of("raft-node/server", "quote-proxy", "chaos/launcher")) {
       try (Stream<Path> files = Files.walk(BuiltPrograms.root().resolve(module + "/target/lib"))) {
         assertThat(files.filter(Files::isRegularFile))
             .isNotEmpty()

@@ -42,7 +42,7 @@ public final class Programs {
   public static Programs below(Path root) throws ClusterException {
     return new Programs(
         root,
-        jar(root, "raft-node/target", "raft-node.jar"),
+        jar(root, "raft-node/server/target", "raft-node.jar"),
         jar(root, "quote-proxy/target", "quote-proxy.jar"),
         JavaRuntime.chosen(root));
   }
@@ -244,7 +244,7 @@ public final class Programs {
       context.put(part, root.resolve(part));
     }
     Path userJar = jar(root, USER_PLACE, "rialto.jar");
-    Map.of("raft-node/target", nodeJar, "quote-proxy/target", proxyJar, USER_PLACE, userJar)
+    Map.of("raft-node/server/target", nodeJar, "quote-proxy/target", proxyJar, USER_PLACE, userJar)
         .forEach(
             (place, jar) -> {
               context.put(place + "/" + jar.getFileName(), jar);

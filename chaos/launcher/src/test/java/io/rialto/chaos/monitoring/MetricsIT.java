@@ -112,7 +112,11 @@ class MetricsIT {
   }
 
   private static void start(String module, String... arguments) throws IOException {
-    Path jar = BuiltPrograms.root().resolve(module).resolve("target").resolve(module + ".jar");
+    Path jar =
+        BuiltPrograms.root()
+            .resolve(module.equals("raft-node") ? "raft-node/server" : module)
+            .resolve("target")
+            .resolve(module + ".jar");
     List<String> command =
         new ArrayList<>(
             List.of(

@@ -1,0 +1,2 @@
+/** Network settings that all servers share. Imports nothing but the JDK. */
+package io.rialto.net;

@@ -1,0 +1,429 @@
+package io.rialto.node;
+
+import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import io.rialto.metrics.Metrics;
+import io.rialto.net.NameLookups;
+import io.rialto.node.birth.Birth;
+import io.rialto.node.birth.Joined;
+import io.rialto.node.birth.Joining;
+import io.rialto.node.host.HostReader;
+import io.rialto.node.ingress.ClusterService;
+import io.rialto.node.ingress.Ingress;
+import io.rialto.node.ingress.IngressOptions;
+import io.rialto.node.ingress.MemberForms;
+import io.rialto.node.ingress.MembershipService;
+import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.metrics.NodeMetrics;
+import io.rialto.node.ops.AddressException;
+import io.rialto.node.ops.DirectoryMark;
+import io.rialto.node.ops.DiskFullException;
+import io.rialto.node.ops.DiskGuard;
+import io.rialto.node.ops.ExitCode;
+import io.rialto.node.ops.FailStop;
+import io.rialto.node.ops.Health;
+import io.rialto.node.ops.HealthServer;
+import io.rialto.node.ops.Identity;
+import io.rialto.node.ops.Identity.ForeignDirectoryException;
+import io.rialto.node.ops.Member;
+import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.NodeOptions;
+import io.rialto.node.ops.Transport;
+import io.rialto.node.plugged.MachineOption;
+import io.rialto.node.quotes.QuoteKeys;
+import io.rialto.node.raft.LogDamagedException;
+import io.rialto.node.raft.RaftNode;
+import io.rialto.node.raft.RaftSettings;
+import io.rialto.node.store.NativeLibrary;
+import io.rialto.node.store.StoreException;
+import io.rialto.node.store.StoreOptions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/**
+ * One node in the foreground: serves until it is told to stop, or halts with one of {@link
+ * ExitCode}.
+ */
+@Command(
+    name = "node",
+    mixinStandardHelpOptions = true,
+    description = "Runs one node of a cluster in the foreground. SIGTERM stops it cleanly.",
+    footer = {"", "Exit codes: docs/operating/exit-codes.md."})
+public final class NodeMain implements Callable<Integer> {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeMain.class);
+
+  @Mixin private NodeOptions options;
+
+  @Mixin private MachineOption machine;
+
+  public static void main(String[] arguments) {
+    NameLookups.keepShortly();
+    // gRPC and Netty log through the JDK; what they have to say below a warning is for their
+    // authors.
+    java.util.logging.Logger.getLogger("").setLevel(java.util.logging.Level.WARNING);
+    int status = new CommandLine(new NodeMain()).execute(withoutVerb(arguments));
+    if (status != ExitCode.OK.number()) {
+      System.exit(status);
+    }
+  }
+
+  /** The launcher passes its verb on. */
+  private static String[] withoutVerb(String[] arguments) {
+    boolean named = arguments.length > 0 && arguments[0].equals("node");
+    return named
+        ? List.of(arguments).subList(1, arguments.length).toArray(String[]::new)
+        : arguments;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    try {
+      serve();
+      return ExitCode.OK.number();
+    } catch (IllegalArgumentException e) {
+      return refuse(ExitCode.USAGE, e);
+    } catch (ForeignDirectoryException e) {
+      return refuse(ExitCode.IDENTITY, e);
+    } catch (DivergedException e) {
+      return refuse(ExitCode.DIVERGED, e);
+    } catch (RemovedException e) {
+      return refuse(ExitCode.REMOVED, e);
+    } catch (LogDamagedException e) {
+      return refuse(ExitCode.LOG_DAMAGED, e);
+    } catch (StoreException e) {
+      return refuse(ExitCode.STORE, e);
+    } catch (DiskFullException e) {
+      return refuse(ExitCode.DISK_FULL, e);
+    } catch (NativeCodeException e) {
+      return refuse(ExitCode.NATIVE_CODE, e);
+    } catch (AddressException e) {
+      return refuse(ExitCode.ADDRESS, e);
+    } catch (IOException e) {
+      // Somebody may have taken a port since it was found free.
+      boolean taken = e instanceof BindException || e.getCause() instanceof BindException;
+      return refuse(taken ? ExitCode.ADDRESS : ExitCode.STORE, e);
+    } catch (RuntimeException e) {
+      LOG.error("nobody foresaw this", e);
+      return refuse(ExitCode.UNEXPECTED, e);
+    }
+  }
+
+  /** In a sentence, which is the last line: where it was thrown is for those who look for it. */
+  private static int refuse(ExitCode code, Exception reason) {
+    LOG.debug("the start failed", reason);
+    LOG.error("cannot start, exit code {} ({}): {}", code.number(), code, reasons(reason));
+    return code.number();
+  }
+
+  /** With what is behind it, for that is often where the file or the system's own words are. */
+  private static String reasons(Throwable failure) {
+    StringBuilder reasons = new StringBuilder();
+    for (Throwable one = failure; one != null; one = one.getCause()) {
+      // Of a file's failure the message may be no more than the file's name.
+      boolean telling = one.getMessage() != null && !(one instanceof FileSystemException);
+      String reason = telling ? one.getMessage() : one.toString();
+      if (reasons.indexOf(reason) < 0) {
+        reasons.append(reasons.isEmpty() ? "" : ": ").append(reason);
+      }
+    }
+    return reasons.toString();
+  }
+
+  private void serve()
+      throws IOException,
+          ForeignDirectoryException,
+          DivergedException,
+          RemovedException,
+          InterruptedException {
+    options.check();
+    Blueprint blueprint = machine.blueprint();
+    QuoteKeys named = quoteKeys(Optional.ofNullable(options.quoteKeys()));
+    Transport transport = transport();
+    Path directory = options.dataDirectory().toAbsolutePath();
+    Optional<Joined> joined = joined(directory, transport);
+    Membership membership =
+        joined
+            .map(Joined::membership)
+            .orElseGet(
+                () -> new Membership(options.clusterId(), options.nodeId(), options.members()));
+    requireFreePorts(membership.self());
+    Files.createDirectories(directory);
+    DiskGuard.Disk disk = DiskGuard.Disk.of(directory);
+    DiskGuard.requireRoom(options.diskThresholds(), disk);
+    Identity identity =
+        Identity.claim(
+            directory,
+            membership.clusterId(),
+            membership.nodeId(),
+            options.bootstrap() || joined.isPresent());
+    if (joined.isPresent()) {
+      joined.get().keep(directory);
+    }
+    List<String> quoteProxies =
+        options.quoteProxies().isEmpty()
+            ? joined.map(Joined::quoteProxies).orElse(List.of())
+            : options.quoteProxies();
+    Optional<Path> quoteKeys =
+        Optional.ofNullable(options.quoteKeys())
+            .or(() -> joined.map(told -> Joined.quoteKeys(directory)));
+    QuoteKeys keys = options.quoteKeys() == null ? quoteKeys(quoteKeys) : named;
+    refuseIfDiverged(directory);
+    refuseIfRemoved(directory);
+    loadDatabase(directory.resolve("native"));
+    RaftNode node =
+        new RaftNode(
+            directory,
+            membership,
+            settings(transport),
+            options
+                .memtableBytes()
+                .map(StoreOptions::ofMemtables)
+                .orElseGet(StoreOptions::standard),
+            blueprint,
+            FailStop.process(),
+            UnaryOperator.identity());
+    Birth birth = new Birth(membership, options.without(), transport);
+    Joining joining =
+        new Joining(membership, MemberForms.of(membership.self()), node::appliedIndex, transport);
+    Supplier<String> waits = () -> birth.reason() == null ? joining.reason() : birth.reason();
+    ClusterService status =
+        new ClusterService(node, membership, birth, waits, new HostReader(directory));
+    MembershipService members =
+        new MembershipService(node, membership, transport, quoteProxies, quoteKeys);
+    Ingress ingress =
+        new Ingress(
+            node,
+            ingressOptions(membership, quoteProxies, keys, identity, transport),
+            node::stepDown,
+            FailStop.process(),
+            List.of(status, () -> transport.forNodesOnly(members)));
+    status.serves(ingress);
+    DiskGuard guard =
+        new DiskGuard(
+            options.diskThresholds(),
+            disk,
+            new GiveWay(node, membership::otherIds),
+            reason -> FailStop.process().halt(ExitCode.DISK_FULL, reason, null));
+    Supplier<Health> health =
+        () -> node.health().andNotReady(waits.get()).andNotReady(guard.refusal());
+    ingress.gate(guard::refusal);
+    ingress.health().setStatus("", ServingStatus.NOT_SERVING);
+    serveHealth(health, NodeMetrics.of(node, ingress, transport, directory, health));
+    CountDownLatch stopped = stopOnSignal(birth, node, ingress);
+    boolean isNew = Identity.isUnused(directory);
+    if (isNew) {
+      serve(ingress, membership.self());
+    }
+    if (!isNew || joined.isPresent() || birth.await()) {
+      node.start();
+      guard.start();
+      if (!isNew) {
+        serve(ingress, membership.self());
+      }
+      node.onReadiness(ignored -> ingress.health().setStatus("", health(health.get().ready())));
+      birth.started(() -> hasDataAndNoLeader(node));
+      if (joined.isPresent()) {
+        joining.start();
+      }
+    }
+    stopped.await();
+  }
+
+  /** What this node was told of the cluster that it joins; empty if it does not join one. */
+  private Optional<Joined> joined(Path directory, Transport transport)
+      throws IOException, AddressException {
+    if (options.join().isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Joined> before = Joined.in(directory);
+    if (before.isEmpty()) {
+      return Optional.of(
+          Joined.ask(options.join(), options.nodeId(), options.address(), transport));
+    }
+    before.get().requireAddress(options.address());
+    return before;
+  }
+
+  private static void serve(Ingress ingress, Member self) throws IOException {
+    int port = ingress.start();
+    System.out.println(
+        "rialto-node " + self.id() + " serving on " + self.service().host() + ":" + port);
+    System.out.flush();
+  }
+
+  private static boolean hasDataAndNoLeader(RaftNode node) {
+    try {
+      return node.leadership().leaderId() == null && !node.isBlank();
+    } catch (IOException | IllegalStateException stopping) {
+      LOG.debug("this node is stopping", stopping);
+      return false;
+    }
+  }
+
+  private void requireFreePorts(Member self) throws AddressException {
+    self.raft().requireFree("--members");
+    self.service().requireFree("--members");
+    if (options.health() != null) {
+      options.health().requireFree("--health");
+    }
+  }
+
+  /** Until the process ends: also while the node starts and stops. */
+  private void serveHealth(Supplier<Health> health, Metrics metrics) throws IOException {
+    Member.Address listen = options.health();
+    if (listen != null) {
+      HealthServer server =
+          new HealthServer(new InetSocketAddress(listen.host(), listen.port()), health, metrics);
+      LOG.info("health at http://{}:{}/live, /ready and /metrics", listen.host(), server.port());
+    }
+  }
+
+  private static void refuseIfDiverged(Path directory) throws IOException, DivergedException {
+    String reason = DirectoryMark.diverged(directory).reason();
+    if (reason != null) {
+      throw new DivergedException(
+          "the state in "
+              + directory
+              + " diverged: "
+              + reason
+              + ". Move the directory away and start the node with --bootstrap: the others bring it"
+              + " up");
+    }
+  }
+
+  private static void refuseIfRemoved(Path directory) throws IOException, RemovedException {
+    String reason = DirectoryMark.removed(directory).reason();
+    if (reason != null) {
+      throw new RemovedException(
+          "the cluster has let this node go: "
+              + reason
+              + ". It can --join again on an empty directory");
+    }
+  }
+
+  private static void loadDatabase(Path folder) throws IOException {
+    try {
+      NativeLibrary.load(folder);
+    } catch (UnsatisfiedLinkError e) {
+      throw new NativeCodeException(
+          "the database's native code cannot be run from "
+              + folder
+              + ", which is on "
+              + Files.getFileStore(folder)
+              + "; if that is mounted noexec, remount it with exec or choose another place with"
+              + " --data",
+          e);
+    }
+  }
+
+  private static final class NativeCodeException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    NativeCodeException(String message, Throwable cause) {
+      super(message, cause);
+    }
+  }
+
+  private static final class DivergedException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    DivergedException(String message) {
+      super(message);
+    }
+  }
+
+  private static final class RemovedException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    RemovedException(String message) {
+      super(message);
+    }
+  }
+
+  private static ServingStatus health(boolean ready) {
+    return ready ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
+  }
+
+  private Transport transport() {
+    try {
+      return options.transport();
+    } catch (IOException e) {
+      throw new IllegalArgumentException("--tls: " + e.getMessage(), e);
+    }
+  }
+
+  private RaftSettings settings(Transport transport) {
+    RaftSettings standard = RaftSettings.standard();
+    return new RaftSettings(
+        Duration.ofMillis(options.electionTimeoutMillisMin()),
+        Duration.ofMillis(2 * options.electionTimeoutMillisMin()),
+        options.logEntriesKept(),
+        options.logSegmentBytes(),
+        standard.upkeep().withSnapshotEntries(options.snapshotEntries()),
+        transport);
+  }
+
+  private static QuoteKeys quoteKeys(Optional<Path> file) {
+    try {
+      return file.map(QuoteKeys::ofFile).orElseGet(QuoteKeys::none);
+    } catch (UncheckedIOException | IllegalArgumentException e) {
+      throw new IllegalArgumentException("--quote-keys: " + e.getMessage(), e);
+    }
+  }
+
+  private IngressOptions ingressOptions(
+      Membership membership,
+      List<String> quoteProxies,
+      QuoteKeys keys,
+      Identity identity,
+      Transport transport)
+      throws IOException {
+    Member self = membership.self();
+    return new IngressOptions(
+        self.id(),
+        new InetSocketAddress(self.service().host(), self.service().port()),
+        membership.endpoints(),
+        quoteProxies,
+        keys,
+        InstantSource.system(),
+        identity.life(),
+        transport,
+        options.recoveryPassword());
+  }
+
+  private static CountDownLatch stopOnSignal(Birth birth, RaftNode node, Ingress ingress) {
+    CountDownLatch stopped = new CountDownLatch(1);
+    Runtime.getRuntime()
+        .addShutdownHook(
+            new Thread(
+                () -> {
+                  birth.close();
+                  ingress.close();
+                  try {
+                    node.close();
+                  } catch (IOException e) {
+                    LOG.warn("the engine did not close cleanly; the log is safe on disk", e);
+                  }
+                  stopped.countDown();
+                },
+                "stop"));
+    return stopped;
+  }
+}

@@ -1,0 +1,204 @@
+package io.rialto.node;
+
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.Changes;
+import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.chassis.Table;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Which package of the node may import which. */
+class ArrowsTest {
+  private static JavaClasses node;
+
+  @BeforeAll
+  static void read() {
+    node =
+        new ClassFileImporter()
+            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+            .importPackages("io.rialto.node");
+  }
+
+  @Test
+  void theMachineImportsTheJdkAndNothingElse() {
+    classes()
+        .that()
+        .resideInAPackage("io.rialto.node.machine..")
+        .should()
+        .onlyDependOnClassesThat()
+        .resideInAnyPackage("java..", "io.rialto.node.machine..")
+        .check(node);
+  }
+
+  @Test
+  void theChassisKnowsNoMachine() {
+    classes()
+        .that()
+        .resideInAPackage("io.rialto.node.machine.chassis")
+        .should()
+        .onlyDependOnClassesThat()
+        .resideInAnyPackage("java..", "io.rialto.node.machine.chassis")
+        .check(node);
+  }
+
+  @Test
+  void whatIsPluggedInKnowsNoConnectionAndNoEngine() {
+    noClasses()
+        .that()
+        .resideInAPackage("io.rialto.node.plugged")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "io.rialto.node.raft..",
+            "io.rialto.node.sequencer..",
+            "io.rialto.node.ingress..",
+            "io.grpc..")
+        .check(node);
+  }
+
+  @Test
+  void theStoreKnowsRowsAndTheAppliedMarkButNoTradingRule() {
+    noClasses()
+        .that()
+        .resideInAPackage("io.rialto.node.store..")
+        .should()
+        .dependOnClassesThat(
+            resideInAPackage("io.rialto.node.machine..")
+                .and(
+                    not(
+                        belongToAnyOf(
+                            Table.class, StateReader.class, Changes.class, AppliedMark.class))))
+        .check(node);
+  }
+
+  @Test
+  void theStoreImportsNothingOfTheNodeButTheMachine() {
+    noClasses()
+        .that()
+        .resideInAPackage("io.rialto.node.store..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "io.rialto.node",
+            "io.rialto.node.raft..",
+            "io.rialto.node.quotes..",
+            "io.rialto.node.sequencer..",
+            "io.rialto.node.ingress..",
+            "io.rialto.node.ops..",
+            "io.rialto.proto..")
+        .check(node);
+  }
+
+  @Test
+  void raftImportsNeitherQuotesNorIngress() {
+    noClasses()
+        .that()
+        .resideInAPackage("io.rialto.node.raft..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            "io.rialto.node.quotes..", "io.rialto.node.sequencer..", "io.rialto.node.ingress..")
+        .check(node);
+  }
+
+  @Test
+  void theSequencerKnowsNoConnection() {
+    noClasses()
+        .that()
+        .resideInAPackage("io.rialto.node.sequencer..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("io.rialto.node.ingress..", "io.grpc..")
+        .check(node);
+  }
+
+  @Test
+  void birthImportsNothingOfTheNodeButOps() {
+    noClasses()
+        .that()
+        .resideInAPackage("io.rialto.node.birth..")
+        .should()
+        .dependOnClassesThat(
+            resideInAPackage("io.rialto.node..")
+                .and(not(resideInAnyPackage("io.rialto.node.birth..", "io.rialto.node.ops.."))))
+        .check(node);
+  }
+
+  @Test
+  void onlyTheProgramImportsItsMetrics() {
+    noClasses()
+        .that(not(resideInAnyPackage("io.rialto.node", "io.rialto.node.metrics..")))
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("io.rialto.node.metrics..")
+        .check(node);
+  }
+
+  @Test
+  void nothingImportsTheRecovery() {
+    noClasses()
+        .that(not(resideInAPackage("io.rialto.node.recovery..")))
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("io.rialto.node.recovery..")
+        .check(node);
+  }
+
+  @Test
+  void nothingImportsTheProgramForBackups() {
+    noClasses()
+        .that(not(resideInAPackage("io.rialto.node.backup..")))
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("io.rialto.node.backup..")
+        .check(node);
+  }
+
+  @Test
+  void onlyRaftImportsTheEngine() {
+    noClasses()
+        .that(not(resideInAPackage("io.rialto.node.raft..")))
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("org.apache.ratis..")
+        .check(node);
+  }
+
+  @Test
+  void onlyTheStoreImportsRocksDb() {
+    noClasses()
+        .that(not(resideInAPackage("io.rialto.node.store..")))
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("org.rocksdb..")
+        .check(node);
+  }
+
+  @Test
+  void theNodeImportsNoModuleButContractsMachinesCertificatesAndMetrics() {
+    noClasses()
+        .should()
+        .dependOnClassesThat(
+            resideInAPackage("io.rialto..")
+                .and(
+                    not(
+                        resideInAnyPackage(
+                            "io.rialto.node..",
+                            "io.rialto.proto..",
+                            "io.rialto.tls..",
+                            "io.rialto.net..",
+                            "io.rialto.machine..",
+                            "io.rialto.metrics.."))))
+        .check(node);
+  }
+}
