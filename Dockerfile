@@ -1,14 +1,13 @@
 # One image for a node, the quote proxy, the simulated quote server and the console; the first argument says which.
-# Build the programs first:  ./mvnw -DskipTests package && docker build -t rialto .
+# docker build -t rialto .      In a checkout, build the programs first: ./mvnw -DskipTests package
 # How to run it: docs/operating/containers.md.
 FROM eclipse-temurin:25-jre
 
 # Libraries first: they change seldom, so that a new build of Rialto is a small layer. Programs share most of them.
-COPY raft-node/server/target/lib/ quote-proxy/target/lib/ chaos/launcher/target/lib/ /opt/rialto/programs/lib/
-COPY raft-node/server/target/raft-node.jar quote-proxy/target/quote-proxy.jar chaos/launcher/target/rialto.jar \
-  /opt/rialto/programs/
-COPY docker/ /opt/rialto/bin/
-COPY jvm/ /opt/rialto/jvm/
+COPY distribution/target/programs/lib/ /opt/rialto/programs/lib/
+COPY distribution/target/programs/*.jar /opt/rialto/programs/
+COPY distribution/docker/ /opt/rialto/bin/
+COPY distribution/jvm/ /opt/rialto/jvm/
 
 # A number, so that an orchestrator can see that it is not root. Programs are root's: they are not for writing.
 RUN mkdir /data && chown 10001:10001 /data

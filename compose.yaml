@@ -66,7 +66,7 @@ services:
   prometheus:
     image: prom/prometheus:v3.5.0
     ports: ["127.0.0.1:${PROMETHEUS_PORT:-9090}:9090"]
-    volumes: ["./monitoring:/etc/prometheus:ro", "prometheus:/prometheus"]
+    volumes: ["./distribution/monitoring:/etc/prometheus:ro", "prometheus:/prometheus"]
 
   grafana:
     image: grafana/grafana:12.1.0
@@ -74,9 +74,9 @@ services:
       GF_AUTH_ANONYMOUS_ENABLED: "true"
     ports: ["127.0.0.1:${GRAFANA_PORT:-3000}:3000"]
     volumes:
-      - ./monitoring:/monitoring:ro
-      - ./monitoring/grafana-sources.yml:/etc/grafana/provisioning/datasources/rialto.yml:ro
-      - ./monitoring/grafana-dashboards.yml:/etc/grafana/provisioning/dashboards/rialto.yml:ro
+      - ./distribution/monitoring:/monitoring:ro
+      - ./distribution/monitoring/grafana-sources.yml:/etc/grafana/provisioning/datasources/rialto.yml:ro
+      - ./distribution/monitoring/grafana-dashboards.yml:/etc/grafana/provisioning/dashboards/rialto.yml:ro
 
 # Nodes have addresses of their own, by which this machine's clients reach whoever leads.
 networks:

@@ -15,7 +15,6 @@
     </license>
   </licenses>
 
-  <!-- The order matters: chaos/launcher runs the packaged programs of raft-node and quote-proxy, and the bookstore. -->
   <modules>
     <module>proto</module>
     <module>common/tls</module>
@@ -30,6 +29,8 @@
     <module>workloads</module>
     <module>chaos</module>
     <module>distribution</module>
+    <module>client/junit</module>
+    <module>chaos/system-tests</module>
     <module>chaos/mutants</module>
   </modules>
 
@@ -171,6 +172,31 @@
         <artifactId>net</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.rialto</groupId>
+        <artifactId>admin</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rialto</groupId>
+        <artifactId>demo</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rialto</groupId>
+        <artifactId>distribution</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rialto</groupId>
+        <artifactId>quote-proxy</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rialto</groupId>
+        <artifactId>raft-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <!-- Ratis: the Raft engine; 3.3.0 closes several log and snapshot holes of 3.2. -->
       <dependency>
         <groupId>org.apache.ratis</groupId>
@@ -195,6 +221,12 @@
         <version>${grpc.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <!-- gRPC asks for Guava's Android build; every program gets the JRE build. -->
+      <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>33.6.0-jre</version>
       </dependency>
       <!-- Protocol Buffers: the contracts and the log's entries; the run time is at least as new as protoc. -->
       <dependency>

@@ -10,14 +10,14 @@
   <artifactId>chaos-parts</artifactId>
   <packaging>pom</packaging>
   <name>chaos-parts</name>
-  <description>Clusters of real processes, faults, measurements, and the program that ./rialto starts.</description>
+  <description>What breaks, checks or measures clusters.</description>
 
   <modules>
     <module>cluster</module>
     <module>checker</module>
     <module>bench</module>
     <module>faults</module>
-    <module>launcher</module>
+    <module>demo</module>
   </modules>
 
 </project>

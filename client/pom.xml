@@ -10,7 +10,7 @@
   <artifactId>client-parts</artifactId>
   <packaging>pom</packaging>
   <name>client-parts</name>
-  <description>The SDK, the trading verbs, the jar that brings both, the console, and clusters for tests.</description>
+  <description>The SDK, the trading verbs, the jar that brings both, the console, and administration.</description>
 
   <modules>
     <module>scripted-node</module>
@@ -19,7 +19,7 @@
     <module>cli</module>
     <module>console</module>
     <module>bundle</module>
-    <module>junit</module>
+    <module>admin</module>
   </modules>
 
 </project>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>distribution</artifactId>
   <name>distribution</name>
-  <description>What is installed where there are no sources: rialto-VERSION.tar.gz and a Debian package.</description>
+  <description>The main class behind ./rialto, all programs in one folder, and the packages: rialto-VERSION.tar.gz and a .deb.</description>
 
   <properties>
     <!-- Nobody builds on it. -->
@@ -19,193 +19,312 @@
   </properties>
 
   <dependencies>
-    <!-- The programs. -->
+    <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>console</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>admin</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>workloads</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>checker</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>bench</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>faults</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>demo</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <!-- Last, so that they come last on the class path: most subcommands never look into them. -->
+    <dependency>
+      <groupId>org.testcontainers</groupId>
+      <artifactId>testcontainers</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <!-- Programs with a class path of their own. -->
     <dependency>
       <groupId>io.rialto</groupId>
       <artifactId>raft-node</artifactId>
-      <version>${project.version}</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>io.rialto</groupId>
       <artifactId>quote-proxy</artifactId>
-      <version>${project.version}</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>io.rialto</groupId>
-      <artifactId>launcher</artifactId>
+      <artifactId>bookstore</artifactId>
       <version>${project.version}</version>
+      <scope>provided</scope>
     </dependency>
   </dependencies>
 
   <build>
+    <finalName>rialto</finalName>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <skipIfEmpty>true</skipIfEmpty>
+          <archive>
+            <manifest>
+              <mainClass>io.rialto.launcher.RialtoMain</mainClass>
+              <addClasspath>true</addClasspath>
+              <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+              <classpathPrefix>lib/</classpathPrefix>
+              <!-- Locally built modules keep one name, whatever is snapshotted. -->
+              <useUniqueVersions>false</useUniqueVersions>
+            </manifest>
+            <manifestEntries>
+              <!-- Newer JDKs want consent to native code. Here, and not as a flag: that would spoil class data sharing. -->
+              <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+            </manifestEntries>
+          </archive>
         </configuration>
       </plugin>
-      <!-- Who made what is bundled, and under which licence. -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>license-maven-plugin</artifactId>
-        <version>2.7.1</version>
-        <executions>
-          <execution>
-            <id>list</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>add-third-party</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${notices.folder}</outputDirectory>
-              <excludedScopes>test,provided</excludedScopes>
-              <excludedGroups>io\.rialto</excludedGroups>
-              <failOnMissing>true</failOnMissing>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- Their own words, out of their jars. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>lib</id>
-            <phase>none</phase>
-          </execution>
-          <execution>
-            <id>notices</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>unpack-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <excludeGroupIds>io.rialto</excludeGroupIds>
-              <includes>**/LICENSE*,**/NOTICE*</includes>
-              <excludes>**/*.class</excludes>
-              <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
-              <outputDirectory>${notices.folder}/texts</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
-      <!-- A name for this build: by it the launcher knows what it made for an earlier one. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <id>build</id>
-            <phase>prepare-package</phase>
+            <id>programs</id>
+            <phase>package</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
               <target>
-                <checksum algorithm="SHA-256" totalproperty="sum" todir="${project.build.directory}/sums">
-                  <fileset dir="${project.basedir}/.." includes="raft-node/server/target/*.jar,raft-node/server/target/lib/*.jar"/>
-                  <fileset dir="${project.basedir}/.." includes="quote-proxy/target/*.jar,quote-proxy/target/lib/*.jar"/>
-                  <fileset dir="${project.basedir}/../chaos/launcher/target" includes="rialto.jar,lib/*.jar"/>
-                  <fileset dir="${project.basedir}/../jvm"/>
-                </checksum>
-                <echo file="${project.build.directory}/build" message="${sum}${line.separator}"/>
+                <ant antfile="${project.basedir}/src/main/ant/programs.xml" target="programs">
+                  <property name="rocksdb.jar" value="rocksdbjni-${rocksdb.version}.jar"/>
+                </ant>
               </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-assembly-plugin</artifactId>
-        <version>3.8.0</version>
-        <executions>
-          <execution>
-            <id>installed</id>
-            <phase>package</phase>
-            <goals>
-              <goal>single</goal>
-            </goals>
-            <configuration>
-              <finalName>rialto-${project.version}</finalName>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-              <tarLongFileMode>posix</tarLongFileMode>
-              <descriptors>
-                <descriptor>src/main/assembly/installed.xml</descriptor>
-              </descriptors>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- After the archive, whose contents it takes. -->
-      <plugin>
-        <groupId>org.vafer</groupId>
-        <artifactId>jdeb</artifactId>
-        <version>1.15</version>
-        <executions>
-          <execution>
-            <id>debian</id>
-            <phase>package</phase>
-            <goals>
-              <goal>jdeb</goal>
-            </goals>
-            <configuration>
-              <deb>${project.build.directory}/rialto_${project.version}_all.deb</deb>
-              <controlDir>${project.basedir}/src/main/debian/control</controlDir>
-              <attach>false</attach>
-              <dataSet>
-                <data>
-                  <type>archive</type>
-                  <src>${project.build.directory}/rialto-${project.version}.tar.gz</src>
-                  <mapper>
-                    <type>perm</type>
-                    <strip>1</strip>
-                    <prefix>/usr/lib/rialto</prefix>
-                  </mapper>
-                </data>
-                <data>
-                  <type>link</type>
-                  <linkName>/usr/bin/rialto</linkName>
-                  <linkTarget>../lib/rialto/rialto</linkTarget>
-                  <symlink>true</symlink>
-                </data>
-                <data>
-                  <type>directory</type>
-                  <src>${project.basedir}/src/main/debian/units</src>
-                  <mapper>
-                    <type>perm</type>
-                    <prefix>/usr/lib/systemd/system</prefix>
-                    <filemode>644</filemode>
-                  </mapper>
-                </data>
-                <data>
-                  <type>directory</type>
-                  <src>${project.basedir}/src/main/debian/etc</src>
-                  <conffile>true</conffile>
-                  <mapper>
-                    <type>perm</type>
-                    <prefix>/etc/rialto</prefix>
-                    <filemode>644</filemode>
-                  </mapper>
-                </data>
-                <data>
-                  <type>directory</type>
-                  <src>${project.basedir}/src/main/debian/doc</src>
-                  <mapper>
-                    <type>perm</type>
-                    <prefix>/usr/share/doc/rialto</prefix>
-                    <filemode>644</filemode>
-                  </mapper>
-                </data>
-              </dataSet>
             </configuration>
           </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The launcher builds with -DskipPackages: a checkout needs only the programs. -->
+    <profile>
+      <id>packages</id>
+      <activation>
+        <property>
+          <name>!skipPackages</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>container-files</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <ant antfile="${project.basedir}/src/main/ant/programs.xml" target="container-files"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- Who made what is bundled, and under which licence. -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>license-maven-plugin</artifactId>
+            <version>2.7.1</version>
+            <executions>
+              <execution>
+                <id>list</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>add-third-party</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${notices.folder}</outputDirectory>
+                  <excludedScopes>test</excludedScopes>
+                  <excludedGroups>io\.rialto</excludedGroups>
+                  <failOnMissing>true</failOnMissing>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- Their own words, out of their jars. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>notices</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>unpack-dependencies</goal>
+                </goals>
+                <configuration>
+                  <includeScope>runtime</includeScope>
+                  <excludeGroupIds>io.rialto</excludeGroupIds>
+                  <includes>**/LICENSE*,**/NOTICE*</includes>
+                  <excludes>**/*.class</excludes>
+                  <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+                  <outputDirectory>${notices.folder}/texts</outputDirectory>
+                </configuration>
+              </execution>
+              <execution>
+                <id>notices-of-other-programs</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>unpack-dependencies</goal>
+                </goals>
+                <configuration>
+                  <includeScope>provided</includeScope>
+                  <excludeGroupIds>io.rialto</excludeGroupIds>
+                  <includes>**/LICENSE*,**/NOTICE*</includes>
+                  <excludes>**/*.class</excludes>
+                  <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+                  <outputDirectory>${notices.folder}/texts</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-assembly-plugin</artifactId>
+            <version>3.8.0</version>
+            <executions>
+              <execution>
+                <id>installed</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>single</goal>
+                </goals>
+                <configuration>
+                  <finalName>rialto-${project.version}</finalName>
+                  <appendAssemblyId>false</appendAssemblyId>
+                  <attach>false</attach>
+                  <tarLongFileMode>posix</tarLongFileMode>
+                  <descriptors>
+                    <descriptor>src/main/assembly/installed.xml</descriptor>
+                  </descriptors>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- After the archive, whose contents it takes. -->
+          <plugin>
+            <groupId>org.vafer</groupId>
+            <artifactId>jdeb</artifactId>
+            <version>1.15</version>
+            <executions>
+              <execution>
+                <id>debian</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>jdeb</goal>
+                </goals>
+                <configuration>
+                  <deb>${project.build.directory}/rialto_${project.version}_all.deb</deb>
+                  <controlDir>${project.basedir}/src/main/debian/control</controlDir>
+                  <attach>false</attach>
+                  <dataSet>
+                    <data>
+                      <type>archive</type>
+                      <src>${project.build.directory}/rialto-${project.version}.tar.gz</src>
+                      <mapper>
+                        <type>perm</type>
+                        <strip>1</strip>
+                        <prefix>/usr/lib/rialto</prefix>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>link</type>
+                      <linkName>/usr/bin/rialto</linkName>
+                      <linkTarget>../lib/rialto/rialto</linkTarget>
+                      <symlink>true</symlink>
+                    </data>
+                    <data>
+                      <type>directory</type>
+                      <src>${project.basedir}/src/main/debian/units</src>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/lib/systemd/system</prefix>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>directory</type>
+                      <src>${project.basedir}/src/main/debian/etc</src>
+                      <conffile>true</conffile>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/etc/rialto</prefix>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>directory</type>
+                      <src>${project.basedir}/src/main/debian/completions</src>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/share/bash-completion/completions</prefix>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>directory</type>
+                      <src>${project.basedir}/src/main/debian/doc</src>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/share/doc/rialto</prefix>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                  </dataSet>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -9,12 +9,12 @@
   </parent>
   <artifactId>cluster</artifactId>
   <name>cluster</name>
-  <description>Clusters of processes, containers and namespaces, and the verbs that run them.</description>
+  <description>Clusters with a faulty network: over TCP links, in namespaces, in containers.</description>
 
   <dependencies>
     <dependency>
       <groupId>io.rialto</groupId>
-      <artifactId>client</artifactId>
+      <artifactId>admin</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -35,15 +35,6 @@
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpkix-jdk18on</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-services</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 

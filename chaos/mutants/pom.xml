@@ -32,7 +32,7 @@
     <!-- Runs clusters of broken nodes. -->
     <dependency>
       <groupId>io.rialto</groupId>
-      <artifactId>launcher</artifactId>
+      <artifactId>distribution</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>

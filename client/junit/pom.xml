@@ -56,7 +56,7 @@
                 <property name="from" location="${project.basedir}/../../distribution/target"/>
                 <property name="to" location="${project.build.outputDirectory}/io/rialto/junit"/>
                 <copy file="${from}/rialto-${project.version}.tar.gz" tofile="${to}/programs.tar.gz"/>
-                <copy file="${from}/build" tofile="${to}/build"/>
+                <copy file="${from}/programs/build" tofile="${to}/build"/>
               </target>
             </configuration>
           </execution>

@@ -17,64 +17,41 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../raft-node/server/target/raft-node.jar</source>
-      <outputDirectory>programs</outputDirectory>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
-      <source>../quote-proxy/target/quote-proxy.jar</source>
-      <outputDirectory>programs</outputDirectory>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
-      <source>../chaos/launcher/target/rialto.jar</source>
-      <outputDirectory>programs</outputDirectory>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
       <source>../examples/bookstore/target/bookstore.jar</source>
       <outputDirectory>machines</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
-    <file>
-      <source>target/build</source>
-      <outputDirectory>programs</outputDirectory>
-      <fileMode>0644</fileMode>
-    </file>
-    <!-- Clusters of containers build their image with it. -->
-    <file>
-      <source>../Dockerfile</source>
-      <fileMode>0644</fileMode>
-    </file>
   </files>
   <fileSets>
-    <!-- Programs share most libraries; each names its own in its manifest. -->
     <fileSet>
-      <directory>../raft-node/server/target/lib</directory>
-      <outputDirectory>programs/lib</outputDirectory>
+      <directory>target/programs</directory>
+      <outputDirectory>programs</outputDirectory>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>../quote-proxy/target/lib</directory>
-      <outputDirectory>programs/lib</outputDirectory>
+      <directory>target/container-files</directory>
+      <outputDirectory/>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>../chaos/launcher/target/lib</directory>
-      <outputDirectory>programs/lib</outputDirectory>
+      <directory>scripts</directory>
+      <outputDirectory>scripts</outputDirectory>
+      <excludes>
+        <exclude>build.sh</exclude>
+      </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>../jvm</directory>
+      <directory>jvm</directory>
       <outputDirectory>jvm</outputDirectory>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>../docker</directory>
+      <directory>docker</directory>
       <outputDirectory>docker</outputDirectory>
       <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>
@@ -87,7 +64,7 @@
     </fileSet>
     <!-- Alerts and a dashboard for who has Prometheus. -->
     <fileSet>
-      <directory>../monitoring</directory>
+      <directory>monitoring</directory>
       <outputDirectory>monitoring</outputDirectory>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

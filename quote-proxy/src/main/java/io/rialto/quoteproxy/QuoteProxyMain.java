@@ -38,7 +38,7 @@ public final class QuoteProxyMain {
     System.exit(commandLine().execute(arguments));
   }
 
-  static CommandLine commandLine() {
+  public static CommandLine commandLine() {
     return new CommandLine(new QuoteProxyMain())
         .registerConverter(Endpoint.class, Endpoint::parse)
         .setCaseInsensitiveEnumValuesAllowed(true)

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 record BrokenPrograms(Path root) {
 
-  private static final String NODE = "raft-node/server/target";
+  private static final String NODE = "distribution/target/programs";
 
   /**
    * Lays them out beside a mutant's classes, unless they are there already.
@@ -32,7 +32,7 @@ record BrokenPrograms(Path root) {
     }
     Path target = Files.createDirectories(root.resolve(NODE));
     Files.createSymbolicLink(target.resolve("lib"), checkout.resolve(NODE).resolve("lib"));
-    for (String whole : List.of("quote-proxy", "jvm")) {
+    for (String whole : List.of(NODE + "/quote-proxy.jar", "distribution/jvm")) {
       Files.createSymbolicLink(root.resolve(whole), checkout.resolve(whole));
     }
     Path jar = target.resolve("raft-node.jar");

@@ -121,7 +121,7 @@ final class Checkout {
                 "-Drialto.root=" + programs,
                 "-cp",
                 classPath(broken == null ? builtClasses() : List.of(broken)),
-                "io.rialto.chaos.RialtoMain",
+                "io.rialto.launcher.RialtoMain",
                 "chaos",
                 "--json",
                 "--directory",

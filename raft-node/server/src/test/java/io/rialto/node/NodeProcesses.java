@@ -110,10 +110,10 @@ final class NodeProcesses implements AutoCloseable {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
                 "-XX:+UseSerialGC",
-                "@../../jvm/common.flags",
-                "@../../jvm/server.flags",
-                "@../../jvm/compilers.flags",
-                "-XX:CompilerDirectivesFile=../../jvm/compilers.json"));
+                "@../../distribution/jvm/common.flags",
+                "@../../distribution/jvm/server.flags",
+                "@../../distribution/jvm/compilers.flags",
+                "-XX:CompilerDirectivesFile=../../distribution/jvm/compilers.json"));
     command.addAll(classes);
     command.addAll(
         List.of(

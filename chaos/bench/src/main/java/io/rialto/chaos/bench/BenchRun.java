@@ -1,10 +1,10 @@
 package io.rialto.chaos.bench;
 
+import io.rialto.admin.cluster.ClusterPlan;
+import io.rialto.admin.cluster.NodeRuntime;
+import io.rialto.admin.cluster.ProcessCluster;
+import io.rialto.admin.cluster.Programs;
 import io.rialto.chaos.cluster.Cleanup;
-import io.rialto.chaos.cluster.ClusterPlan;
-import io.rialto.chaos.cluster.NodeRuntime;
-import io.rialto.chaos.cluster.ProcessCluster;
-import io.rialto.chaos.cluster.Programs;
 import io.rialto.chaos.terminal.ProgressScreen;
 import java.io.IOException;
 import java.nio.file.Files;

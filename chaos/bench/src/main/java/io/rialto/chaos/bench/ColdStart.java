@@ -1,6 +1,6 @@
 package io.rialto.chaos.bench;
 
-import io.rialto.chaos.cluster.ProcessCluster;
+import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.chaos.terminal.ProgressScreen;
 import java.io.IOException;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.rialto.chaos.bench;
 
+import io.rialto.admin.cluster.Folders;
 import io.rialto.chaos.cluster.EtcdCluster;
-import io.rialto.chaos.cluster.Folders;
 import io.rialto.chaos.terminal.ProgressScreen;
 import java.io.IOException;
 import java.nio.file.Files;

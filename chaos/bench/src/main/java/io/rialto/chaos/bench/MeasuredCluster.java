@@ -1,8 +1,8 @@
 package io.rialto.chaos.bench;
 
-import io.rialto.chaos.cluster.HashComparison;
-import io.rialto.chaos.cluster.NodeStatuses;
-import io.rialto.chaos.cluster.ProcessCluster;
+import io.rialto.admin.cluster.HashComparison;
+import io.rialto.admin.cluster.NodeStatuses;
+import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Role;
 import java.io.IOException;

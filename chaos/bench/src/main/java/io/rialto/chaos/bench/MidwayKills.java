@@ -1,8 +1,8 @@
 package io.rialto.chaos.bench;
 
-import io.rialto.chaos.cluster.ClusterException;
-import io.rialto.chaos.cluster.NodeStatuses;
-import io.rialto.chaos.cluster.ProcessCluster;
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.NodeStatuses;
+import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.chaos.terminal.ProgressScreen;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.rialto.chaos.bench;
 
-import io.rialto.chaos.cluster.Folders;
-import io.rialto.chaos.cluster.NodeRuntime;
+import io.rialto.admin.cluster.Folders;
+import io.rialto.admin.cluster.NodeRuntime;
+import io.rialto.admin.cluster.Programs;
 import io.rialto.chaos.cluster.NoopCluster;
 import io.rialto.chaos.cluster.NoopCluster.Replicated;
-import io.rialto.chaos.cluster.Programs;
 import io.rialto.chaos.terminal.ProgressScreen;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.log.LoggedOperation;

@@ -1,13 +1,13 @@
 package io.rialto.chaos.bench;
 
+import io.rialto.admin.cluster.ClusterPlan;
+import io.rialto.admin.cluster.ProcessCluster;
+import io.rialto.admin.cluster.Programs;
+import io.rialto.admin.cluster.QuoteProxies;
 import io.rialto.chaos.audit.Examination;
 import io.rialto.chaos.audit.FinalReading;
 import io.rialto.chaos.audit.QuoteNeeds;
 import io.rialto.chaos.audit.SentNumbers;
-import io.rialto.chaos.cluster.ClusterPlan;
-import io.rialto.chaos.cluster.ProcessCluster;
-import io.rialto.chaos.cluster.Programs;
-import io.rialto.chaos.cluster.QuoteProxies;
 import io.rialto.chaos.cluster.QuoteSource;
 import io.rialto.chaos.terminal.ProgressScreen;
 import io.rialto.client.sdk.RialtoClient;

@@ -1,8 +1,8 @@
 package io.rialto.chaos.bench;
 
-import io.rialto.chaos.cluster.ClusterAccess;
-import io.rialto.chaos.cluster.ProcessCluster;
-import io.rialto.chaos.cluster.Programs;
+import io.rialto.admin.cluster.ClusterAccess;
+import io.rialto.admin.cluster.ProcessCluster;
+import io.rialto.admin.cluster.Programs;
 import io.rialto.chaos.terminal.ProgressScreen;
 import io.rialto.client.sdk.ClientOptions;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.rialto.chaos.bench;
 
-import io.rialto.chaos.cluster.ProcessCluster;
-import io.rialto.chaos.cluster.Programs;
+import io.rialto.admin.cluster.ProcessCluster;
+import io.rialto.admin.cluster.Programs;
 import io.rialto.chaos.terminal.ProgressScreen;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.SnapshotFigures;

@@ -2,9 +2,9 @@ package io.rialto.chaos.experiments;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
+import io.rialto.admin.cluster.NodeStatuses;
+import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.chaos.cluster.GuardedServer;
-import io.rialto.chaos.cluster.NodeStatuses;
-import io.rialto.chaos.cluster.ProcessCluster;
 import io.rialto.chaos.experiments.Shopper.Request;
 import io.rialto.chaos.experiments.Shopper.Times;
 import io.rialto.client.cli.ClusterFile;

@@ -1,8 +1,8 @@
 package io.rialto.chaos.experiments;
 
+import io.rialto.admin.cluster.ClusterPlan;
+import io.rialto.admin.cluster.Programs;
 import io.rialto.chaos.bench.BenchRun;
-import io.rialto.chaos.cluster.ClusterPlan;
-import io.rialto.chaos.cluster.Programs;
 import io.rialto.chaos.terminal.ProgressScreen;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.rialto.chaos.experiments;
 
-import io.rialto.chaos.cluster.Programs;
+import io.rialto.admin.cluster.Programs;
 import io.rialto.chaos.terminal.ProgressScreen;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.rialto.chaos.experiments;
 
-import io.rialto.chaos.cluster.ProcessCluster;
+import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.chaos.cluster.QuoteSource;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.workloads.GeneratorOptions;

@@ -1,7 +1,7 @@
 package io.rialto.chaos.experiments;
 
-import io.rialto.chaos.cluster.NodeStatuses;
-import io.rialto.chaos.cluster.ProcessCluster;
+import io.rialto.admin.cluster.NodeStatuses;
+import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.proto.trading.CommandKind;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.rialto.chaos.experiments;
 
-import io.rialto.chaos.cluster.ClusterException;
-import io.rialto.chaos.cluster.NodeStatuses;
-import io.rialto.chaos.cluster.ProcessCluster;
-import io.rialto.chaos.cluster.QuoteProxies;
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.NodeStatuses;
+import io.rialto.admin.cluster.ProcessCluster;
+import io.rialto.admin.cluster.QuoteProxies;
 import io.rialto.chaos.cluster.QuoteSource;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.ServiceFigures;

@@ -1,6 +1,6 @@
 package io.rialto.chaos.experiments;
 
-import io.rialto.chaos.cluster.ProcessCluster;
+import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.trading.Command;

@@ -1,5 +1,8 @@
 package io.rialto.chaos.cluster;
 
+import io.rialto.admin.cluster.Cluster;
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.Folders;
 import io.rialto.client.cli.Reason;
 import java.io.Closeable;
 import java.io.IOException;

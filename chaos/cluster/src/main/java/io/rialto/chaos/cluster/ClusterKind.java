@@ -1,5 +1,8 @@
 package io.rialto.chaos.cluster;
 
+import io.rialto.admin.cluster.Cluster;
+import io.rialto.admin.cluster.ClusterPlan;
+import io.rialto.admin.cluster.Programs;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -30,8 +33,8 @@ public enum ClusterKind {
   public Cluster create(ClusterPlan plan, Programs programs, Consumer<String> progress)
       throws IOException {
     return switch (this) {
-      case PROCESSES -> ProcessCluster.createLinked(plan, programs, progress);
-      case NAMESPACES -> ProcessCluster.createInNamespaces(plan, programs, progress);
+      case PROCESSES -> LinkedSite.cluster(plan, programs, progress);
+      case NAMESPACES -> NamespaceSite.cluster(plan, programs, progress);
       case CONTAINERS -> ContainerCluster.create(plan, programs, progress);
     };
   }

@@ -1,6 +1,16 @@
 package io.rialto.chaos.cluster;
 
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
+import io.rialto.admin.cluster.Cluster;
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.ClusterLayout;
+import io.rialto.admin.cluster.ClusterLimits;
+import io.rialto.admin.cluster.ClusterPlan;
+import io.rialto.admin.cluster.JavaRuntime;
+import io.rialto.admin.cluster.MemberWait;
+import io.rialto.admin.cluster.NodeRuntime;
+import io.rialto.admin.cluster.ProcessCluster;
+import io.rialto.admin.cluster.Programs;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.cli.Reason;
 import java.io.IOException;
@@ -186,14 +196,8 @@ public final class ContainerCluster implements Cluster {
     return plan.directory().resolve(member + ".log");
   }
 
-  @Override
-  public Optional<Network> network() {
+  Optional<Network> network() {
     return filter.map(Function.identity());
-  }
-
-  @Override
-  public String networkRemedy() {
-    return PacketFilter.lacking().orElseGet(Cluster.super::networkRemedy);
   }
 
   @Override

@@ -10,6 +10,8 @@ import com.github.dockerjava.api.exception.NotModifiedException;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.HealthCheck;
 import com.github.dockerjava.api.model.HostConfig;
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.ClusterLimits;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -8,6 +8,9 @@ import com.github.dockerjava.api.exception.DockerClientException;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Image;
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.Installation;
+import io.rialto.admin.cluster.Programs;
 import io.rialto.client.cli.Reason;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -25,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -41,6 +45,7 @@ final class ContainerImage {
   private static final String LABEL = "io.rialto.image";
   private static final int DIGITS = 16;
   private static final int PROGRAM_MODE = 0100755;
+  private static final String DOCKERFILE = "Dockerfile";
   private static final String FROM = "FROM ";
 
   private final DockerClient client;
@@ -63,7 +68,8 @@ final class ContainerImage {
         return Optional.empty();
       }
       PullImageResultCallback pull = client.pullImageCmd(base).exec(new PullImageResultCallback());
-      boolean ended = pull.awaitCompletion(ClusterLimits.PULL_MAX.toSeconds(), TimeUnit.SECONDS);
+      boolean ended =
+          pull.awaitCompletion(ChaosClusterLimits.PULL_MAX.toSeconds(), TimeUnit.SECONDS);
       return ended && isThere(client, base) ? Optional.empty() : Optional.of(notHere(base));
     } catch (DockerException | DockerClientException e) {
       return Optional.of(notHere(ContainerEngine.say(e)));
@@ -82,7 +88,7 @@ final class ContainerImage {
   }
 
   private static String base(Programs programs) throws IOException {
-    return Files.readAllLines(programs.imageContext().get("Dockerfile")).stream()
+    return Files.readAllLines(programs.installation().root().resolve(DOCKERFILE)).stream()
         .filter(line -> line.startsWith(FROM))
         .map(line -> line.substring(FROM.length()).strip())
         .findFirst()
@@ -91,7 +97,7 @@ final class ContainerImage {
 
   /** The image's name; it is made if it is not there. */
   String of(Programs programs) throws ClusterException {
-    Map<String, Path> context = programs.imageContext();
+    Map<String, Path> context = context(programs.installation());
     String name = REPOSITORY + ":" + fingerprint(context);
     if (!isThere(client, name)) {
       progress.accept("making the image " + name);
@@ -99,6 +105,19 @@ final class ContainerImage {
       deleteOld(name);
     }
     return name;
+  }
+
+  /** What the image is made of, by its name in the build context. */
+  private static Map<String, Path> context(Installation installation) {
+    Path root = installation.root();
+    Map<String, Path> context = new TreeMap<>();
+    Stream.of(
+            root.resolve(DOCKERFILE),
+            installation.programs(),
+            installation.file("docker"),
+            installation.file("jvm"))
+        .forEach(part -> context.put(root.relativize(part).toString(), part));
+    return context;
   }
 
   private static boolean isThere(DockerClient client, String name) {
@@ -121,7 +140,7 @@ final class ContainerImage {
             .withTags(Set.of(name))
             .withLabels(Map.of(LABEL, "chaos"))
             .exec(new BuildImageResultCallback())
-            .awaitImageId(ClusterLimits.PULL_MAX.toSeconds(), TimeUnit.SECONDS);
+            .awaitImageId(ChaosClusterLimits.PULL_MAX.toSeconds(), TimeUnit.SECONDS);
       }
     } catch (DockerException | DockerClientException | IOException e) {
       throw new ClusterException(
@@ -160,7 +179,7 @@ final class ContainerImage {
 
   /** Others may be at work with newer ones. */
   private void deleteOld(String name) {
-    long oldest = Instant.now().minus(ClusterLimits.IMAGE_AGE_MAX).getEpochSecond();
+    long oldest = Instant.now().minus(ChaosClusterLimits.IMAGE_AGE_MAX).getEpochSecond();
     for (Image image : client.listImagesCmd().withLabelFilter(LABEL + "=chaos").exec()) {
       List<String> tags =
           Optional.ofNullable(image.getRepoTags()).map(Arrays::asList).orElse(List.of());

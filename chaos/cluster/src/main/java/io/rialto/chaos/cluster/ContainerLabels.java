@@ -1,5 +1,7 @@
 package io.rialto.chaos.cluster;
 
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.ProcessMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package io.rialto.chaos.cluster;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Frame;
+import io.rialto.admin.cluster.ClusterException;
 import io.rialto.client.cli.Reason;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -66,7 +67,7 @@ final class ContainerLog implements AutoCloseable {
   @Override
   public void close() throws ClusterException {
     try (follower) {
-      follower.awaitCompletion(ClusterLimits.NETWORK_ORDER_MAX.toSeconds(), TimeUnit.SECONDS);
+      follower.awaitCompletion(ChaosClusterLimits.NETWORK_ORDER_MAX.toSeconds(), TimeUnit.SECONDS);
     } catch (IOException e) {
       throw new ClusterException("could not write a container's log: " + Reason.of(e), e);
     } catch (InterruptedException e) {

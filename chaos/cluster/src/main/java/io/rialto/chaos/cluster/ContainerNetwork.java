@@ -4,6 +4,7 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Network.Ipam;
+import io.rialto.admin.cluster.ClusterException;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -33,7 +34,7 @@ final class ContainerNetwork implements AutoCloseable {
    */
   static ContainerNetwork create(ContainerEngine engine, String name) throws ClusterException {
     DockerException taken = null;
-    for (int attempt = 0; attempt < ClusterLimits.SUBNET_ATTEMPTS_MAX; attempt++) {
+    for (int attempt = 0; attempt < ChaosClusterLimits.SUBNET_ATTEMPTS_MAX; attempt++) {
       try {
         String subnet = freeSubnet(engine, name);
         String id = make(engine, name, new Ipam().withConfig(new Ipam.Config().withSubnet(subnet)));

@@ -1,5 +1,10 @@
 package io.rialto.chaos.cluster;
 
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.Guardian;
+import io.rialto.admin.cluster.Launch;
+import io.rialto.admin.cluster.LogTail;
+import io.rialto.admin.cluster.ProcessMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.rialto.chaos.cluster;
 
+
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
@@ -66,10 +67,10 @@ final class LinkRule {
     }
     long stall = RETRANSMISSION_NANOS;
     long wait = RETRANSMISSION_NANOS;
-    while (random.nextDouble() < traffic.loss() && stall < ClusterLimits.DELAY_MAX.toNanos()) {
+    while (random.nextDouble() < traffic.loss() && stall < ChaosClusterLimits.DELAY_MAX.toNanos()) {
       wait *= 2;
       stall += wait;
     }
-    return Math.min(stall, ClusterLimits.DELAY_MAX.toNanos());
+    return Math.min(stall, ChaosClusterLimits.DELAY_MAX.toNanos());
   }
 }

@@ -1,5 +1,6 @@
 package io.rialto.chaos.cluster;
 
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -71,7 +72,7 @@ final class LinkStream {
 
   /** Whether the source is to be read: not while as much is under way as may be. */
   boolean wantsBytes() {
-    return !sourceEnded && bytesUnderWay < ClusterLimits.LINK_BYTES_UNDER_WAY_MAX;
+    return !sourceEnded && bytesUnderWay < ChaosClusterLimits.LINK_BYTES_UNDER_WAY_MAX;
   }
 
   /** Connects the sink to its address, once the way lets it. */

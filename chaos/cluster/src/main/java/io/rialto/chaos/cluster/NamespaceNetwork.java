@@ -2,6 +2,8 @@ package io.rialto.chaos.cluster;
 
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.LogTail;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -56,7 +58,7 @@ final class NamespaceNetwork implements Network, AutoCloseable {
     this.log = log;
     this.orders = program.outputWriter(StandardCharsets.US_ASCII);
     this.answers = program.inputReader(StandardCharsets.US_ASCII);
-    String said = answer(ClusterLimits.NETWORK_BUILD_MAX);
+    String said = answer(ChaosClusterLimits.NETWORK_BUILD_MAX);
     try {
       this.layout = new ObjectMapper().readValue(said, Layout.class);
     } catch (JacksonException e) {
@@ -131,7 +133,7 @@ final class NamespaceNetwork implements Network, AutoCloseable {
     } catch (IOException e) {
       throw new ClusterException("the network of namespaces is gone" + LogTail.of(log), e);
     }
-    String said = answer(ClusterLimits.NETWORK_ORDER_MAX);
+    String said = answer(ChaosClusterLimits.NETWORK_ORDER_MAX);
     if (!said.equals("ok")) {
       throw new IllegalArgumentException(said);
     }
@@ -169,7 +171,8 @@ final class NamespaceNetwork implements Network, AutoCloseable {
   public synchronized void close() throws ClusterException {
     try {
       orders.close();
-      if (!program.waitFor(ClusterLimits.NETWORK_BUILD_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!program.waitFor(
+          ChaosClusterLimits.NETWORK_BUILD_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
         throw new ClusterException("the network of namespaces does not end; its log is " + log);
       }
       if (program.exitValue() != 0) {

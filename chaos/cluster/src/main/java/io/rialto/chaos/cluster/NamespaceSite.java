@@ -1,12 +1,17 @@
 package io.rialto.chaos.cluster;
 
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.ClusterLayout;
+import io.rialto.admin.cluster.ClusterPlan;
+import io.rialto.admin.cluster.ProcessCluster;
+import io.rialto.admin.cluster.Programs;
 import io.rialto.client.cli.ClusterFile;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Each node in a network namespace of its own; quote proxy and source in this machine's. */
-final class NamespaceSite implements Site {
+public final class NamespaceSite implements NetworkSite {
 
   private static final String NAMESPACES = "/run/netns/";
 
@@ -18,7 +23,16 @@ final class NamespaceSite implements Site {
     this.file = ClusterLayout.of(plan, this::address);
   }
 
-  static NamespaceSite open(ClusterPlan plan) throws IOException {
+  /** Lays out a new cluster at such a site. Needs what {@link ClusterKind#lacking} tells. */
+  public static ProcessCluster cluster(
+      ClusterPlan plan, Programs programs, Consumer<String> progress) throws IOException {
+    plan.refuseForeignData();
+    plan.requireGuarded();
+    NamespaceSite site = open(plan);
+    return ProcessCluster.create(plan, site.file, site, programs, progress);
+  }
+
+  private static NamespaceSite open(ClusterPlan plan) throws IOException {
     NamespaceNetwork network = NamespaceNetwork.open(ClusterLayout.nodes(plan), plan.directory());
     try {
       return new NamespaceSite(network, plan);
@@ -26,11 +40,6 @@ final class NamespaceSite implements Site {
       network.close();
       throw failure;
     }
-  }
-
-  /** The cluster, laid out in this network. */
-  ClusterFile file() {
-    return file;
   }
 
   private String address(String member) {
@@ -63,8 +72,8 @@ final class NamespaceSite implements Site {
   }
 
   @Override
-  public Optional<Network> network() {
-    return Optional.of(network);
+  public Network network() {
+    return network;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.rialto.chaos.cluster;
 
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ final class NamespaceSupport {
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.DISCARD)
               .start();
-      if (process.waitFor(ClusterLimits.NETWORK_ORDER_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (process.waitFor(ChaosClusterLimits.NETWORK_ORDER_MAX.toMillis(), TimeUnit.MILLISECONDS)) {
         return process.exitValue() == 0;
       }
       process.destroyForcibly();

@@ -1,5 +1,9 @@
 package io.rialto.chaos.cluster;
 
+import io.rialto.admin.cluster.Cluster;
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.ProcessCluster;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -8,6 +12,24 @@ import java.util.Set;
  * Safe for use by several threads; when a method returns, what it did holds.
  */
 public interface Network {
+
+  /** The network of a cluster; empty if faults cannot be injected into it. */
+  static Optional<Network> of(Cluster cluster) {
+    if (cluster instanceof ContainerCluster containers) {
+      return containers.network();
+    }
+    return cluster instanceof ProcessCluster processes
+            && processes.site() instanceof NetworkSite site
+        ? Optional.of(site.network())
+        : Optional.empty();
+  }
+
+  /** How to get a network with more effects than that of this cluster. */
+  static String remedy(Cluster cluster) {
+    Optional<String> lacking =
+        cluster instanceof ContainerCluster ? PacketFilter.lacking() : Optional.empty();
+    return lacking.orElse("choose a cluster in namespaces: its network can do all");
+  }
 
   /** What this network can do to a way. */
   Set<Effect> effects();

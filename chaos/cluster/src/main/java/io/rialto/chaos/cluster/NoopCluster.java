@@ -1,5 +1,12 @@
 package io.rialto.chaos.cluster;
 
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.Guardian;
+import io.rialto.admin.cluster.Launch;
+import io.rialto.admin.cluster.NodeRuntime;
+import io.rialto.admin.cluster.Ports;
+import io.rialto.admin.cluster.ProcessMark;
+import io.rialto.admin.cluster.Programs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.rialto.chaos.cluster;
 
+import io.rialto.admin.cluster.ClusterException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -132,7 +133,7 @@ final class PacketFilter implements Network {
         input.write(rules.getBytes(StandardCharsets.US_ASCII));
       }
       String said = new String(restore.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      if (!restore.waitFor(ClusterLimits.NETWORK_ORDER_MAX.toSeconds(), TimeUnit.SECONDS)
+      if (!restore.waitFor(ChaosClusterLimits.NETWORK_ORDER_MAX.toSeconds(), TimeUnit.SECONDS)
           || restore.exitValue() != 0) {
         restore.destroyForcibly();
         throw new ClusterException(String.join(" ", command) + ": " + said.strip());

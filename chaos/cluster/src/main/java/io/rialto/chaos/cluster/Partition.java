@@ -1,5 +1,6 @@
 package io.rialto.chaos.cluster;
 
+import io.rialto.admin.cluster.ClusterException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

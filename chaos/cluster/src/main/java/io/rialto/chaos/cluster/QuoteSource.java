@@ -1,5 +1,7 @@
 package io.rialto.chaos.cluster;
 
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.ClusterLimits;
 import io.rialto.client.cli.ClusterFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,5 +1,8 @@
 package io.rialto.chaos.cluster;
 
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.Ports;
+import io.rialto.admin.cluster.Programs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -42,7 +45,7 @@ final class TcpLinks implements Network, AutoCloseable {
   private final Map<Way, LinkRule> rules = new HashMap<>();
   private final Map<Way, String> endpoints = new HashMap<>();
   private final Set<LinkConnection> connections = new HashSet<>();
-  private final ByteBuffer buffer = ByteBuffer.allocateDirect(ClusterLimits.LINK_READ_BYTES);
+  private final ByteBuffer buffer = ByteBuffer.allocateDirect(ChaosClusterLimits.LINK_READ_BYTES);
   private final Queue<Runnable> orders = new ConcurrentLinkedQueue<>();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile boolean closing;
@@ -129,7 +132,7 @@ final class TcpLinks implements Network, AutoCloseable {
     selector.wakeup();
     try {
       CompletableFuture.anyOf(done, ended)
-          .get(ClusterLimits.NETWORK_ORDER_MAX.toMillis(), TimeUnit.MILLISECONDS);
+          .get(ChaosClusterLimits.NETWORK_ORDER_MAX.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       throw new ClusterException("the links between the nodes have failed", e.getCause());
     } catch (TimeoutException e) {
@@ -199,7 +202,7 @@ final class TcpLinks implements Network, AutoCloseable {
     if (caller == null) {
       return;
     }
-    if (connections.size() >= ClusterLimits.LINK_CONNECTIONS_MAX) {
+    if (connections.size() >= ChaosClusterLimits.LINK_CONNECTIONS_MAX) {
       caller.close();
       return;
     }
@@ -240,7 +243,7 @@ final class TcpLinks implements Network, AutoCloseable {
     closing = true;
     selector.wakeup();
     try {
-      ended.get(ClusterLimits.NETWORK_ORDER_MAX.toMillis(), TimeUnit.MILLISECONDS);
+      ended.get(ChaosClusterLimits.NETWORK_ORDER_MAX.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
       throw new ClusterException("the links between the nodes did not end well", e);
     } catch (InterruptedException e) {

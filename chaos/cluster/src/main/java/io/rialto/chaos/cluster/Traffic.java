@@ -1,5 +1,6 @@
 package io.rialto.chaos.cluster;
 
+
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
@@ -62,9 +63,9 @@ public record Traffic(Duration delay, Duration jitter, double loss, double dupli
   }
 
   private static void requireDuration(String name, Duration value) {
-    if (value.isNegative() || value.compareTo(ClusterLimits.DELAY_MAX) > 0) {
+    if (value.isNegative() || value.compareTo(ChaosClusterLimits.DELAY_MAX) > 0) {
       throw new IllegalArgumentException(
-          name + " is 0 to " + ClusterLimits.DELAY_MAX.toSeconds() + " s, not " + value);
+          name + " is 0 to " + ChaosClusterLimits.DELAY_MAX.toSeconds() + " s, not " + value);
     }
   }
 

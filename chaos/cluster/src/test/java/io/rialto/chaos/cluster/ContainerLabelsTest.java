@@ -3,6 +3,7 @@ package io.rialto.chaos.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rialto.admin.cluster.ClusterException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

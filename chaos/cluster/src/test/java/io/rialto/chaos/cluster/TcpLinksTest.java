@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.Ports;
+import io.rialto.admin.cluster.Programs;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -165,7 +168,7 @@ class TcpLinksTest {
 
   @Test
   void healingHandsOverAtOnceWhatADelayHeldBack() throws IOException {
-    links.shape("n1", "n2", Traffic.delayed(ClusterLimits.DELAY_MAX, Duration.ZERO));
+    links.shape("n1", "n2", Traffic.delayed(ChaosClusterLimits.DELAY_MAX, Duration.ZERO));
     long started = System.nanoTime();
     send(caller, 9);
     assertSilent(called);
@@ -173,7 +176,8 @@ class TcpLinksTest {
     links.heal();
 
     assertThat(receive(called)).isEqualTo(9);
-    assertThat(Duration.ofNanos(System.nanoTime() - started)).isLessThan(ClusterLimits.DELAY_MAX);
+    assertThat(Duration.ofNanos(System.nanoTime() - started))
+        .isLessThan(ChaosClusterLimits.DELAY_MAX);
   }
 
   @Test

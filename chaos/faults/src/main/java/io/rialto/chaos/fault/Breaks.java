@@ -1,6 +1,7 @@
 package io.rialto.chaos.fault;
 
-import io.rialto.chaos.cluster.Cluster;
+
+import io.rialto.admin.cluster.Cluster;
 import io.rialto.chaos.cluster.Network;
 import io.rialto.chaos.cluster.Partition;
 import io.rialto.chaos.cluster.Traffic;
@@ -75,8 +76,7 @@ final class Breaks {
   }
 
   private Network network() {
-    return cluster
-        .network()
+    return Network.of(cluster)
         .orElseThrow(() -> new IllegalStateException("the cluster has no network to hurt"));
   }
 

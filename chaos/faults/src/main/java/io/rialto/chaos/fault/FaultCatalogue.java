@@ -1,6 +1,7 @@
 package io.rialto.chaos.fault;
 
-import io.rialto.chaos.cluster.Cluster;
+
+import io.rialto.admin.cluster.Cluster;
 import io.rialto.chaos.cluster.Effect;
 import io.rialto.chaos.cluster.Network;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ public final class FaultCatalogue {
     lacking.putAll(preparation.lacking());
     for (FaultKind kind : FaultKind.values()) {
       if (!networkCan(kind)) {
-        lacking.put(kind, cluster.networkRemedy());
+        lacking.put(kind, Network.remedy(cluster));
       } else if (!isFelt(kind)) {
         lacking.put(kind, "only trading asks for prices");
       }
@@ -56,7 +57,7 @@ public final class FaultCatalogue {
   }
 
   private boolean networkCan(FaultKind kind) {
-    Set<Effect> effects = cluster.network().map(Network::effects).orElse(Set.of());
+    Set<Effect> effects = Network.of(cluster).map(Network::effects).orElse(Set.of());
     return kind.effect().map(effects::contains).orElse(true);
   }
 

@@ -1,8 +1,8 @@
 package io.rialto.chaos.fault;
 
-import io.rialto.chaos.cluster.Cluster;
-import io.rialto.chaos.cluster.ClusterException;
-import io.rialto.chaos.cluster.NodeStatuses;
+import io.rialto.admin.cluster.Cluster;
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.NodeStatuses;
 import io.rialto.proto.cluster.NodeStatus;
 import java.io.IOException;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.rialto.chaos.fault;
 
-import io.rialto.chaos.cluster.ClusterException;
+import io.rialto.admin.cluster.ClusterException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.rialto.chaos.fault;
 
-import io.rialto.chaos.cluster.Cluster;
-import io.rialto.chaos.cluster.ClusterException;
-import io.rialto.chaos.cluster.Folders;
-import io.rialto.chaos.cluster.NodeStatuses;
+import io.rialto.admin.cluster.Cluster;
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.Folders;
+import io.rialto.admin.cluster.NodeStatuses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.rialto.chaos.fault;
 
-import io.rialto.chaos.cluster.Cluster;
-import io.rialto.chaos.cluster.ClusterException;
-import io.rialto.chaos.cluster.NodeStatuses;
-import io.rialto.chaos.cluster.ProcessCluster;
+import io.rialto.admin.cluster.Cluster;
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.NodeStatuses;
+import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.client.cli.ClusterFile;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,8 +1,8 @@
 package io.rialto.chaos.fault;
 
-import io.rialto.chaos.cluster.Cluster;
-import io.rialto.chaos.cluster.ClusterException;
-import io.rialto.chaos.cluster.NodeOrders;
+import io.rialto.admin.cluster.Cluster;
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.NodeOrders;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;

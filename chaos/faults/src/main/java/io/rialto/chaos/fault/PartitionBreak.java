@@ -1,6 +1,6 @@
 package io.rialto.chaos.fault;
 
-import io.rialto.chaos.cluster.Cluster;
+import io.rialto.admin.cluster.Cluster;
 import io.rialto.chaos.cluster.Network;
 import io.rialto.chaos.cluster.Partition;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.rialto.chaos.fault;
 
-import io.rialto.chaos.cluster.Cluster;
+import io.rialto.admin.cluster.Cluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

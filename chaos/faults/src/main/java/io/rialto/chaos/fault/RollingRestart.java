@@ -1,7 +1,7 @@
 package io.rialto.chaos.fault;
 
-import io.rialto.chaos.cluster.Cluster;
-import io.rialto.chaos.cluster.ClusterException;
+import io.rialto.admin.cluster.Cluster;
+import io.rialto.admin.cluster.ClusterException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

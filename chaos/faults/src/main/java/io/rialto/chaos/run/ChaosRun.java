@@ -1,13 +1,13 @@
 package io.rialto.chaos.run;
 
+import io.rialto.admin.cluster.Cluster;
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.ClusterPlan;
+import io.rialto.admin.cluster.Folders;
+import io.rialto.admin.cluster.NodeRuntime;
+import io.rialto.admin.cluster.Programs;
 import io.rialto.chaos.check.Judgement;
 import io.rialto.chaos.cluster.Cleanup;
-import io.rialto.chaos.cluster.Cluster;
-import io.rialto.chaos.cluster.ClusterException;
-import io.rialto.chaos.cluster.ClusterPlan;
-import io.rialto.chaos.cluster.Folders;
-import io.rialto.chaos.cluster.NodeRuntime;
-import io.rialto.chaos.cluster.Programs;
 import io.rialto.chaos.fault.FaultCatalogue;
 import io.rialto.chaos.fault.FaultKind;
 import io.rialto.chaos.fault.Offer;

@@ -1,6 +1,6 @@
 package io.rialto.chaos.run;
 
-import io.rialto.chaos.cluster.ClusterAccess;
+import io.rialto.admin.cluster.ClusterAccess;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.cli.LogInFile;
 import io.rialto.client.sdk.AccessClient;

@@ -1,6 +1,6 @@
 package io.rialto.chaos.run;
 
-import io.rialto.chaos.cluster.Cluster;
+import io.rialto.admin.cluster.Cluster;
 import io.rialto.chaos.history.HistoryRecord;
 import io.rialto.chaos.history.HistoryWriter;
 import io.rialto.chaos.history.RecordingClient;

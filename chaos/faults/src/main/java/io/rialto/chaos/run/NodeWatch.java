@@ -1,8 +1,8 @@
 package io.rialto.chaos.run;
 
-import io.rialto.chaos.cluster.Cluster;
-import io.rialto.chaos.cluster.ClusterException;
-import io.rialto.chaos.cluster.LogTail;
+import io.rialto.admin.cluster.Cluster;
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.LogTail;
 import io.rialto.chaos.history.HistoryRecord;
 import io.rialto.chaos.history.HistoryWriter;
 import io.rialto.client.cli.ClusterFile;

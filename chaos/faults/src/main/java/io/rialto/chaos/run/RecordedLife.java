@@ -1,7 +1,7 @@
 package io.rialto.chaos.run;
 
+import io.rialto.admin.cluster.Cluster;
 import io.rialto.chaos.check.HistoryCheck;
-import io.rialto.chaos.cluster.Cluster;
 import io.rialto.chaos.fault.FaultCatalogue;
 import io.rialto.chaos.fault.Offer;
 import io.rialto.chaos.history.HistoryRecord;

@@ -1,6 +1,6 @@
 package io.rialto.chaos.run;
 
-import io.rialto.chaos.cluster.Cluster;
+import io.rialto.admin.cluster.Cluster;
 import io.rialto.chaos.fault.Fault;
 import io.rialto.chaos.fault.FaultKind;
 import io.rialto.chaos.fault.Target;

@@ -3,7 +3,7 @@ package io.rialto.chaos.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.rialto.chaos.cluster.ClusterException;
+import io.rialto.admin.cluster.ClusterException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

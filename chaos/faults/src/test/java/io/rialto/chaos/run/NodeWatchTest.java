@@ -3,7 +3,7 @@ package io.rialto.chaos.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rialto.chaos.cluster.Cluster;
+import io.rialto.admin.cluster.Cluster;
 import io.rialto.chaos.history.HistoryWriter;
 import io.rialto.client.cli.ClusterFile;
 import java.io.IOException;

@@ -22,7 +22,7 @@ class ContainerHealthTest {
   private static final String NODE = "/opt/rialto/programs/raft-node.jar";
   private static final String PROXY = "/opt/rialto/programs/quote-proxy.jar";
 
-  private static final String CONSOLE = "/opt/rialto/programs/rialto.jar";
+  private static final String CONSOLE = "/opt/rialto/programs/console.jar";
 
   @TempDir Path processes;
 
@@ -33,7 +33,9 @@ class ContainerHealthTest {
 
   private boolean healthy() throws IOException, InterruptedException {
     Process check =
-        new ProcessBuilder("bash", "../../docker/health", processes.toString()).inheritIO().start();
+        new ProcessBuilder("bash", "../../distribution/docker/health", processes.toString())
+            .inheritIO()
+            .start();
     assertThat(check.waitFor(60, TimeUnit.SECONDS)).isTrue();
     return check.exitValue() == 0;
   }

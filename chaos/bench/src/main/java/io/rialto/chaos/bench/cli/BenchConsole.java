@@ -1,8 +1,8 @@
 package io.rialto.chaos.bench.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.rialto.chaos.cluster.Programs;
-import io.rialto.chaos.terminal.ExitCodes;
+import io.rialto.admin.ExitCodes;
+import io.rialto.admin.cluster.Programs;
 import io.rialto.chaos.terminal.ProgressScreen;
 import io.rialto.chaos.terminal.ProgressView;
 import io.rialto.client.cli.Checkout;

@@ -1,11 +1,11 @@
 package io.rialto.chaos.bench.cli;
 
+import io.rialto.admin.cluster.cli.QuotePolicy;
+import io.rialto.admin.cluster.cli.SimulatorOptions;
 import io.rialto.chaos.bench.QuotesBench;
 import io.rialto.chaos.bench.QuotesOutcome;
 import io.rialto.chaos.bench.QuotesPlan;
 import io.rialto.chaos.bench.QuotesText;
-import io.rialto.chaos.cluster.cli.QuotePolicy;
-import io.rialto.chaos.cluster.cli.SimulatorOptions;
 import io.rialto.proto.quotes.SpeedPolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;

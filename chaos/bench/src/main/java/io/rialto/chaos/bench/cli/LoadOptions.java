@@ -1,6 +1,8 @@
 package io.rialto.chaos.bench.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.NodeRuntime;
 import io.rialto.chaos.bench.EtcdPeer;
 import io.rialto.chaos.bench.LoadBench;
 import io.rialto.chaos.bench.LoadOutcome;
@@ -9,9 +11,7 @@ import io.rialto.chaos.bench.LoadText;
 import io.rialto.chaos.bench.NoopCeiling;
 import io.rialto.chaos.bench.SecurePeer;
 import io.rialto.chaos.bench.Upheaval;
-import io.rialto.chaos.cluster.ClusterException;
 import io.rialto.chaos.cluster.EtcdCluster;
-import io.rialto.chaos.cluster.NodeRuntime;
 import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Command;

@@ -2,8 +2,8 @@ package io.rialto.chaos.bench.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.admin.ExitCodes;
 import io.rialto.chaos.experiments.Experiment;
-import io.rialto.chaos.terminal.ExitCodes;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Set;

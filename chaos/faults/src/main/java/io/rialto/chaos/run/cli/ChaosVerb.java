@@ -1,9 +1,10 @@
 package io.rialto.chaos.run.cli;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rialto.admin.ExitCodes;
+import io.rialto.admin.cluster.Programs;
 import io.rialto.chaos.check.Judgement;
 import io.rialto.chaos.cluster.ClusterKind;
-import io.rialto.chaos.cluster.Programs;
 import io.rialto.chaos.report.ReportJson;
 import io.rialto.chaos.report.ReportPage;
 import io.rialto.chaos.report.RunReport;
@@ -11,7 +12,6 @@ import io.rialto.chaos.report.RunText;
 import io.rialto.chaos.run.ChaosPlan;
 import io.rialto.chaos.run.ChaosRun;
 import io.rialto.chaos.run.Scenario;
-import io.rialto.chaos.terminal.ExitCodes;
 import io.rialto.client.cli.Checkout;
 import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.cli.OutputFile;

@@ -1,2 +1,0 @@
-/** The verbs that take backups and restore them; the node's own program does the work. */
-package io.rialto.chaos.backup;

@@ -1,2 +1,0 @@
-/** {@code cluster} and its parts: options into calls, results into lines or JSON. */
-package io.rialto.chaos.cluster.cli;

@@ -1,0 +1,158 @@
+package io.rialto.chaos.prove;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.admin.ExitCodes;
+import io.rialto.chaos.audit.Claim;
+import io.rialto.chaos.terminal.ProgressView;
+import io.rialto.client.cli.Checkout;
+import io.rialto.client.cli.ClusterPlace;
+import io.rialto.client.cli.Reason;
+import io.rialto.client.cli.Terminal;
+import io.rialto.client.sdk.RialtoClient;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code prove}. */
+@Command(
+    name = "prove",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = {
+      "Sends commands of many users to the cluster that is up, while you break it: kill nodes, pause"
+          + " them, hand leadership over. Then it looks for each command in the audit log, and says"
+          + " whether any was lost or done twice.",
+      "On a closed cluster it wants an administrator's log-in."
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:nothing was lost, and nothing done twice",
+      "1:something was, or not all was answered",
+      "2:bad options, or no cluster",
+      "3:it could not be carried through, so there is no verdict"
+    })
+public final class ProveVerb implements Callable<Integer> {
+
+  private static final Path WORKLOAD = Path.of("workloads", "files", "demo.txt");
+
+  /** As many as that file has. */
+  private static final int COMMANDS_MAX = 9_999;
+
+  @Spec private CommandSpec spec;
+
+  @Option(
+      names = "--commands",
+      paramLabel = "N",
+      defaultValue = "6000",
+      description = "How many; up to 9999 (default: ${DEFAULT-VALUE}).")
+  private int commands;
+
+  @Option(
+      names = "--rate",
+      paramLabel = "N",
+      defaultValue = "200",
+      description = "How many a second (default: ${DEFAULT-VALUE}).")
+  private double rate;
+
+  @Option(
+      names = "--json",
+      description = "Print one JSON object a line: how it stands, and at last what came of it.")
+  private boolean json;
+
+  @ArgGroup(exclusive = true)
+  private ClusterPlace place = new ClusterPlace();
+
+  @Override
+  public Integer call() throws InterruptedException {
+    if (commands < 1 || commands > COMMANDS_MAX || !(rate > 0)) {
+      throw new ParameterException(
+          spec.commandLine(), "--commands must be 1 to " + COMMANDS_MAX + ", and --rate above 0");
+    }
+    PrintWriter out = spec.commandLine().getOut();
+    ProgressView view =
+        ProgressView.ofCommands(
+            System.err,
+            Terminal.isStandardError(),
+            Charset.defaultCharset().name().startsWith("UTF"));
+    Silence silence = new Silence(state -> show(state, view, out));
+    try (RialtoClient client = RialtoClient.connect(place.options(null))) {
+      view.workloadStarts("sending " + commands + " commands: break what you like", commands);
+      Path workload = Checkout.root().resolve(WORKLOAD);
+      List<Claim> claims =
+          new Proof(client, place.endpoints(), silence).run(workload, commands, rate);
+      view.workloadEnds();
+      conclude(silence.state(), claims, out);
+      return claims.stream().allMatch(Claim::holds) ? ExitCodes.DONE : ExitCodes.FAILED;
+    } catch (IOException failure) {
+      view.workloadEnds();
+      if (json) {
+        print(object(silence.state()).put("isOver", true).put("fault", Reason.of(failure)), out);
+      }
+      spec.commandLine().getErr().println("prove: " + Reason.of(failure));
+      return ExitCodes.NO_VERDICT;
+    }
+  }
+
+  private void show(Silence.State state, ProgressView view, PrintWriter out) {
+    if (json) {
+      print(object(state), out);
+    } else {
+      view.workloadProgress(state.answered());
+    }
+  }
+
+  private static void print(ObjectNode object, PrintWriter out) {
+    out.println(object);
+    out.flush();
+  }
+
+  private ObjectNode object(Silence.State state) {
+    ObjectNode object = JsonNodeFactory.instance.objectNode();
+    object.put("sent", commands);
+    object.put("answered", state.answered());
+    object.put("underWay", state.underWay());
+    object.put("silenceMillis", state.silenceMillis());
+    object.put("underWayThen", state.underWayThen());
+    object.put("isOver", false);
+    object.putArray("claims");
+    return object;
+  }
+
+  private void conclude(Silence.State state, List<Claim> claims, PrintWriter out) {
+    if (json) {
+      ObjectNode object = object(state).put("isOver", true);
+      ArrayNode array = object.putArray("claims");
+      claims.forEach(
+          claim ->
+              array
+                  .addObject()
+                  .put("holds", claim.holds())
+                  .put("claim", claim.claim())
+                  .put("detail", claim.detail()));
+      print(object, out);
+      return;
+    }
+    out.println(
+        "For at most "
+            + state.silenceMillis()
+            + " ms nobody was answered; "
+            + state.underWayThen()
+            + " commands were under way then.");
+    for (Claim claim : claims) {
+      out.println(
+          (claim.holds() ? "yes  " : "NO   ") + claim.claim() + " (" + claim.detail() + ")");
+    }
+    out.flush();
+  }
+}

@@ -1,0 +1,205 @@
+package io.rialto.chaos;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.Cookie;
+import io.rialto.admin.certificates.CertificateMaker;
+import io.rialto.client.browser.Chromium;
+import io.rialto.client.cli.ClusterFile;
+import io.rialto.client.console.ConsoleServer;
+import io.rialto.client.console.ops.ConsoleOptions;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The page of a cluster in which nobody acts without a log-in, and by TLS. */
+@Tag("full")
+class SecureConsoleIT {
+
+  private static final double PATIENCE_MILLIS = 60_000;
+  private static final String PASSWORD = "a long enough one";
+
+  private static Chromium chromium;
+  private static LinkedCheckout checkout;
+  private static String rootPassword;
+  private static ConsoleServer server;
+
+  @BeforeAll
+  static void start() throws IOException, InterruptedException {
+    chromium = Chromium.start();
+    PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MILLIS);
+    checkout = LinkedCheckout.make();
+    checkout.ok("rialto", "cluster", "up", "--secure", "--no-console");
+    rootPassword = checkout.read("cluster/root-password").strip();
+    Path password = checkout.write("password", rootPassword);
+    checkout.ok("rialto", "login", "root", "--password-file", password.toString());
+    checkout.ok("rialto", "access", "sign-up", "on");
+    Path certificate = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "console-");
+    CertificateMaker.makeForConsole(certificate, List.of("127.0.0.1"));
+    ClusterFile cluster = ClusterFile.load(checkout.path("cluster"));
+    ConsoleOptions options =
+        new ConsoleOptions(
+            new InetSocketAddress("127.0.0.1", 0),
+            certificate,
+            false,
+            List.of(),
+            "production",
+            null,
+            certificate.resolve("machine-keys"));
+    server = new ConsoleServer(cluster.clientOptions(), options);
+  }
+
+  @AfterAll
+  static void stop() throws IOException, InterruptedException {
+    if (server != null) {
+      server.close();
+    }
+    if (checkout != null) {
+      checkout.ok("rialto", "cluster", "down");
+    }
+    if (chromium != null) {
+      chromium.close();
+    }
+  }
+
+  private static BrowserContext visitor() {
+    BrowserContext context =
+        chromium.browser().newContext(new Browser.NewContextOptions().setIgnoreHTTPSErrors(true));
+    context.setDefaultTimeout(PATIENCE_MILLIS);
+    return context;
+  }
+
+  private static Page open(BrowserContext context) {
+    Page page = context.newPage();
+    page.navigate(server.address() + "#trade");
+    return page;
+  }
+
+  private static void press(Page page, String name) {
+    page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name)).first().click();
+  }
+
+  private static void logIn(Page page, String user, String password) {
+    Locator form = page.locator(".log-in form").first();
+    form.locator("input[name=user]").fill(user);
+    form.locator("input[name=password]").fill(password);
+    form.locator("button").click();
+  }
+
+  @Test
+  void whoLogsInIsKnownUntilTheyLogOut() {
+    try (BrowserContext context = visitor()) {
+      Page page = open(context);
+      logIn(page, "root", "not this one");
+      assertThat(page.getByRole(AriaRole.ALERT)).containsText("do not belong together");
+      logIn(page, "root", rootPassword);
+      assertThat(page.locator("header")).containsText("Log out");
+      Cookie cookie = context.cookies().get(0);
+      assertThat(cookie.name).startsWith("__Host-rialto-");
+      assertThat(cookie.httpOnly && cookie.secure).isTrue();
+      assertThat(page.evaluate("document.cookie")).isEqualTo("");
+      assertThat(page.locator(".environment")).hasText("production");
+      press(page, "Log out");
+      assertThat(page.locator(".log-in")).isVisible();
+      assertThat(context.cookies()).isEmpty();
+    }
+  }
+
+  @Test
+  void whoSignsUpTradesAndSeesNobodyElse() {
+    try (BrowserContext context = visitor()) {
+      Page page = open(context);
+      page.getByText("New here").click();
+      Locator form = page.locator(".log-in details form").first();
+      form.locator("input[name=user]").fill("erin");
+      form.locator("input[name=password]").fill(PASSWORD);
+      form.locator("button").click();
+      page.locator("form[name=add] input[name=amount]").fill("12.50");
+      press(page, "Add");
+      assertThat(page.locator("#available")).hasText("12.50");
+      assertThat(page.locator("nav")).not().containsText("Orders");
+      assertThat(page.locator("input[name=person]")).hasCount(0);
+      Object others =
+          page.evaluate(
+              "async () => { const answer = await fetch('/call/event', { method: 'POST', headers:"
+                  + " { 'Content-Type': 'application/json' }, body: JSON.stringify({ user: 'root',"
+                  + " logIndex: 1 }) }); return answer.status; }");
+      assertThat(((Number) others).intValue()).isEqualTo(403);
+    }
+  }
+
+  @Test
+  void withoutAMajorityALogInStillOpensTheAccountForReading()
+      throws IOException, InterruptedException {
+    try (BrowserContext context = visitor()) {
+      Page page = open(context);
+      logIn(page, "root", rootPassword);
+      page.locator("input[name=person]").fill("fay");
+      press(page, "Open");
+      page.locator("form[name=add] input[name=amount]").fill("33");
+      press(page, "Add");
+      assertThat(page.locator("#available")).hasText("33.00");
+      checkout.ok("rialto", "cluster", "kill", "n1");
+      checkout.ok("rialto", "cluster", "kill", "n2");
+      Page later = context.newPage();
+      later.navigate(server.address() + "#trade/fay");
+      assertThat(later.locator("#available")).hasText("33.00");
+      assertThat(later.locator("header")).containsText("root");
+    } finally {
+      checkout.ok("rialto", "cluster", "restart", "n1");
+      checkout.ok("rialto", "cluster", "restart", "n2");
+    }
+  }
+
+  @Test
+  void anOrderWantsTheEnvironmentsName() {
+    try (BrowserContext context = visitor()) {
+      Page page = open(context);
+      logIn(page, "root", rootPassword);
+      page.getByText("Orders", new Page.GetByTextOptions().setExact(true)).click();
+      page.locator("input[name=confirmed]").fill("staging");
+      press(page, "Take a snapshot");
+      assertThat(page.locator("#said")).hasText("Type production to confirm.");
+      page.locator("input[name=confirmed]").fill("production");
+      press(page, "Take a snapshot");
+      assertThat(page.locator("#said")).containsText("has a snapshot of log index");
+    }
+  }
+
+  @Test
+  void aMachineKnowsTheConsoleByItsCertificate() throws IOException, InterruptedException {
+    try (BrowserContext context = visitor()) {
+      Page page = open(context);
+      logIn(page, "root", rootPassword);
+      page.getByText("Cluster", new Page.GetByTextOptions().setExact(true)).click();
+      press(page, "Add a machine");
+      String line = page.locator("#invitation").textContent();
+      assertThat(line).contains("--pinnedpubkey 'sha256//");
+      Process shell = new ProcessBuilder("sh", "-c", line).inheritIO().start();
+      try {
+        assertThat(page.locator("caption").nth(1)).hasText("Other machines");
+      } finally {
+        shell.descendants().forEach(ProcessHandle::destroyForcibly);
+        shell.destroyForcibly().waitFor();
+      }
+      assertThat(page.locator("main")).containsText("unreachable for");
+      String other = line.replaceFirst("sha256//....", "sha256//AAAA").replace(" | sh", "");
+      assertThat(new ProcessBuilder("sh", "-c", other).start().waitFor())
+          .as("another certificate")
+          .isNotZero();
+    }
+  }
+}

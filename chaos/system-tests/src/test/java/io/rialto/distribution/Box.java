@@ -1,0 +1,148 @@
+package io.rialto.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** A container in which one command after the other is run. */
+final class Box implements AutoCloseable {
+  private static final int MINUTES_MAX = 5;
+
+  /** It ends by itself even if the test that started it was killed. */
+  private static final String SECONDS_MAX = "900";
+
+  private final String id;
+
+  /** How a command ended, and what it said. */
+  record Ended(int exitCode, String words) {}
+
+  private Box(String id) {
+    this.id = id;
+  }
+
+  /**
+   * Starts one without a network.
+   *
+   * @param options of {@code docker run}
+   */
+  static Box start(String image, String... options) throws IOException, InterruptedException {
+    List<String> all = new ArrayList<>(List.of("--network", "none"));
+    all.addAll(List.of(options));
+    return run(image, all, "sleep", SECONDS_MAX);
+  }
+
+  /**
+   * Starts one as a machine is started: with systemd, which runs its services.
+   *
+   * @param options of {@code docker run}
+   */
+  static Box boot(String image, String... options) throws IOException, InterruptedException {
+    List<String> all =
+        new ArrayList<>(
+            List.of(
+                "--cap-add=SYS_ADMIN",
+                "--security-opt=seccomp=unconfined",
+                "--env=container=docker",
+                "--tmpfs=/run",
+                "--volume=/sys/fs/cgroup:/sys/fs/cgroup"));
+    all.addAll(List.of(options));
+    return run(image, all, "/lib/systemd/systemd");
+  }
+
+  private static Box run(String image, List<String> options, String... command)
+      throws IOException, InterruptedException {
+    assumeImage(image);
+    List<String> words = new ArrayList<>(List.of("run", "--detach", "--rm"));
+    words.addAll(options);
+    words.add(image);
+    words.addAll(List.of(command));
+    Ended started = docker(words.toArray(String[]::new));
+    assertThat(started.exitCode()).as(started.words()).isZero();
+    return new Box(started.words().strip());
+  }
+
+  /** Skips the test without it. */
+  static void assumeImage(String image) throws IOException, InterruptedException {
+    assumeTrue(
+        docker("image", "inspect", image).exitCode() == 0,
+        () -> "no container engine answers, or it has no image " + image);
+  }
+
+  /** The one file of this ending that the build has left. */
+  static Path built(String ending) throws IOException {
+    try (Stream<Path> files =
+        Files.list(Path.of("../../distribution/target").toAbsolutePath().normalize())) {
+      return files.filter(file -> file.toString().endsWith(ending)).findFirst().orElseThrow();
+    }
+  }
+
+  /** Runs a line of shell as a user, to its end. */
+  Ended run(String user, String line) throws IOException, InterruptedException {
+    return docker("exec", "--user", user, id, "sh", "-c", line);
+  }
+
+  /** The same; fails unless it ends well. */
+  String ok(String user, String line) throws IOException, InterruptedException {
+    Ended ended = run(user, line);
+    assertThat(ended.exitCode()).as("%s: %s", line, ended.words()).isZero();
+    return ended.words();
+  }
+
+  /** Copies a file into it. */
+  void take(Path file, String place) throws IOException, InterruptedException {
+    Ended ended = docker("cp", file.toString(), id + ":" + place);
+    assertThat(ended.exitCode()).as(ended.words()).isZero();
+  }
+
+  /** Starts a line of shell as a user; what it says goes to a file. */
+  Process start(String user, String line, Path log) throws IOException {
+    return new ProcessBuilder("docker", "exec", "--user", user, id, "sh", "-c", line)
+        .redirectErrorStream(true)
+        .redirectOutput(log.toFile())
+        .start();
+  }
+
+  @Override
+  public void close() throws IOException {
+    try {
+      docker("rm", "--force", id);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  static Ended docker(String... words) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of("docker"));
+    command.addAll(List.of(words));
+    return onThisMachine(command);
+  }
+
+  /** Runs a program outside of any container, to its end. */
+  static Ended onThisMachine(List<String> command) throws IOException, InterruptedException {
+    Path said = Files.createTempFile(Path.of("target"), "docker-", ".txt");
+    try {
+      Process process =
+          new ProcessBuilder(command)
+              .redirectErrorStream(true)
+              .redirectOutput(said.toFile())
+              .start();
+      boolean ended = process.waitFor(MINUTES_MAX, TimeUnit.MINUTES);
+      if (!ended) {
+        process.destroyForcibly().waitFor();
+      }
+      String text = Files.readString(said, StandardCharsets.UTF_8);
+      assertThat(ended).as("%s: %s", command, text).isTrue();
+      return new Ended(process.exitValue(), text);
+    } finally {
+      Files.delete(said);
+    }
+  }
+}

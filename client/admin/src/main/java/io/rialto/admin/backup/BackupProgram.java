@@ -1,0 +1,29 @@
+package io.rialto.admin.backup;
+
+import io.rialto.admin.cluster.Programs;
+import io.rialto.client.cli.Checkout;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/** Runs the node's program for backups, which prints where the verb would. */
+final class BackupProgram {
+
+  private BackupProgram() {}
+
+  /**
+   * Blocks until it ends, and ends it if this process is told to.
+   *
+   * @param environment what it finds there besides ours
+   * @return its exit code
+   */
+  static int run(List<String> words, Map<String, String> environment)
+      throws IOException, InterruptedException {
+    ProcessBuilder builder =
+        new ProcessBuilder(Programs.below(Checkout.root()).backup(words)).inheritIO();
+    builder.environment().putAll(environment);
+    Process program = builder.start();
+    Runtime.getRuntime().addShutdownHook(new Thread(program::destroy, "end-backup"));
+    return program.waitFor();
+  }
+}

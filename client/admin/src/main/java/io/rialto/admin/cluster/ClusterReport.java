@@ -1,0 +1,194 @@
+package io.rialto.admin.cluster;
+
+import com.google.protobuf.ByteString;
+import io.rialto.client.cli.ClusterFile;
+import io.rialto.client.sdk.ClientOptions;
+import io.rialto.proto.cluster.Member;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.Role;
+import io.rialto.proto.quotes.QuoteProxyStatus;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * How a cluster is at a moment.
+ *
+ * @param leader the node that leads and is ready; empty if none is
+ * @param term the highest that a node knows
+ * @param hashes what the answering nodes hold, at one log index
+ * @param quoteFigures what the quote proxy says of itself; empty if it does not answer
+ */
+public record ClusterReport(
+    String clusterId,
+    Optional<String> leader,
+    long term,
+    HashComparison hashes,
+    List<Node> nodes,
+    Service quoteProxy,
+    Service quoteSimulator,
+    Optional<QuoteProxyStatus> quoteFigures) {
+
+  /**
+   * One node.
+   *
+   * @param processId of the process that answers, else of the latest one that the launcher started
+   * @param alive it answers, or its process runs
+   * @param distant its process may run elsewhere, so that silence does not mean that it is down
+   * @param status empty if it does not answer
+   * @param lag log entries that it has applied less than the node that has most
+   */
+  public record Node(
+      String id,
+      String endpoint,
+      long processId,
+      boolean alive,
+      boolean distant,
+      boolean paused,
+      Optional<NodeStatus> status,
+      long lag,
+      String log) {
+
+    /** LEADER, FOLLOWER, CANDIDATE or LISTENER; else why it is none. */
+    public String role() {
+      if (!alive && !distant) {
+        return "DOWN";
+      }
+      if (paused) {
+        return "PAUSED";
+      }
+      return status.map(Node::role).orElse("SILENT");
+    }
+
+    /**
+     * A node has no role before its engine runs. A listener is not among the members that it names.
+     */
+    private static String role(NodeStatus status) {
+      if (status.getRole() == Role.ROLE_UNSPECIFIED) {
+        return "WAITING";
+      }
+      List<String> members = status.getMembersList().stream().map(Member::getNodeId).toList();
+      return members.isEmpty() || members.contains(status.getNodeId())
+          ? status.getRole().name()
+          : "LISTENER";
+    }
+
+    /** Whom it waits for, and what to do; empty while there is nothing to do. */
+    public String waits() {
+      return status.map(NodeStatus::getWaits).orElse("");
+    }
+
+    public boolean ready() {
+      return status.map(NodeStatus::getReady).orElse(false);
+    }
+
+    /** The hash after what it has applied, in hexadecimal digits; empty if it does not answer. */
+    public String hash() {
+      ByteString hash = status.map(NodeStatus::getHash).orElse(ByteString.EMPTY);
+      return HexFormat.of().formatHex(hash.toByteArray());
+    }
+  }
+
+  /** The quote proxy or the simulated quote server. */
+  public record Service(
+      String endpoint, long processId, boolean alive, boolean paused, String log) {}
+
+  /** Whether one node leads, every node takes part, and all hold the same. */
+  public boolean isHealthy() {
+    return leader.isPresent() && nodes.stream().allMatch(Node::ready) && hashes.agrees();
+  }
+
+  /** Newcomers that have no vote yet, as the leader knows them. */
+  public List<Member> listeners() {
+    return nodes.stream()
+        .filter(node -> leader.equals(Optional.of(node.id())))
+        .flatMap(node -> node.status().stream())
+        .flatMap(status -> status.getListenersList().stream())
+        .toList();
+  }
+
+  /** Says how it stands with one of them. */
+  public static String listens(Member listener) {
+    return listener.getNodeId()
+        + " at "
+        + listener.getEndpoint()
+        + " is a listener, and gets a vote when it has caught up";
+  }
+
+  /** Looks at a cluster of this launcher. */
+  public static ClusterReport of(ProcessCluster cluster) throws InterruptedException {
+    return of(cluster.file(), Optional.of(cluster));
+  }
+
+  /**
+   * Looks at a cluster whose nodes somebody else has started.
+   *
+   * @param reached one or more of its nodes: each knows them all
+   */
+  public static ClusterReport at(ClientOptions reached)
+      throws ClusterException, InterruptedException {
+    return of(NodeStatuses.clusterAt(reached), Optional.empty());
+  }
+
+  private static ClusterReport of(ClusterFile file, Optional<ProcessCluster> cluster)
+      throws InterruptedException {
+    try (NodeStatuses statuses = new NodeStatuses(file)) {
+      HashComparison hashes = statuses.compareHashes();
+      Map<String, NodeStatus> answers = statuses.all();
+      long applied =
+          answers.values().stream().mapToLong(NodeStatus::getAppliedLogIndex).max().orElse(0);
+      List<Node> nodes = new ArrayList<>();
+      for (ClusterFile.Node node : file.nodes()) {
+        nodes.add(node(node, cluster, Optional.ofNullable(answers.get(node.id())), applied));
+      }
+      return new ClusterReport(
+          file.clusterId(),
+          NodeStatuses.readyLeader(answers),
+          answers.values().stream().mapToLong(NodeStatus::getTerm).max().orElse(0),
+          hashes,
+          nodes,
+          service(file.quoteProxy(), ProcessCluster.QUOTE_PROXY, cluster),
+          service(file.quoteSimulator(), ProcessCluster.QUOTE_SIMULATOR, cluster),
+          cluster.flatMap(ClusterReport::quoteFigures));
+    }
+  }
+
+  private static Optional<QuoteProxyStatus> quoteFigures(ProcessCluster cluster) {
+    boolean answers =
+        cluster.isRunning(ProcessCluster.QUOTE_PROXY)
+            && !cluster.isPaused(ProcessCluster.QUOTE_PROXY);
+    return answers ? QuoteProxies.statusIfItAnswers(cluster.file()) : Optional.empty();
+  }
+
+  private static Node node(
+      ClusterFile.Node node,
+      Optional<ProcessCluster> cluster,
+      Optional<NodeStatus> status,
+      long applied) {
+    return new Node(
+        node.id(),
+        node.endpoint(),
+        status.map(NodeStatus::getProcessId).orElse(node.processId()),
+        status.isPresent() || cluster.filter(own -> own.isRunning(node.id())).isPresent(),
+        cluster.isEmpty(),
+        cluster.filter(own -> own.isPaused(node.id())).isPresent(),
+        status,
+        status.map(answer -> applied - answer.getAppliedLogIndex()).orElse(0L),
+        node.log());
+  }
+
+  private static Service service(
+      ClusterFile.Service service, String id, Optional<ProcessCluster> cluster) {
+    if (service == null) {
+      return null;
+    }
+    return new Service(
+        service.endpoint(),
+        service.processId(),
+        cluster.filter(own -> own.isRunning(id)).isPresent(),
+        cluster.filter(own -> own.isPaused(id)).isPresent(),
+        service.log());
+  }
+}

@@ -1,0 +1,92 @@
+package io.rialto.admin.cluster;
+
+import io.rialto.proto.shape.NodeIds;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Grows and shrinks a cluster of processes while it serves. */
+public final class MemberChanges {
+
+  private final ProcessCluster cluster;
+
+  public MemberChanges(ProcessCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /**
+   * Starts one more node; returns its id once it is a member.
+   *
+   * @param address where the node is to listen, as RAFTHOST:PORT/HOST:PORT; empty for free ports
+   */
+  public String add(Optional<String> address) throws ClusterException, InterruptedException {
+    String id = NodeIds.next(cluster.nodes());
+    while (cluster.hadNode(id)) {
+      id = NodeIds.next(List.of(id));
+    }
+    return add(id, address);
+  }
+
+  /** The same with a name that no node has, or had. */
+  public String add(String id, Optional<String> address)
+      throws ClusterException, InterruptedException {
+    cluster.launchNewcomer(id, address);
+    try (NodeStatuses statuses = new NodeStatuses(cluster.file())) {
+      new MemberWait(cluster)
+          .await(id + " to become a member", List.of(id), () -> isMember(id, statuses));
+      return id;
+    } catch (ClusterException failure) {
+      takeBack(id, failure);
+      throw failure;
+    }
+  }
+
+  /** The others may have taken it in meanwhile: a member that never runs would cost the spare. */
+  private void takeBack(String id, ClusterException failure)
+      throws ClusterException, InterruptedException {
+    try (NodeOrders orders = new NodeOrders(cluster.file())) {
+      orders.removeMember(id, true);
+    } catch (ClusterException noMember) {
+      failure.addSuppressed(noMember);
+    }
+    cluster.dismiss(id);
+  }
+
+  private static boolean isMember(String id, NodeStatuses statuses) throws InterruptedException {
+    return statuses.all().entrySet().stream()
+        .filter(node -> node.getKey().equals(id) && node.getValue().getReady())
+        .map(Map.Entry::getValue)
+        .flatMap(status -> status.getMembersList().stream())
+        .anyMatch(member -> member.getNodeId().equals(id));
+  }
+
+  /**
+   * Has the others do without a node, and ends it.
+   *
+   * @param isForced also if no further node could fail then
+   */
+  public void remove(String id, boolean isForced) throws ClusterException, InterruptedException {
+    try (NodeOrders orders = new NodeOrders(cluster.file())) {
+      orders.removeMember(id, isForced);
+    }
+    cluster.dismiss(id);
+  }
+
+  /**
+   * Puts a new node in the place of one that may be lost: on an empty disk, at another address. It
+   * votes before the other one goes.
+   *
+   * @param address as {@link #add(String, Optional)} takes it
+   * @return the new node's id
+   */
+  public String replace(String id, Optional<String> address)
+      throws ClusterException, InterruptedException {
+    String successor = NodeIds.successor(id);
+    while (cluster.hadNode(successor)) {
+      successor = NodeIds.successor(successor);
+    }
+    add(successor, address);
+    remove(id, true);
+    return successor;
+  }
+}

@@ -1,0 +1,182 @@
+package io.rialto.admin.cluster;
+
+import io.rialto.client.cli.ClusterFile;
+import io.rialto.client.cli.LogInFile;
+import io.rialto.client.sdk.ClientOptions;
+import io.rialto.client.sdk.RialtoClient;
+import io.rialto.proto.cluster.UpgradeRowsReply;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** What an operator may order nodes to do at any time. Thread-safe. */
+public final class NodeOrders implements AutoCloseable {
+
+  private final ClusterFile cluster;
+  private final RialtoClient client;
+
+  /** With the latest log-in that there is for the cluster. */
+  public NodeOrders(ClusterFile cluster) throws ClusterException {
+    this(cluster, options(cluster));
+  }
+
+  NodeOrders(ClusterFile cluster, ClientOptions options) {
+    this.cluster = cluster;
+    this.client = RialtoClient.connect(options.withDeadline(ClusterLimits.ORDER_MAX));
+  }
+
+  private static ClientOptions options(ClusterFile cluster) throws ClusterException {
+    try {
+      return LogInFile.options(cluster);
+    } catch (IOException unreadable) {
+      throw new ClusterException(unreadable.getMessage(), unreadable);
+    }
+  }
+
+  /**
+   * To a cluster whose nodes were started by hand.
+   *
+   * @param reached some of them, with the log-in that counts there
+   */
+  public static NodeOrders at(ClientOptions reached) throws ClusterException, InterruptedException {
+    return new NodeOrders(NodeStatuses.clusterAt(reached), reached);
+  }
+
+  /** Has whoever leads hand over to a node; returns when that one leads and is ready. */
+  public void lead(String node) throws ClusterException, InterruptedException {
+    try (NodeStatuses statuses = new NodeStatuses(cluster)) {
+      String leader = awaitLeader(statuses);
+      if (!leader.equals(node)) {
+        String endpoint = cluster.node(leader).endpoint();
+        await(client.transferLeadership(endpoint, node), leader + " did not hand over");
+        awaitLeadership(statuses, node);
+      }
+    }
+  }
+
+  private static String awaitLeader(NodeStatuses statuses)
+      throws ClusterException, InterruptedException {
+    return statuses
+        .awaitReadyLeader(ClusterLimits.LEADER_MAX)
+        .orElseThrow(() -> new ClusterException("no node leads"));
+  }
+
+  private static void awaitLeadership(NodeStatuses statuses, String node)
+      throws ClusterException, InterruptedException {
+    long deadline = System.nanoTime() + ClusterLimits.LEADER_MAX.toNanos();
+    while (!statuses.readyLeader().equals(Optional.of(node))) {
+      if (System.nanoTime() >= deadline) {
+        throw new ClusterException(node + " was to lead, and does not");
+      }
+      TimeUnit.NANOSECONDS.sleep(ClusterLimits.LOOK_EVERY.toNanos());
+    }
+  }
+
+  /** Has a node take a snapshot now; returns the log index of its newest one. */
+  public long takeSnapshot(String node) throws ClusterException, InterruptedException {
+    String endpoint = cluster.node(node).endpoint();
+    return await(client.takeSnapshot(endpoint), node + " took no snapshot");
+  }
+
+  /** Has whoever leads bring the rows of all nodes into the newest form, at one log index. */
+  public UpgradeRowsReply upgradeRows() throws ClusterException, InterruptedException {
+    try (NodeStatuses statuses = new NodeStatuses(cluster)) {
+      String leader = awaitLeader(statuses);
+      requireNewVersion(statuses);
+      String endpoint = cluster.node(leader).endpoint();
+      return await(client.upgradeRows(endpoint), "the rows stay as they are");
+    }
+  }
+
+  /** A leader of 0.1.0 does not know the order, and could not say so in words that help. */
+  private static void requireNewVersion(NodeStatuses statuses)
+      throws ClusterException, InterruptedException {
+    List<String> old =
+        statuses.all().entrySet().stream()
+            .filter(node -> node.getValue().getNewestRowForm() == 0)
+            .map(Map.Entry::getKey)
+            .toList();
+    if (!old.isEmpty()) {
+      throw new ClusterException(
+          "the rows stay as they are: give "
+              + String.join(", ", old)
+              + " the new version first (docs/operating/upgrade.md)");
+    }
+  }
+
+  /**
+   * Has whoever leads let a member go. If that one leads itself, it hands over first, and its
+   * successor is asked; so is that of a leader that is lost meanwhile.
+   */
+  public void removeMember(String node, boolean isForced)
+      throws ClusterException, InterruptedException {
+    try (NodeStatuses statuses = new NodeStatuses(cluster)) {
+      boolean wasMember = isMember(node, statuses);
+      for (int attempt = 1; ; attempt++) {
+        try {
+          askToRemove(node, isForced, statuses);
+          return;
+        } catch (ClusterException failure) {
+          // A lost answer may have been a yes.
+          if (wasMember && !isMember(node, statuses)) {
+            return;
+          }
+          if (attempt == ClusterLimits.REMOVALS_TRIED_MAX) {
+            throw failure;
+          }
+          TimeUnit.NANOSECONDS.sleep(ClusterLimits.LOOK_EVERY.toNanos());
+        }
+      }
+    }
+  }
+
+  /** Unless a leader says otherwise. */
+  private static boolean isMember(String node, NodeStatuses statuses)
+      throws ClusterException, InterruptedException {
+    return statuses
+        .of(awaitLeader(statuses))
+        .map(
+            leader ->
+                leader.getMembersList().stream()
+                    .anyMatch(member -> member.getNodeId().equals(node)))
+        .orElse(true);
+  }
+
+  private void askToRemove(String node, boolean isForced, NodeStatuses statuses)
+      throws ClusterException, InterruptedException {
+    String leader = awaitLeader(statuses);
+    if (leader.equals(node)) {
+      leader =
+          statuses.all().entrySet().stream()
+              .filter(other -> other.getValue().getReady() && !other.getKey().equals(node))
+              .map(Map.Entry::getKey)
+              .findFirst()
+              .orElseThrow(() -> new ClusterException("no node could lead without " + node));
+      lead(leader);
+    }
+    await(
+        client.removeMember(cluster.node(leader).endpoint(), node, isForced),
+        node + " stays a member");
+  }
+
+  private static <T> T await(CompletableFuture<T> order, String failure)
+      throws ClusterException, InterruptedException {
+    try {
+      return order.get(ClusterLimits.ORDER_MAX.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException e) {
+      throw new ClusterException(failure + ": " + e.getCause().getMessage(), e);
+    } catch (TimeoutException e) {
+      throw new ClusterException(failure + " in time", e);
+    }
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

@@ -1,0 +1,216 @@
+package io.rialto.admin.cluster;
+
+import com.google.protobuf.ByteString;
+import io.rialto.client.cli.ClusterFile;
+import io.rialto.client.sdk.ClientOptions;
+import io.rialto.client.sdk.RialtoClient;
+import io.rialto.proto.cluster.Member;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.Role;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Asks every node how it is. Thread-safe. */
+public final class NodeStatuses implements AutoCloseable {
+
+  private final ClusterFile cluster;
+  private final RialtoClient client;
+
+  public NodeStatuses(ClusterFile cluster) {
+    this.cluster = cluster;
+    this.client = RialtoClient.connect(cluster.clientOptions());
+  }
+
+  /** The cluster as the first of some nodes that answers knows it; without processes or files. */
+  static ClusterFile clusterAt(ClientOptions reached)
+      throws ClusterException, InterruptedException {
+    List<String> endpoints = reached.endpoints();
+    long deadline = System.nanoTime() + ClusterLimits.LEADER_MAX.toNanos();
+    try (RialtoClient client = RialtoClient.connect(reached)) {
+      // A busy node listens long before it answers in time.
+      do {
+        Optional<NodeStatus> answer = firstAnswer(client, endpoints);
+        if (answer.isPresent()) {
+          return clusterOf(answer.get(), reached.tls());
+        }
+      } while (System.nanoTime() < deadline && endpoints.stream().anyMatch(Ports::answers));
+    }
+    throw new ClusterException(
+        "no node answers at "
+            + String.join(", ", endpoints)
+            + ": name the public address of one that runs, which is the second in its --members");
+  }
+
+  private static Optional<NodeStatus> firstAnswer(RialtoClient client, List<String> endpoints)
+      throws InterruptedException {
+    long deadline = System.nanoTime() + ClusterLimits.STATUS_MAX.toNanos();
+    List<CompletableFuture<NodeStatus>> asked =
+        endpoints.stream().map(endpoint -> client.status(endpoint, 0)).toList();
+    for (CompletableFuture<NodeStatus> status : asked) {
+      Optional<NodeStatus> answer = await(status, deadline);
+      if (answer.isPresent()) {
+        return answer;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static ClusterFile clusterOf(NodeStatus status, Path tls) {
+    List<ClusterFile.Node> nodes =
+        status.getMembersList().stream().map(NodeStatuses::nodeOf).toList();
+    return new ClusterFile(
+        status.getClusterId(), null, nodes, null, null, tls == null ? null : tls.toString());
+  }
+
+  static ClusterFile.Node nodeOf(Member member) {
+    return new ClusterFile.Node(
+        member.getNodeId(), member.getRaftEndpoint(), member.getEndpoint(), 0, null, null);
+  }
+
+  /** What each node that answers says, by id. */
+  public Map<String, NodeStatus> all() throws InterruptedException {
+    return all(0);
+  }
+
+  /** The same, with the hash after a log index. */
+  Map<String, NodeStatus> all(long hashAtLogIndex) throws InterruptedException {
+    Map<String, CompletableFuture<NodeStatus>> asked = new TreeMap<>();
+    for (ClusterFile.Node node : cluster.nodes()) {
+      asked.put(node.id(), client.status(node.endpoint(), hashAtLogIndex));
+    }
+    Map<String, NodeStatus> answers = new TreeMap<>();
+    long deadline = System.nanoTime() + ClusterLimits.STATUS_MAX.toNanos();
+    for (Map.Entry<String, CompletableFuture<NodeStatus>> entry : asked.entrySet()) {
+      await(entry.getValue(), deadline)
+          .filter(status -> isFrom(entry.getKey(), status))
+          .ifPresent(status -> answers.put(entry.getKey(), status));
+    }
+    return answers;
+  }
+
+  /**
+   * Fails if nodes answer although the launcher has ended all processes that it knows: somebody
+   * else has started them.
+   */
+  public static void requireNone(ClusterFile cluster)
+      throws ClusterException, InterruptedException {
+    if (cluster.endpoints().stream().allMatch(Ports::isFree)) {
+      return;
+    }
+    try (NodeStatuses statuses = new NodeStatuses(cluster)) {
+      Map<String, NodeStatus> answers = statuses.all();
+      if (!answers.isEmpty()) {
+        throw new ClusterException(
+            String.join(", ", answers.keySet())
+                + " still answer: somebody else has started them. End them by hand: kill "
+                + answers.values().stream()
+                    .map(status -> Long.toString(status.getProcessId()))
+                    .collect(Collectors.joining(" ")));
+      }
+    }
+  }
+
+  /** Another cluster's node may have the port of one that is down. */
+  private boolean isFrom(String node, NodeStatus status) {
+    return status.getNodeId().equals(node) && status.getClusterId().equals(cluster.clusterId());
+  }
+
+  /** What one node says, if it answers. */
+  public Optional<NodeStatus> of(String node) throws InterruptedException {
+    return await(
+        client.status(cluster.node(node).endpoint(), 0),
+        System.nanoTime() + ClusterLimits.STATUS_MAX.toNanos());
+  }
+
+  /** The node that leads and is ready for commands. */
+  public Optional<String> readyLeader() throws InterruptedException {
+    return readyLeader(all());
+  }
+
+  /** The same, asked again until some node says so; empty if none does in time. */
+  public Optional<String> awaitReadyLeader(Duration patience) throws InterruptedException {
+    return awaitReadyLeader(patience, leader -> true);
+  }
+
+  /** The same, until it is another node than this one. */
+  public Optional<String> awaitSuccessor(String former, Duration patience)
+      throws InterruptedException {
+    return awaitReadyLeader(patience, leader -> !leader.equals(former));
+  }
+
+  private Optional<String> awaitReadyLeader(Duration patience, Predicate<String> wanted)
+      throws InterruptedException {
+    long deadline = System.nanoTime() + patience.toNanos();
+    Optional<String> leader = readyLeader().filter(wanted);
+    while (leader.isEmpty() && System.nanoTime() < deadline) {
+      TimeUnit.NANOSECONDS.sleep(ClusterLimits.LOOK_EVERY.toNanos());
+      leader = readyLeader().filter(wanted);
+    }
+    return leader;
+  }
+
+  /** Whether one node leads, and every node takes part. */
+  boolean allReady() throws InterruptedException {
+    Map<String, NodeStatus> answers = all();
+    return readyLeader(answers).isPresent()
+        && answers.size() == cluster.nodes().size()
+        && answers.values().stream().allMatch(NodeStatus::getReady);
+  }
+
+  static Optional<String> readyLeader(Map<String, NodeStatus> answers) {
+    return answers.entrySet().stream()
+        .filter(entry -> entry.getValue().getRole() == Role.LEADER && entry.getValue().getReady())
+        .max(Map.Entry.comparingByValue((a, b) -> Long.compare(a.getTerm(), b.getTerm())))
+        .map(Map.Entry::getKey);
+  }
+
+  /** Each answering node's hash after the highest log index that all of them have applied. */
+  public HashComparison compareHashes() throws InterruptedException {
+    long common = all().values().stream().mapToLong(NodeStatus::getAppliedLogIndex).min().orElse(0);
+    return hashesAt(common);
+  }
+
+  /** Each answering node's hash after a log index. */
+  HashComparison hashesAt(long logIndex) throws InterruptedException {
+    Map<String, ByteString> hashes = new HashMap<>();
+    if (logIndex > 0) {
+      all(logIndex).forEach((id, status) -> hashes.put(id, status.getHashAt()));
+    }
+    return new HashComparison(logIndex, hashes);
+  }
+
+  /** How many nodes have applied a log entry. */
+  long countAt(long logIndex) throws InterruptedException {
+    return all().values().stream()
+        .filter(status -> status.getAppliedLogIndex() >= logIndex)
+        .count();
+  }
+
+  /** An answer, or nothing from a node that is away, paused or slow. */
+  private static Optional<NodeStatus> await(CompletableFuture<NodeStatus> asked, long deadline)
+      throws InterruptedException {
+    try {
+      long left = Math.max(0, deadline - System.nanoTime());
+      return Optional.of(asked.get(left, TimeUnit.NANOSECONDS));
+    } catch (ExecutionException | TimeoutException noAnswer) {
+      asked.cancel(true);
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

@@ -1,0 +1,440 @@
+package io.rialto.admin.cluster;
+
+import io.rialto.client.cli.ClusterFile;
+import io.rialto.client.cli.Reason;
+import io.rialto.proto.quotes.SpeedPolicy;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * A cluster of detached processes on the loopback interface. Everything that it must know to go on
+ * after the launcher's end is in its directory, so another launcher can take it over at any time.
+ *
+ * <p>A stop may come at any moment, also during a start: from then on nothing is launched.
+ */
+public final class ProcessCluster implements Cluster {
+
+  public static final String QUOTE_PROXY = "quote-proxy";
+  public static final String QUOTE_SIMULATOR = "quote-simulator";
+
+  private final Path directory;
+  private final Programs programs;
+  private final Consumer<String> progress;
+  private final Guardian guardian;
+  private final NodeRuntime nodeRuntime;
+  private final Site site;
+
+  private ClusterFile file;
+  private ProcessLedger ledger;
+  private final MemberWait watch = new MemberWait(this);
+  private final Map<String, Process> children = new HashMap<>();
+  private final Map<String, Map<String, String>> environments = new HashMap<>();
+  private final Set<String> newcomers = new HashSet<>();
+  private List<String> quoteProxyOptions = List.of();
+  private boolean stopped;
+
+  private ProcessCluster(
+      Path directory,
+      Programs programs,
+      Consumer<String> progress,
+      Guardian guardian,
+      NodeRuntime nodeRuntime,
+      Site site,
+      ClusterFile file,
+      ProcessLedger ledger) {
+    this.directory = directory;
+    this.programs = programs;
+    this.progress = progress;
+    this.guardian = guardian;
+    this.nodeRuntime = nodeRuntime;
+    this.site = site;
+    this.file = file;
+    this.ledger = ledger;
+  }
+
+  /**
+   * Lays out a new cluster on free ports; starts nothing yet.
+   *
+   * @param progress is told what happens, a line at a time
+   */
+  public static ProcessCluster create(
+      ClusterPlan plan, Programs programs, Consumer<String> progress) throws IOException {
+    plan.refuseForeignData();
+    return create(plan, ClusterLayout.onLoopback(plan), new LoopbackSite(), programs, progress);
+  }
+
+  /** The same around data that is there, of a cluster whose own files are gone. */
+  public static ProcessCluster create(
+      ClusterPlan plan, StoredCluster stored, Programs programs, Consumer<String> progress)
+      throws IOException {
+    ClusterFile file = stored.layOut(plan);
+    ProcessCluster cluster = create(plan, file, new LoopbackSite(), programs, progress);
+    cluster.remember(true);
+    return cluster;
+  }
+
+  /** The same at another site, for which {@code file} was laid out. The cluster closes the site. */
+  public static ProcessCluster create(
+      ClusterPlan plan, ClusterFile file, Site site, Programs programs, Consumer<String> progress)
+      throws IOException {
+    try {
+      Files.createDirectories(plan.directory());
+      Files.createDirectories(plan.data());
+      ProcessLedger ledger = new ProcessLedger(plan.delayScale(), plan.seed(), plan.quotePolicy());
+      ledger.save(plan.directory());
+      ClusterLayout.makeCertificates(file);
+      file.save(plan.directory());
+      Guardian guardian =
+          plan.guarded() ? Guardian.start(plan.directory().resolve("guardian.log")) : null;
+      return new ProcessCluster(
+          plan.directory(), programs, progress, guardian, plan.nodeRuntime(), site, file, ledger);
+    } catch (IOException | RuntimeException failure) {
+      site.close();
+      throw failure;
+    }
+  }
+
+  /** Takes over a cluster that was laid out before, running or not. */
+  public static ProcessCluster open(Path directory, Programs programs, Consumer<String> progress)
+      throws IOException {
+    Path absolute = directory.toAbsolutePath().normalize();
+    ClusterFile file = ClusterFile.load(absolute);
+    return new ProcessCluster(
+        absolute,
+        programs,
+        progress,
+        null,
+        NodeRuntime.lasting(),
+        new LoopbackSite(),
+        file,
+        ProcessLedger.load(absolute, file));
+  }
+
+  @Override
+  public synchronized ClusterFile file() {
+    return file;
+  }
+
+  public Path directory() {
+    return directory;
+  }
+
+  /** Gives the nodes another jar from their next start on; null for trading. */
+  public synchronized void setMachine(String jar) throws IOException {
+    if (!Objects.equals(jar, file.machine())) {
+      file = file.withMachine(jar);
+      file.save(directory);
+    }
+  }
+
+  /** Changes where prices come from, and how they are asked for, from the next start on. */
+  public synchronized void setQuotes(
+      Optional<Double> delayScale, Optional<Long> seed, Optional<SpeedPolicy> policy)
+      throws IOException {
+    ledger =
+        ledger.withQuotes(
+            delayScale.orElse(ledger.delayScale()),
+            seed.orElse(ledger.seed()),
+            policy.orElse(ledger.quotePolicy()));
+    ledger.save(directory);
+  }
+
+  /**
+   * Gives the quote proxy's program further options from its next start on. Who takes the cluster
+   * over does not know them.
+   */
+  public synchronized void setQuoteProxyOptions(List<String> options) {
+    quoteProxyOptions = List.copyOf(options);
+  }
+
+  @Override
+  public synchronized List<String> members() {
+    return ClusterLayout.members(file);
+  }
+
+  @Override
+  public synchronized boolean isRunning(String member) {
+    return ledger.isRunning(member);
+  }
+
+  @Override
+  public synchronized Optional<Integer> exitCode(String member) throws ClusterException {
+    requireMember(member);
+    Process child = children.get(member);
+    return child == null ? Optional.empty() : Launch.exitCode(child);
+  }
+
+  @Override
+  public Path dataDirectory(String node) {
+    return Path.of(file().node(node).data());
+  }
+
+  public Site site() {
+    return site;
+  }
+
+  @Override
+  public synchronized void setEnvironment(String member, Map<String, String> variables)
+      throws ClusterException {
+    requireMember(member);
+    environments.put(member, Map.copyOf(variables));
+  }
+
+  /** The members whose processes run. */
+  public List<String> running() {
+    return members().stream().filter(this::isRunning).toList();
+  }
+
+  @Override
+  public Path log(String member) throws ClusterException {
+    requireMember(member);
+    return directory.resolve(member + ".log");
+  }
+
+  @Override
+  public void start() throws ClusterException, InterruptedException {
+    launchIfDown(QUOTE_SIMULATOR);
+    launchIfDown(QUOTE_PROXY);
+    Path keys = Programs.quoteKeys(file());
+    watch.await("the quote proxy's key", List.of(QUOTE_PROXY), () -> Files.exists(keys));
+    List<String> nodes = nodes();
+    for (String node : nodes) {
+      launchIfDown(node);
+    }
+    watch.awaitService(progress);
+    remember(true);
+  }
+
+  private void launchIfDown(String member) throws ClusterException {
+    if (!isRunning(member)) {
+      launch(member);
+    }
+  }
+
+  @Override
+  public void launch(String member) throws ClusterException {
+    launch(member, !isBootstrapped());
+  }
+
+  @Override
+  public void launchBlank(String node) throws ClusterException {
+    launch(node, true);
+  }
+
+  /**
+   * Starts one more node, which asks the cluster to take it in.
+   *
+   * @param id one that no node has
+   * @param address as {@link MemberChanges#add(String, Optional)} takes it
+   */
+  synchronized void launchNewcomer(String id, Optional<String> address) throws ClusterException {
+    if (nodes().contains(id)) {
+      throw new ClusterException(id + " is a node already");
+    }
+    if (hadNode(id)) {
+      throw new ClusterException(
+          id
+              + " was another node, whose data is in "
+              + ClusterLayout.nodeData(Path.of(file.dataDirectory()), id)
+              + ": choose another name");
+    }
+    file = file.withNewNode(ClusterLayout.newNode(file, directory, id, address));
+    newcomers.add(id);
+    try {
+      launch(id, false);
+    } catch (ClusterException failure) {
+      file = file.withoutNode(id);
+      throw failure;
+    } finally {
+      newcomers.remove(id);
+    }
+  }
+
+  /** Whether a node of this name was here before: nodes go on calling that one's address. */
+  synchronized boolean hadNode(String id) {
+    return Files.exists(ClusterLayout.nodeData(Path.of(file.dataDirectory()), id));
+  }
+
+  /** Ends a node that is no member any more; its data stays. */
+  void dismiss(String id) throws ClusterException {
+    if (isRunning(id)) {
+      terminate(id);
+    }
+    synchronized (this) {
+      file = file.withoutNode(id);
+      ledger = ledger.without(id);
+      remember(ledger.bootstrapped());
+    }
+    new HealthPorts(directory).forget(id);
+  }
+
+  private synchronized boolean isBootstrapped() {
+    return ledger.bootstrapped();
+  }
+
+  private synchronized void launch(String member, boolean bootstrap) throws ClusterException {
+    requireMember(member);
+    if (stopped) {
+      throw new ClusterException("the cluster is being stopped");
+    }
+    if (isRunning(member)) {
+      throw new ClusterException(member + " is running already");
+    }
+    if (site.sharesPorts(member)) {
+      ClusterLayout.requireFreePorts(file, member);
+    }
+    Process started =
+        Launch.start(
+            command(member, bootstrap),
+            environments.getOrDefault(member, Map.of()),
+            directory,
+            log(member));
+    ProcessMark process = ProcessMark.of(started.toHandle());
+    children.put(member, started);
+    if (guardian != null) {
+      guardian.watch(process);
+    }
+    ledger = ledger.with(member, process);
+    file = ClusterLayout.withProcess(file, member, process.processId());
+    remember(ledger.bootstrapped());
+    progress.accept("started " + member + " (process " + process.processId() + ")");
+  }
+
+  private List<String> command(String member, boolean bootstrap) throws ClusterException {
+    List<String> program =
+        switch (member) {
+          case QUOTE_SIMULATOR -> programs.simulator(file, ledger);
+          case QUOTE_PROXY -> programs.proxy(file, ledger.quotePolicy(), quoteProxyOptions);
+          default ->
+              newcomers.contains(member)
+                  ? programs.newcomer(file, file.node(member), nodeRuntime)
+                  : programs.node(file, file.node(member), nodeRuntime, bootstrap, site);
+        };
+    List<String> command = new ArrayList<>(site.commandPrefix(member));
+    command.addAll(program);
+    command.addAll(new HealthPorts(directory).options(member, file));
+    return command;
+  }
+
+  private synchronized void remember(boolean bootstrapped) throws ClusterException {
+    if (bootstrapped) {
+      ledger = ledger.afterBootstrap();
+    }
+    try {
+      ledger.save(directory);
+      file.save(directory);
+    } catch (IOException e) {
+      throw new ClusterException("could not write into " + directory + ": " + Reason.of(e), e);
+    }
+  }
+
+  @Override
+  public void stop() throws ClusterException {
+    try (site) {
+      OrderlyEnd.of(beginStop(), progress);
+      endGuard();
+    }
+  }
+
+  @Override
+  public void stopByForce() throws ClusterException {
+    if (JavaRuntime.isTraining()) {
+      stop();
+      return;
+    }
+    try (site) {
+      for (ProcessMark process : beginStop()) {
+        process.kill();
+      }
+      endGuard();
+    }
+  }
+
+  private synchronized List<ProcessMark> beginStop() {
+    stopped = true;
+    return List.copyOf(ledger.processes().values());
+  }
+
+  private void endGuard() throws ClusterException {
+    if (guardian != null) {
+      guardian.close();
+    }
+  }
+
+  @Override
+  public void kill(String member) throws ClusterException {
+    ProcessMark process = runningProcess(member);
+    process.kill();
+    release(process);
+  }
+
+  @Override
+  public void terminate(String member) throws ClusterException {
+    ProcessMark process = runningProcess(member);
+    OrderlyEnd.of(List.of(process), progress);
+    release(process);
+  }
+
+  private void release(ProcessMark process) throws ClusterException {
+    if (guardian != null) {
+      guardian.release(process);
+    }
+  }
+
+  @Override
+  public void pause(String member) throws ClusterException {
+    runningProcess(member).signal(ProcessMark.Signal.STOP);
+  }
+
+  @Override
+  public void resume(String member) throws ClusterException {
+    runningProcess(member).signal(ProcessMark.Signal.CONT);
+  }
+
+  private synchronized ProcessMark runningProcess(String member) throws ClusterException {
+    requireMember(member);
+    if (!ledger.isRunning(member)) {
+      throw new ClusterException(member + " is not running");
+    }
+    return ledger.processes().get(member);
+  }
+
+  /** Null if the member was never started. */
+  private synchronized ProcessMark latestProcess(String member) {
+    return ledger.processes().get(member);
+  }
+
+  @Override
+  public boolean isPaused(String member) {
+    ProcessMark process = latestProcess(member);
+    return process != null && process.isRunning() && process.isPaused();
+  }
+
+  private void requireMember(String member) throws ClusterException {
+    if (!members().contains(member)) {
+      throw new ClusterException(
+          "no " + member + " in this cluster; there are " + String.join(", ", members()));
+    }
+  }
+
+  /** Waits until every node has applied a log entry; returns what each holds after it. */
+  public HashComparison awaitHashes(NodeStatuses statuses, long logIndex)
+      throws ClusterException, InterruptedException {
+    List<String> nodes = nodes();
+    watch.await(
+        "all nodes to reach log index " + logIndex,
+        nodes,
+        () -> statuses.countAt(logIndex) == nodes.size());
+    return statuses.hashesAt(logIndex);
+  }
+}

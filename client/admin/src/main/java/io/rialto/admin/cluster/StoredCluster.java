@@ -1,0 +1,177 @@
+package io.rialto.admin.cluster;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnknownFieldSet;
+import io.rialto.client.cli.ClusterFile;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * What the nodes' data directories say of the cluster that they belong to, for when nothing else
+ * does any more.
+ *
+ * @param data below which they are
+ * @param nodes the ids of all nodes of the cluster, also of those whose directory is not there
+ */
+public record StoredCluster(Path data, String clusterId, List<String> nodes) {
+
+  private static final String IDENTITY = "identity.properties";
+
+  /** The engine's latest configuration: a log entry, as the engine's own contracts say. */
+  private static final String CONFIGURATION = "raft-meta.conf";
+
+  private static final int INDEX_OF_ENTRY = 2;
+  private static final int CONFIGURATION_OF_ENTRY = 4;
+  private static final int PEER_OF_CONFIGURATION = 1;
+  private static final int ID_OF_PEER = 1;
+
+  /** There while a node is at work on the directory, and locked. */
+  private static final String LOCK = "in_use.lock";
+
+  /**
+   * The cluster whose nodes keep their data below a folder, if a directory's own files do not lead
+   * to any data: they are gone, or the folder was moved.
+   */
+  public static Optional<StoredCluster> orphaned(Path data, Path directory) throws IOException {
+    boolean known =
+        Files.exists(directory.resolve(ClusterFile.NAME)) && hasData(ClusterFile.load(directory));
+    return known ? Optional.empty() : below(data);
+  }
+
+  /** Whether some node's data is where the cluster's file says. */
+  static boolean hasData(ClusterFile cluster) {
+    return cluster.nodes().stream()
+        .anyMatch(node -> node.data() != null && Files.exists(Path.of(node.data())));
+  }
+
+  /** The cluster whose nodes keep their data below a folder; empty if there is none. */
+  static Optional<StoredCluster> below(Path data) throws IOException {
+    Set<String> clusters = new TreeSet<>();
+    Set<String> found = new TreeSet<>();
+    NavigableMap<Long, Set<String>> configurations = new TreeMap<>();
+    for (Path directory : nodeDirectories(data)) {
+      Properties identity = new Properties();
+      try (Reader reader = Files.newBufferedReader(directory.resolve(IDENTITY))) {
+        identity.load(reader);
+      }
+      clusters.add(identity.getProperty("cluster", ""));
+      found.add(identity.getProperty("node", ""));
+      for (Path configuration : engineFiles(directory, CONFIGURATION)) {
+        readConfiguration(configuration, configurations);
+      }
+    }
+    if (found.isEmpty()) {
+      return Optional.empty();
+    }
+    if (clusters.size() > 1) {
+      throw new ClusterException(
+          data + " holds nodes of several clusters: " + String.join(", ", clusters));
+    }
+    // Whoever was let go before the latest one may have left its data here.
+    Set<String> members = configurations.isEmpty() ? found : configurations.lastEntry().getValue();
+    requireAll(data, members, found);
+    return Optional.of(new StoredCluster(data, clusters.iterator().next(), List.copyOf(members)));
+  }
+
+  private static void requireAll(Path data, Set<String> members, Set<String> found)
+      throws ClusterException {
+    Set<String> missing = new TreeSet<>(members);
+    missing.removeAll(found);
+    if (!missing.isEmpty()) {
+      throw new ClusterException(
+          data
+              + " holds "
+              + String.join(", ", found)
+              + " of a cluster of "
+              + String.join(", ", members)
+              + ": put the data of "
+              + String.join(", ", missing)
+              + " beside them, or start the nodes by hand (docs/operating/nodes.md)");
+    }
+  }
+
+  private static List<Path> nodeDirectories(Path data) throws IOException {
+    if (!Files.isDirectory(data)) {
+      return List.of();
+    }
+    try (Stream<Path> inside = Files.list(data)) {
+      return inside.filter(path -> Files.exists(path.resolve(IDENTITY))).sorted().toList();
+    }
+  }
+
+  /** Files of this name that the engine keeps, at most three folders down. */
+  private static List<Path> engineFiles(Path directory, String name) throws IOException {
+    Path engine = directory.resolve("raft");
+    if (!Files.isDirectory(engine)) {
+      return List.of();
+    }
+    try (Stream<Path> inside = Files.walk(engine, 3)) {
+      return inside.filter(path -> path.endsWith(name)).toList();
+    }
+  }
+
+  /** Adds the members that one names to those of its log index. */
+  private static void readConfiguration(
+      Path configuration, NavigableMap<Long, Set<String>> configurations) throws IOException {
+    try {
+      UnknownFieldSet entry = UnknownFieldSet.parseFrom(Files.readAllBytes(configuration));
+      long index = entry.getField(INDEX_OF_ENTRY).getVarintList().stream().findFirst().orElse(0L);
+      Set<String> members = configurations.computeIfAbsent(index, first -> new TreeSet<>());
+      for (ByteString whole : entry.getField(CONFIGURATION_OF_ENTRY).getLengthDelimitedList()) {
+        UnknownFieldSet peers = UnknownFieldSet.parseFrom(whole);
+        for (ByteString peer : peers.getField(PEER_OF_CONFIGURATION).getLengthDelimitedList()) {
+          UnknownFieldSet fields = UnknownFieldSet.parseFrom(peer);
+          fields.getField(ID_OF_PEER).getLengthDelimitedList().stream()
+              .map(ByteString::toStringUtf8)
+              .forEach(members::add);
+        }
+      }
+    } catch (InvalidProtocolBufferException damaged) {
+      throw new ClusterException(
+          configuration + " is damaged: " + damaged.getMessage() + "; see docs/operating", damaged);
+    }
+  }
+
+  /**
+   * Lays the cluster out anew, on free ports.
+   *
+   * @param plan says where all else is to be
+   */
+  ClusterFile layOut(ClusterPlan plan) throws IOException {
+    requireIdle();
+    return ClusterLayout.onLoopback(plan, nodes).withClusterId(clusterId);
+  }
+
+  /** Fails if a node is at work on its data: two must never be. */
+  private void requireIdle() throws IOException {
+    for (String node : nodes) {
+      for (Path lock : engineFiles(ClusterLayout.nodeData(data, node), LOCK)) {
+        try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.WRITE);
+            FileLock free = channel.tryLock()) {
+          if (free == null) {
+            throw new ClusterException(
+                node
+                    + " is at work on its data in "
+                    + data
+                    + ": stop its cluster first, with ./rialto cluster down --cluster and that"
+                    + " cluster's directory");
+          }
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package io.rialto.admin.cluster.cli;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.rialto.admin.ExitCodes;
+import io.rialto.admin.cluster.MemberChanges;
+import io.rialto.client.cli.Reason;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code cluster add}. */
+@Command(
+    name = "add",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Starts one more node, which becomes a member while the others serve; returns when it votes.",
+      NewcomerByHand.HOW
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {"0:done", "1:could not be done", "2:bad options"})
+final class ClusterAddVerb implements Callable<Integer> {
+
+  @Spec private CommandSpec spec;
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "NODE",
+      description = "What it is to be called (default: the next number, as n4).")
+  private String node;
+
+  @Option(names = "--to", paramLabel = "ADDRESS", description = ClusterMoveVerb.TO)
+  private Optional<String> address = Optional.empty();
+
+  @Mixin private NewcomerByHand byHand;
+
+  @Mixin private ClusterChoice choice;
+
+  @Option(names = "--json", description = "Print one JSON object.")
+  private boolean json;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter error = spec.commandLine().getErr();
+    try {
+      String id = add(error);
+      if (json) {
+        out.println(JsonNodeFactory.instance.objectNode().put("node", id).put("action", "added"));
+      } else {
+        out.println("added " + id);
+        out.println("Next: ./rialto cluster status");
+      }
+      out.flush();
+      return ExitCodes.DONE;
+    } catch (IOException e) {
+      error.println("cluster add: " + Reason.of(e));
+      return ExitCodes.FAILED;
+    }
+  }
+
+  private String add(PrintWriter error) throws IOException, InterruptedException {
+    if (byHand.isMeant()) {
+      return byHand.members(error).add(Optional.ofNullable(node), address);
+    }
+    MemberChanges members = new MemberChanges(choice.openRunning(error));
+    return node == null ? members.add(address) : members.add(node, address);
+  }
+}

@@ -1,0 +1,71 @@
+package io.rialto.admin.cluster.cli;
+
+import io.rialto.admin.ExitCodes;
+import io.rialto.admin.cluster.NodeStatuses;
+import io.rialto.admin.cluster.ProcessCluster;
+import io.rialto.admin.helper.Companions;
+import io.rialto.client.cli.Checkout;
+import io.rialto.client.cli.CurrentCluster;
+import io.rialto.client.cli.Reason;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code cluster down}. */
+@Command(
+    name = "down",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Stops all processes of the cluster, with SIGTERM and after a while SIGKILL; returns when all"
+          + " are gone. Its data stays."
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:all are gone",
+      "1:there is no cluster, or it could not be stopped",
+      "2:bad options"
+    })
+final class ClusterDownVerb implements Callable<Integer> {
+
+  @Spec private CommandSpec spec;
+
+  @Mixin private ClusterChoice choice;
+
+  @Option(names = "--json", description = "Print one JSON object.")
+  private boolean json;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter error = spec.commandLine().getErr();
+    try {
+      ProcessCluster cluster = choice.open(error);
+      int running = cluster.running().size();
+      Companions.stop(cluster.directory());
+      cluster.stop();
+      NodeStatuses.requireNone(cluster.file());
+      CurrentCluster.forget(Checkout.root(), cluster.directory());
+      if (json) {
+        out.println("{\"stopped\":" + running + "}");
+      } else {
+        out.println(
+            "stopped "
+                + running
+                + " processes; the data stays in "
+                + cluster.file().dataDirectory());
+        ClusterChoice.nameOthers(out);
+        out.println("Next: " + ClusterChoice.startAgain(cluster));
+      }
+      out.flush();
+      return ExitCodes.DONE;
+    } catch (IOException e) {
+      error.println("cluster down: " + Reason.of(e));
+      return ExitCodes.FAILED;
+    }
+  }
+}

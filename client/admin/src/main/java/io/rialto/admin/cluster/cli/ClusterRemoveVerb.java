@@ -1,0 +1,78 @@
+package io.rialto.admin.cluster.cli;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.rialto.admin.ExitCodes;
+import io.rialto.admin.cluster.MemberChanges;
+import io.rialto.admin.cluster.NodeChoice;
+import io.rialto.admin.cluster.NodeOrders;
+import io.rialto.admin.cluster.ProcessCluster;
+import io.rialto.client.cli.Reason;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code cluster remove}. */
+@Command(
+    name = "remove",
+    mixinStandardHelpOptions = true,
+    description =
+        "Has the others do without a node, while they serve; its process ends, its data stays.",
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {"0:done", "1:could not be done", "2:bad options"})
+final class ClusterRemoveVerb implements Callable<Integer> {
+
+  @Spec private CommandSpec spec;
+
+  @Parameters(
+      paramLabel = "NODE",
+      description = "1 or n1, leader, follower; with --endpoints an id.")
+  private String node;
+
+  @Option(names = "--force", description = "Also if no further node could fail then.")
+  private boolean isForced;
+
+  @Mixin private NodesByHand byHand;
+
+  @Mixin private ClusterChoice choice;
+
+  @Option(names = "--json", description = "Print one JSON object.")
+  private boolean json;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter error = spec.commandLine().getErr();
+    try {
+      String id = remove(error);
+      out.println(
+          json
+              ? JsonNodeFactory.instance.objectNode().put("node", id).put("action", "removed")
+              : "removed " + id);
+      out.flush();
+      return ExitCodes.DONE;
+    } catch (IOException e) {
+      error.println("cluster remove: " + Reason.of(e));
+      return ExitCodes.FAILED;
+    }
+  }
+
+  private String remove(PrintWriter error) throws IOException, InterruptedException {
+    if (byHand.areMeant()) {
+      try (NodeOrders orders = byHand.orders()) {
+        orders.removeMember(node, isForced);
+      }
+      return node;
+    }
+    ProcessCluster cluster = choice.openRunning(error);
+    String id = NodeChoice.resolve(node, cluster);
+    MemberVerb.requireNode(cluster, id);
+    new MemberChanges(cluster).remove(id, isForced);
+    return id;
+  }
+}

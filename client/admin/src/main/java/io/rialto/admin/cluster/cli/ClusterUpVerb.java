@@ -1,0 +1,366 @@
+package io.rialto.admin.cluster.cli;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.admin.ExitCodes;
+import io.rialto.admin.cluster.ClusterAccess;
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.ClusterPlan;
+import io.rialto.admin.cluster.ClusterReport;
+import io.rialto.admin.cluster.Folders;
+import io.rialto.admin.cluster.HealthPorts;
+import io.rialto.admin.cluster.ProcessCluster;
+import io.rialto.admin.cluster.Programs;
+import io.rialto.admin.cluster.StoredCluster;
+import io.rialto.admin.helper.Companions;
+import io.rialto.client.cli.Checkout;
+import io.rialto.client.cli.ClusterFile;
+import io.rialto.client.cli.CurrentCluster;
+import io.rialto.client.cli.MachineChoice;
+import io.rialto.client.cli.MachineVerbs;
+import io.rialto.client.cli.PrivateFile;
+import io.rialto.client.cli.Reason;
+import io.rialto.machine.plugin.MachineJar;
+import io.rialto.proto.quotes.SpeedPolicy;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code cluster up}. */
+@Command(
+    name = "up",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = {
+      "Starts a simulated quote server, a quote proxy and the nodes as processes that go on by"
+          + " themselves, and makes them the current cluster. Returns when a leader answers.",
+      "A cluster that was stopped is started again on its data, also if its cluster.json is gone."
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:a leader answers",
+      "1:one is up there already, or it could not be started; what was started is stopped",
+      "2:bad options"
+    })
+final class ClusterUpVerb implements Callable<Integer> {
+
+  private static final int NODES = 3;
+  private static final long SEED = 1;
+
+  @Spec private CommandSpec spec;
+
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description =
+          "Keep the data of all nodes below DIR, and the cluster's other files there too unless"
+              + " --cluster says where.")
+  private Path data;
+
+  @Option(
+      names = "--cluster",
+      paramLabel = "DIR",
+      description =
+          "The cluster's directory (default: the one of --data, or .rialto/cluster, with"
+              + " --machine .rialto/cluster-NAME).")
+  private Path directory;
+
+  @Option(names = "--nodes", paramLabel = "N", description = "How many nodes (default: 3).")
+  private Integer nodes;
+
+  @Option(
+      names = "--delay-scale",
+      paramLabel = "X",
+      description =
+          "Multiply the simulated quote server's delays by X: 1 is like the real one, 0 is none"
+              + " (default: 1).")
+  private Double delayScale;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "S",
+      description = "Of the simulated quote server's prices and delays (default: 1).")
+  private Long seed;
+
+  @Option(
+      names = "--policy",
+      paramLabel = "POLICY",
+      converter = QuotePolicy.class,
+      description = {
+        "How many hits the quote proxy makes to be quick: thrifty, hedged or eager",
+        "(default: thrifty)."
+      })
+  private SpeedPolicy policy;
+
+  @Option(
+      names = "--secure",
+      description =
+          "A new cluster whose ports speak no plain text, and in which nobody acts without a log-in;"
+              + " says where the first password is.")
+  private boolean secure;
+
+  @Mixin private MachineChoice machine;
+
+  @Option(
+      names = "--no-console",
+      description = "Without the page in the browser, and the helper that it needs.")
+  private boolean withoutConsole;
+
+  @Option(
+      names = "--health",
+      description =
+          "Each program serves /live, /ready and /metrics on a free port, from now on; says where.")
+  private boolean withHealth;
+
+  @Option(names = "--json", description = "Print the cluster's status as one JSON object.")
+  private boolean json;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    PrintWriter error = spec.commandLine().getErr();
+    try {
+      ProcessCluster cluster = lay(line -> ClusterChoice.say(error, line));
+      prepare(new HealthPorts(cluster.directory()));
+      startWithMachine(cluster);
+      print(cluster);
+      return ExitCodes.DONE;
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+    } catch (IOException e) {
+      error.println("cluster up: " + Reason.of(e));
+      return ExitCodes.FAILED;
+    }
+  }
+
+  private ProcessCluster lay(Consumer<String> progress) throws IOException {
+    Programs programs = Programs.below(Checkout.root());
+    Path place = place();
+    Path kept = data == null ? place : data.toAbsolutePath().normalize();
+    for (Path written : List.of(Checkout.state(Checkout.root()), place, kept)) {
+      Folders.requireWritable(written);
+    }
+    Optional<StoredCluster> orphaned = StoredCluster.orphaned(kept, place);
+    if (orphaned.isPresent()) {
+      return layAround(orphaned.get(), place, programs, progress);
+    }
+    if (!Files.exists(place.resolve(ClusterFile.NAME))) {
+      return ProcessCluster.create(plan(place, NODES), programs, progress);
+    }
+    ProcessCluster cluster = ProcessCluster.open(place, programs, progress);
+    refuseIfUp(cluster);
+    refuseIfOther(cluster.file());
+
+    cluster.setQuotes(
+        Optional.ofNullable(delayScale), Optional.ofNullable(seed), Optional.ofNullable(policy));
+    progress.accept("starting the cluster in " + place + " again, on its data");
+    return cluster;
+  }
+
+  private ProcessCluster layAround(
+      StoredCluster stored, Path place, Programs programs, Consumer<String> progress)
+      throws IOException {
+    refuseIfOther(stored.nodes().size());
+    ProcessCluster cluster =
+        ProcessCluster.create(plan(place, stored.nodes().size()), stored, programs, progress);
+    progress.accept(
+        "starting the cluster "
+            + stored.clusterId()
+            + " again, whose data is in "
+            + stored.data()
+            + ", on other ports");
+    return cluster;
+  }
+
+  private void prepare(HealthPorts ports) throws IOException {
+    if (withHealth) {
+      ports.open();
+    }
+    if (withoutConsole) {
+      ports.forget(Companions.CONSOLE);
+    }
+  }
+
+  private Path place() {
+    if (directory != null) {
+      return directory.toAbsolutePath().normalize();
+    }
+    return data != null
+        ? data.toAbsolutePath().normalize()
+        : Checkout.state(Checkout.root())
+            .resolve("cluster" + machine.jar().map(jar -> "-" + jar.contract().name()).orElse(""));
+  }
+
+  private ClusterPlan plan(Path place, int usualNodes) {
+    return new ClusterPlan(
+            place,
+            data == null ? place : data,
+            nodes == null ? usualNodes : nodes,
+            delayScale == null ? 1 : delayScale,
+            seed == null ? SEED : seed,
+            false)
+        .withQuotePolicy(policy == null ? SpeedPolicy.THRIFTY : policy)
+        .withTls(secure);
+  }
+
+  private static void refuseIfUp(ProcessCluster cluster) throws ClusterException {
+    List<String> running = cluster.running();
+    if (!running.isEmpty()) {
+      throw new ClusterException(
+          "a cluster is up already in "
+              + cluster.directory()
+              + " (running: "
+              + String.join(", ", running)
+              + "): ./rialto cluster status --cluster "
+              + cluster.directory()
+              + ", or ./rialto cluster down --cluster "
+              + cluster.directory()
+              + " first");
+    }
+  }
+
+  private void refuseIfOther(ClusterFile existing) throws ClusterException {
+    refuseIfOther(existing.nodes().size());
+    if (secure && existing.tls() == null) {
+      throw new ClusterException(
+          "the cluster there speaks plain text: --secure makes a new one, with another --cluster");
+    }
+    if (data != null
+        && !data.toAbsolutePath().normalize().equals(Path.of(existing.dataDirectory()))) {
+      throw new ClusterException("the cluster there has its data in " + existing.dataDirectory());
+    }
+  }
+
+  private void refuseIfOther(int existingNodes) throws ClusterException {
+    if (nodes != null && nodes != existingNodes) {
+      throw new ClusterException("the cluster there has " + existingNodes + " nodes, not " + nodes);
+    }
+  }
+
+  /**
+   * Only the nodes know whose their data is: a jar with which they do not start is forgotten again.
+   */
+  private void startWithMachine(ProcessCluster cluster) throws IOException, InterruptedException {
+    String before = cluster.file().machine();
+    cluster.setMachine(machine.path().map(Path::toString).orElse(before));
+    try {
+      start(cluster);
+    } catch (IOException e) {
+      cluster.setMachine(before);
+      throw e;
+    }
+  }
+
+  /** Starts it whole or not at all, also if this process is told to end meanwhile. */
+  private void start(ProcessCluster cluster) throws IOException, InterruptedException {
+    AtomicBoolean settled = new AtomicBoolean();
+    Runtime.getRuntime()
+        .addShutdownHook(new Thread(() -> stopUnless(settled, cluster), "undo-cluster-up"));
+    try {
+      cluster.start();
+      if (secure && !ClusterAccess.isClosed(cluster.file())) {
+        close(cluster);
+      }
+      // Nobody would find it if this failed.
+      CurrentCluster.become(Checkout.root(), cluster.directory());
+      settled.set(true);
+    } finally {
+      if (settled.compareAndSet(false, true)) {
+        cluster.stop();
+      }
+    }
+  }
+
+  private static Path password(ProcessCluster cluster) {
+    return cluster.directory().resolve("root-password");
+  }
+
+  /** The password is in its file before it counts: nobody is locked out by an end in between. */
+  private static void close(ProcessCluster cluster) throws IOException {
+    Path file = password(cluster);
+    if (!Files.exists(file)) {
+      PrivateFile.write(file, UUID.randomUUID() + "\n");
+    }
+    ClusterAccess.close(cluster.file(), Files.readString(file).strip());
+  }
+
+  private static void stopUnless(AtomicBoolean settled, ProcessCluster cluster) {
+    if (settled.compareAndSet(false, true)) {
+      try {
+        cluster.stopByForce();
+      } catch (ClusterException e) {
+        System.err.println("cluster up: " + e.getMessage());
+      }
+    }
+  }
+
+  /** Where its page is. A cluster without one is still a cluster. */
+  private Optional<String> startConsole(ProcessCluster cluster) throws InterruptedException {
+    try {
+      Companions.start(cluster.directory(), Programs.below(Checkout.root()));
+      return Companions.await(cluster.directory());
+    } catch (IOException e) {
+      spec.commandLine().getErr().println("cluster up: there is no console: " + Reason.of(e));
+      return Optional.empty();
+    }
+  }
+
+  private static String verbs(ClusterFile cluster) {
+    return cluster.machine() == null
+        ? "./rialto add alice 1000, ./rialto buy alice ABC 200"
+        : "./rialto "
+            + String.join(", ", MachineVerbs.synopses(MachineJar.load(cluster.machine())));
+  }
+
+  /** Host:port by program. */
+  private static Map<String, String> health(ProcessCluster cluster) {
+    HealthPorts ports = new HealthPorts(cluster.directory());
+    Map<String, String> all = new LinkedHashMap<>();
+    Stream.concat(cluster.members().stream(), Stream.of(Companions.CONSOLE))
+        .forEach(program -> ports.of(program).ifPresent(at -> all.put(program, at)));
+    return all;
+  }
+
+  private void print(ProcessCluster cluster) throws InterruptedException, IOException {
+    PrintWriter out = spec.commandLine().getOut();
+    ClusterReport report = ClusterReport.of(cluster);
+    Optional<String> page = withoutConsole ? Optional.empty() : startConsole(cluster);
+    if (json) {
+      ObjectNode object = ClusterReportText.json(report);
+      object.put("directory", cluster.directory().toString());
+      object.put("console", page.orElse(null));
+      health(cluster).forEach(object.putObject("health")::put);
+      out.println(new ObjectMapper().writeValueAsString(object));
+    } else {
+      out.print(ClusterReportText.table(report));
+      health(cluster)
+          .forEach(
+              (program, at) -> out.printf(Locale.ROOT, "%-15s http://%s/metrics%n", program, at));
+      out.println(
+          Files.exists(password(cluster))
+              ? "Next: ./rialto login "
+                  + ClusterAccess.ADMINISTRATOR
+                  + " --password-file "
+                  + password(cluster)
+              : "Next: " + verbs(cluster.file()) + ", ./rialto cluster kill leader");
+      page.ifPresent(address -> out.println("Or in a browser: " + address));
+    }
+    out.flush();
+  }
+}

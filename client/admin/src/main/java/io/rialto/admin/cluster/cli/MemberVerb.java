@@ -1,0 +1,107 @@
+package io.rialto.admin.cluster.cli;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.rialto.admin.ExitCodes;
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.MajorityLoss;
+import io.rialto.admin.cluster.NodeChoice;
+import io.rialto.admin.cluster.ProcessCluster;
+import io.rialto.client.cli.Reason;
+import io.rialto.client.cli.Terminal;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** What the verbs that act on one member of a running cluster have in common. */
+abstract class MemberVerb implements Callable<Integer> {
+
+  @Spec private CommandSpec spec;
+
+  @Parameters(
+      paramLabel = "NODE",
+      description = "1 or n1, leader, follower, quote-proxy or quote-simulator.")
+  private String member;
+
+  @Mixin private ClusterChoice choice;
+
+  @Option(names = "--json", description = "Print one JSON object.")
+  private boolean json;
+
+  /** What was done, in the past tense: "killed". */
+  abstract String done();
+
+  /** What to try then. */
+  abstract String next(String id);
+
+  abstract void act(ProcessCluster cluster, String id)
+      throws ClusterException, InterruptedException;
+
+  /** What this does to a node that works. */
+  enum Harm {
+    NONE,
+    /** It is done on purpose, and by scripts: a word is enough. */
+    WANTED,
+    /** Whoever does it may not have thought of the others. */
+    IN_PASSING
+  }
+
+  Harm harm() {
+    return Harm.NONE;
+  }
+
+  private void warn(ProcessCluster cluster, String id, PrintWriter error) throws ClusterException {
+    Optional<String> loss =
+        harm() == Harm.NONE ? Optional.empty() : MajorityLoss.without(id, cluster);
+    if (loss.isEmpty()) {
+      return;
+    }
+    if (harm() == Harm.WANTED || !Terminal.isConversation()) {
+      ClusterChoice.say(error, loss.get());
+    } else if (!Terminal.agrees(loss.get() + ". Go on?", error, System.in)) {
+      throw new ClusterException("nothing was done to " + id);
+    }
+  }
+
+  /** For what only nodes can do. */
+  static void requireNode(ProcessCluster cluster, String id) throws ClusterException {
+    if (!cluster.nodes().contains(id)) {
+      throw new ClusterException(
+          id + " is no node; there are " + String.join(", ", cluster.nodes()));
+    }
+  }
+
+  /** Acts on the member that the user means; returns its id. */
+  String actOn(String said, PrintWriter error) throws IOException, InterruptedException {
+    ProcessCluster cluster = choice.openRunning(error);
+    String id = NodeChoice.resolve(said, cluster);
+    warn(cluster, id, error);
+    act(cluster, id);
+    return id;
+  }
+
+  @Override
+  public final Integer call() throws InterruptedException {
+    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter error = spec.commandLine().getErr();
+    try {
+      String id = actOn(member, error);
+      if (json) {
+        out.println(JsonNodeFactory.instance.objectNode().put("node", id).put("action", done()));
+      } else {
+        out.println(done() + " " + id);
+        out.println("Next: " + next(id));
+      }
+      out.flush();
+      return ExitCodes.DONE;
+    } catch (IOException e) {
+      error.println(spec.qualifiedName(" ").replaceFirst("^rialto ", "") + ": " + Reason.of(e));
+      return ExitCodes.FAILED;
+    }
+  }
+}

@@ -1,0 +1,58 @@
+package io.rialto.admin.cluster.cli;
+
+import io.rialto.admin.cluster.NodeOrders;
+import io.rialto.client.cli.LogInFile;
+import io.rialto.client.sdk.ClientOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** A cluster whose nodes were started by hand, as on other machines: options for verbs. */
+final class NodesByHand {
+  @Spec private CommandSpec spec;
+
+  @Option(
+      names = "--endpoints",
+      paramLabel = "HOST:PORT",
+      split = ",",
+      splitSynopsisLabel = ",",
+      description =
+          "Public addresses of one or more nodes, separated by commas, of a cluster whose nodes were"
+              + " started by hand.")
+  private List<String> endpoints = List.of();
+
+  @Option(
+      names = "--tls",
+      paramLabel = "DIR",
+      description = "With --endpoints: where their nodes-ca.crt is, if they speak no plain text.")
+  private Path tls;
+
+  /** Throws {@link ParameterException} if the verb was told another cluster, too. */
+  boolean areMeant() {
+    CommandLine verb = spec.commandLine();
+    if (!endpoints.isEmpty() && verb.getParseResult().hasMatchedOption("--cluster")) {
+      throw new ParameterException(
+          verb, "--cluster and --endpoints both say which cluster: leave one out");
+    }
+    return !endpoints.isEmpty();
+  }
+
+  /** How to reach them without a log-in. */
+  ClientOptions options() {
+    return ClientOptions.of(endpoints).withTls(tls);
+  }
+
+  /** With the latest log-in that there is for them. */
+  ClientOptions loggedIn() throws IOException {
+    return LogInFile.options(endpoints, tls);
+  }
+
+  NodeOrders orders() throws IOException, InterruptedException {
+    return NodeOrders.at(loggedIn());
+  }
+}

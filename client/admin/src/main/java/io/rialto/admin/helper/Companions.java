@@ -1,0 +1,84 @@
+package io.rialto.admin.helper;
+
+import io.rialto.admin.cluster.Launch;
+import io.rialto.admin.cluster.Ports;
+import io.rialto.admin.cluster.Programs;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Starts and ends a cluster's console and helper. */
+public final class Companions {
+
+  /** The console's name among a cluster's programs. */
+  public static final String CONSOLE = "console";
+
+  private static final String LOG = "helper.log";
+  private static final Path NICE = Path.of("/usr/bin/nice");
+
+  private static final long START_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+  private static final long END_SECONDS_MAX = 10;
+  private static final long LOOK_MILLIS = 100;
+
+  private Companions() {}
+
+  /** Starts both, which go on by themselves; returns at once. */
+  public static void start(Path directory, Programs programs) throws IOException {
+    stop(directory);
+    List<String> command = new ArrayList<>();
+    if (Files.isExecutable(NICE)) {
+      // On one computer the nodes go first.
+      command.addAll(List.of(NICE.toString(), "-n", "10"));
+    }
+    command.addAll(programs.verb(List.of("cluster", "helper", directory.toString())));
+    Launch.start(command, Map.of(), directory, directory.resolve(LOG));
+  }
+
+  /** Where the page is, once it can be opened; empty if that takes too long. */
+  public static Optional<String> await(Path directory) throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + START_NANOS_MAX;
+    while (System.nanoTime() < deadline) {
+      Optional<String> address = HelperFile.load(directory).map(HelperFile::address);
+      if (address.map(URI::create).filter(Companions::answers).isPresent()) {
+        return address;
+      }
+      TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+    }
+    return Optional.empty();
+  }
+
+  private static boolean answers(URI address) {
+    return Ports.answers(address.getAuthority());
+  }
+
+  /** Ends both; returns when they are gone. Does nothing if they are not there. */
+  public static void stop(Path directory) throws IOException {
+    Optional<HelperFile> file = HelperFile.load(directory);
+    if (file.isEmpty()) {
+      return;
+    }
+    for (long process : new long[] {file.get().helper(), file.get().console()}) {
+      Optional<ProcessHandle> running =
+          ProcessHandle.of(process).filter(handle -> isOf(handle, directory));
+      running.ifPresent(ProcessHandle::destroy);
+      running.ifPresent(
+          handle ->
+              handle.onExit().completeOnTimeout(handle, END_SECONDS_MAX, TimeUnit.SECONDS).join());
+      if (running.filter(ProcessHandle::isAlive).map(ProcessHandle::destroyForcibly).isPresent()) {
+        System.err.println("process " + process + " did not end, and was killed");
+      }
+    }
+    Files.deleteIfExists(directory.resolve(HelperFile.NAME));
+  }
+
+  /** An id may be another process's by now: only ours name this directory. */
+  private static boolean isOf(ProcessHandle process, Path directory) {
+    return process.info().commandLine().orElse("").contains(directory.toString());
+  }
+}

@@ -1,0 +1,88 @@
+package io.rialto.admin.helper;
+
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.HealthPorts;
+import io.rialto.admin.cluster.Ports;
+import io.rialto.admin.cluster.Programs;
+import io.rialto.client.cli.ClusterFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+
+/** Starts a cluster's console, and starts it again when it dies. */
+final class ConsoleKeeper {
+
+  /** One that dies sooner will not live longer the next time. */
+  private static final long LIFE_NANOS_MIN = TimeUnit.SECONDS.toNanos(5);
+
+  private static final int EARLY_DEATHS_MAX = 3;
+
+  private final Path directory;
+  private final Programs programs;
+  private final int port;
+
+  /** Guarded by this. */
+  private Process console;
+
+  private boolean isOver;
+
+  ConsoleKeeper(Path directory, Programs programs) throws ClusterException {
+    this.directory = directory;
+    this.programs = programs;
+    this.port = Ports.forConsole();
+  }
+
+  String address() {
+    return "http://127.0.0.1:" + port + "/";
+  }
+
+  /**
+   * Keeps it running until {@link #end}.
+   *
+   * @param onStart told the id of each of its processes
+   */
+  void keep(LongConsumer onStart) throws IOException, InterruptedException {
+    for (int earlyDeaths = 0; earlyDeaths < EARLY_DEATHS_MAX; ) {
+      long startedNanos = System.nanoTime();
+      Process started;
+      synchronized (this) {
+        if (isOver) {
+          return;
+        }
+        started = start();
+        console = started;
+      }
+      onStart.accept(started.pid());
+      started.waitFor();
+      earlyDeaths = System.nanoTime() - startedNanos < LIFE_NANOS_MIN ? earlyDeaths + 1 : 0;
+    }
+    System.err.println("helper: the console dies at once; console.log says why");
+  }
+
+  private Process start() throws IOException {
+    List<String> command = programs.console();
+    command.addAll(
+        List.of(
+            "--cluster",
+            directory.toString(),
+            "--port",
+            Integer.toString(port),
+            "--helper",
+            directory.resolve(HelperFile.NAME).toString()));
+    command.addAll(
+        new HealthPorts(directory).options(Companions.CONSOLE, ClusterFile.load(directory)));
+    return new ProcessBuilder(command)
+        .redirectErrorStream(true)
+        .redirectOutput(ProcessBuilder.Redirect.appendTo(directory.resolve("console.log").toFile()))
+        .start();
+  }
+
+  synchronized void end() {
+    isOver = true;
+    if (console != null) {
+      console.destroy();
+    }
+  }
+}

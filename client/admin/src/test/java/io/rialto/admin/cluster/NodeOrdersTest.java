@@ -1,0 +1,59 @@
+package io.rialto.admin.cluster;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.grpc.Server;
+import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
+import io.rialto.client.cli.ClusterFile;
+import io.rialto.proto.cluster.ClusterGrpc;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.Role;
+import io.rialto.proto.cluster.StatusRequest;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class NodeOrdersTest {
+
+  @Test
+  void aLeaderOfTheFirstReleaseIsNamedWhenRowsAreToBeUpgraded() throws IOException {
+    Server leader =
+        NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+            .addService(new FirstRelease())
+            .build()
+            .start();
+    String endpoint = "127.0.0.1:" + leader.getPort();
+    ClusterFile cluster =
+        new ClusterFile(
+            "c1",
+            null,
+            List.of(new ClusterFile.Node("n1", null, endpoint, 0, null, null)),
+            null,
+            null);
+    try (NodeOrders orders = new NodeOrders(cluster)) {
+      assertThatThrownBy(orders::upgradeRows)
+          .isInstanceOf(ClusterException.class)
+          .hasMessageContaining("give n1 the new version first");
+    } finally {
+      leader.shutdownNow();
+    }
+  }
+
+  /** Reports no form of rows, and knows no order to change it. */
+  private static final class FirstRelease extends ClusterGrpc.ClusterImplBase {
+    @Override
+    public void status(StatusRequest request, StreamObserver<NodeStatus> replies) {
+      replies.onNext(
+          NodeStatus.newBuilder()
+              .setClusterId("c1")
+              .setNodeId("n1")
+              .setRole(Role.LEADER)
+              .setLeaderId("n1")
+              .setReady(true)
+              .build());
+      replies.onCompleted();
+    }
+  }
+}

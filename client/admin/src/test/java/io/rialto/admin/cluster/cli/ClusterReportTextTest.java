@@ -1,0 +1,61 @@
+package io.rialto.admin.cluster.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rialto.admin.cluster.ClusterReport;
+import io.rialto.admin.cluster.HashComparison;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.Role;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ClusterReportTextTest {
+
+  @Test
+  void whatNodesWaitForIsSaidOnce() {
+    NodeStatus waiting = NodeStatus.newBuilder().setBlank(true).setWaits("n3 holds data").build();
+    NodeStatus alone =
+        NodeStatus.newBuilder().setRole(Role.FOLLOWER).setWaits("n3 holds data").build();
+    ClusterReport report =
+        report(Optional.empty(), node("n1", waiting), node("n2", waiting), node("n3", alone));
+
+    String table = ClusterReportText.table(report);
+
+    assertThat(table).containsOnlyOnce("n3 holds data.").contains("n1    WAITING    no");
+    assertThat(ClusterReportText.json(report).at("/nodes/2/waits").asText())
+        .isEqualTo("n3 holds data");
+  }
+
+  @Test
+  void aListenerIsNamed() {
+    NodeStatus.Builder leader = NodeStatus.newBuilder().setRole(Role.LEADER);
+    leader.addListenersBuilder().setNodeId("n2").setEndpoint("h:2");
+    NodeStatus.Builder listener = NodeStatus.newBuilder().setNodeId("n2").setRole(Role.FOLLOWER);
+    listener.addMembersBuilder().setNodeId("n1");
+    ClusterReport report =
+        report(Optional.of("n1"), node("n1", leader.build()), node("n2", listener.build()));
+
+    assertThat(ClusterReportText.table(report))
+        .contains("n2 at h:2 is a listener", "n2    LISTENER");
+    assertThat(ClusterReportText.json(report).at("/listeners/0/id").asText()).isEqualTo("n2");
+  }
+
+  private static ClusterReport report(Optional<String> leader, ClusterReport.Node... nodes) {
+    return new ClusterReport(
+        "c1",
+        leader,
+        0,
+        new HashComparison(0, Map.of()),
+        List.of(nodes),
+        null,
+        null,
+        Optional.empty());
+  }
+
+  private static ClusterReport.Node node(String id, NodeStatus status) {
+    return new ClusterReport.Node(
+        id, "h:1", 7, true, false, false, Optional.of(status), 0, id + ".log");
+  }
+}

@@ -1,0 +1,24 @@
+package io.rialto.client.console;
+
+import io.rialto.client.cli.ShortUsageErrors;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** The console's entry point. Its first argument is the subcommand, {@code console}. */
+public final class ConsoleMain {
+
+  private ConsoleMain() {}
+
+  public static void main(String[] arguments) {
+    CommandLine console = new CommandLine(new ConsoleVerb());
+    console
+        .getCommandSpec()
+        .version("rialto " + ConsoleMain.class.getPackage().getImplementationVersion());
+    System.exit(
+        new CommandLine(CommandSpec.create().name("rialto"))
+            .addSubcommand(console)
+            .setCaseInsensitiveEnumValuesAllowed(true)
+            .setParameterExceptionHandler(new ShortUsageErrors())
+            .execute(arguments));
+  }
+}

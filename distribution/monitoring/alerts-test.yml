@@ -1,0 +1,123 @@
+# promtool test rules alerts-test.yml
+# Each alert once where it must fire, and a healthy cluster, where none may.
+rule_files:
+  - alerts.yml
+evaluation_interval: 30s
+
+tests:
+  - name: a healthy cluster is left in peace
+    interval: 30s
+    input_series:
+      - series: up{job="rialto", instance="n1"}
+        values: 1x60
+      - series: rialto_leader{job="rialto", instance="n1"}
+        values: 1x60
+      - series: rialto_leader{job="rialto", instance="n2"}
+        values: 0x60
+      - series: rialto_ready{job="rialto", instance="n1"}
+        values: 1x60
+      - series: rialto_follower_lag_entries{job="rialto", instance="n1", follower="n2"}
+        values: 3x60
+      - series: rialto_elections_won_total{job="rialto", instance="n1"}
+        values: 0 1x59
+      - series: rialto_commands_total{job="rialto", instance="n1", kind="BUY", result="done"}
+        values: 0+3000x60
+      - series: rialto_commands_total{job="rialto", instance="n1", kind="BUY", result="retry"}
+        values: 0+30x60
+      - series: rialto_answer_seconds_bucket{job="rialto", instance="n1", le="0.032768"}
+        values: 0+2900x60
+      - series: rialto_answer_seconds_bucket{job="rialto", instance="n1", le="+Inf"}
+        values: 0+3030x60
+      - series: rialto_disk_free_bytes{job="rialto", instance="n1"}
+        values: 60e9x60
+      - series: rialto_disk_size_bytes{job="rialto", instance="n1"}
+        values: 200e9x60
+      - series: rialto_backup_alarm{job="rialto", instance="n1"}
+        values: 0x60
+      - series: rialto_rocksdb_stalls_total{job="rialto", instance="n1", writes="slowed"}
+        values: 2x60
+      - series: rialto_proxy_source_silent{job="rialto", instance="proxy"}
+        values: 0x60
+      - series: rialto_quotes_refused_total{job="rialto", instance="n1"}
+        values: 1x60
+      - series: rialto_log_ins_total{job="rialto", instance="n1", result="refused"}
+        values: 0+1x60
+      - series: rialto_certificate_expiry_timestamp_seconds{job="rialto", instance="n1"}
+        values: 7776000x60
+    promql_expr_test:
+      - expr: count(ALERTS) or vector(0)
+        eval_time: 25m
+        exp_samples:
+          - value: 0
+
+  - name: each alert fires
+    interval: 30s
+    input_series:
+      - series: up{job="rialto", instance="n3"}
+        values: 0x60
+      - series: rialto_leader{job="rialto", instance="n1"}
+        values: 0x60
+      - series: rialto_ready{job="rialto", instance="n1"}
+        values: 0x60
+      - series: rialto_follower_lag_entries{job="rialto", instance="n1", follower="n2"}
+        values: 5000x60
+      - series: rialto_elections_won_total{job="rialto", instance="n1"}
+        values: 0+1x60
+      - series: rialto_commands_total{job="rialto", instance="n1", kind="BUY", result="done"}
+        values: 0+80x60
+      - series: rialto_commands_total{job="rialto", instance="n1", kind="BUY", result="unknown"}
+        values: 0+20x60
+      - series: rialto_answer_seconds_bucket{job="rialto", instance="n1", le="1.048576"}
+        values: 0+10x60
+      - series: rialto_answer_seconds_bucket{job="rialto", instance="n1", le="2.097152"}
+        values: 0+100x60
+      - series: rialto_answer_seconds_bucket{job="rialto", instance="n1", le="+Inf"}
+        values: 0+100x60
+      - series: rialto_disk_free_bytes{job="rialto", instance="n1"}
+        values: 8e9x60
+      - series: rialto_disk_size_bytes{job="rialto", instance="n1"}
+        values: 200e9x60
+      - series: rialto_backup_alarm{job="rialto", instance="n1"}
+        values: 1x60
+      - series: rialto_rocksdb_stalls_total{job="rialto", instance="n1", writes="stopped"}
+        values: 0+1x60
+      - series: rialto_proxy_source_silent{job="rialto", instance="proxy"}
+        values: 1x60
+      - series: rialto_quotes_refused_total{job="rialto", instance="n1"}
+        values: 0+1x60
+      - series: rialto_log_ins_total{job="rialto", instance="n1", result="refused"}
+        values: 0+10x60
+      - series: rialto_certificate_expiry_timestamp_seconds{job="rialto", instance="n1"}
+        values: 864000x60
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 25m
+        exp_samples:
+          - labels: '{alertname="RialtoProgramDown"}'
+            value: 1
+          - labels: '{alertname="RialtoNoLeader"}'
+            value: 1
+          - labels: '{alertname="RialtoNotReady"}'
+            value: 1
+          - labels: '{alertname="RialtoFollowerLags"}'
+            value: 1
+          - labels: '{alertname="RialtoElectsOften"}'
+            value: 1
+          - labels: '{alertname="RialtoCommandsSentBack"}'
+            value: 1
+          - labels: '{alertname="RialtoSlow"}'
+            value: 1
+          - labels: '{alertname="RialtoDiskLow"}'
+            value: 1
+          - labels: '{alertname="RialtoBackupMissing"}'
+            value: 1
+          - labels: '{alertname="RialtoWritesStall"}'
+            value: 1
+          - labels: '{alertname="RialtoPricesMissing"}'
+            value: 1
+          - labels: '{alertname="RialtoPricesRefused"}'
+            value: 1
+          - labels: '{alertname="RialtoPasswordsGuessed"}'
+            value: 1
+          - labels: '{alertname="RialtoCertificateEnds"}'
+            value: 1

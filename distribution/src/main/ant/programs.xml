@@ -1,0 +1,55 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- Run by the distribution's pom, from its folder. -->
+<project name="distribution">
+  <property name="programs" location="target/programs"/>
+
+  <!-- All programs in one folder, as they are installed. They share most libraries; each names its own in its manifest. -->
+  <target name="programs">
+    <!-- The launcher takes a folder without this file for one that is not built. -->
+    <delete file="${programs}/build"/>
+    <copy todir="${programs}" flatten="true">
+      <fileset file="target/rialto.jar"/>
+      <fileset file="../raft-node/server/target/raft-node.jar"/>
+      <fileset file="../quote-proxy/target/quote-proxy.jar"/>
+      <fileset file="../client/console/target/console.jar"/>
+    </copy>
+    <sync todir="${programs}/lib">
+      <fileset dir="target/lib"/>
+      <fileset dir="../raft-node/server/target/lib" excludes="rocksdbjni-*.jar"/>
+      <fileset dir="../quote-proxy/target/lib"/>
+      <fileset dir="../client/console/target/lib"/>
+      <preserveintarget includes="${rocksdb.jar}"/>
+    </sync>
+    <!-- RocksDB with its native code for Linux (glibc and musl) and macOS, each on x86-64 and arm64. -->
+    <available property="rocksdb.trimmed" file="${programs}/lib/${rocksdb.jar}"/>
+    <antcall target="trim-rocksdb"/>
+    <!-- A name for this build: by it the launcher knows what it made for an earlier one. -->
+    <delete dir="target/sums"/>
+    <checksum algorithm="SHA-256" totalproperty="sum" todir="target/sums">
+      <fileset dir="${programs}"/>
+      <fileset dir="." includes="jvm/*,scripts/*"/>
+      <fileset file="../rialto"/>
+      <fileset file="../examples/bookstore/target/bookstore.jar"/>
+    </checksum>
+    <echo file="${programs}/build" message="${sum}${line.separator}"/>
+  </target>
+
+  <target name="trim-rocksdb" unless="rocksdb.trimmed">
+    <delete file="target/${rocksdb.jar}"/>
+    <zip destfile="target/${rocksdb.jar}" level="3" modificationtime="${project.build.outputTimestamp}">
+      <zipfileset src="../raft-node/server/target/lib/${rocksdb.jar}"
+                  excludes="librocksdbjni-win*,librocksdbjni-linux32*,*-ppc64le*,*-s390x*,*-riscv64*"/>
+    </zip>
+    <move file="target/${rocksdb.jar}" todir="${programs}/lib"/>
+  </target>
+
+  <!-- The checkout's container files with the paths of the archive. -->
+  <target name="container-files">
+    <copy todir="target/container-files" overwrite="true">
+      <fileset dir=".." includes="Dockerfile,.dockerignore,compose.yaml"/>
+      <filterchain>
+        <replaceregex pattern="distribution/(target/)?" replace="" flags="g"/>
+      </filterchain>
+    </copy>
+  </target>
+</project>

@@ -1,0 +1,64 @@
+package io.rialto.launcher;
+
+import io.rialto.node.NodeMain;
+import io.rialto.quoteproxy.QuoteProxyMain;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.AutoComplete;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/**
+ * {@code ./rialto --help} and {@code ./rialto completion}, both generated from the programs'
+ * command lines. The launcher puts all programs on the class path for it.
+ */
+public final class HelpMain {
+
+  private HelpMain() {}
+
+  public static void main(String[] arguments) {
+    CommandLine all = allSubcommands();
+    if (arguments[0].equals("help")) {
+      System.out.print(Overview.of(all));
+    } else {
+      System.exit(all.execute(arguments));
+    }
+  }
+
+  /** Everything that the launcher accepts, whichever program runs it. */
+  static CommandLine allSubcommands() {
+    CommandLine all = RialtoMain.commandLine();
+    List.of(new NodeMain(), new Completion()).forEach(all::addSubcommand);
+    QuoteProxyMain.commandLine().getSubcommands().values().forEach(all::addSubcommand);
+    addScripted(all, "train", "Runs a minute of load that makes later starts faster (JDK 25).");
+    addScripted(all, "simulate", "Runs the deterministic simulation (needs the sources).");
+    return all.setParameterExceptionHandler(all.getParameterExceptionHandler());
+  }
+
+  /** A subcommand that the launcher's scripts implement. */
+  private static void addScripted(CommandLine all, String name, String description) {
+    CommandSpec spec = CommandSpec.create().name(name);
+    spec.usageMessage().description(description);
+    all.addSubcommand(spec);
+  }
+
+  @Command(
+      name = "completion",
+      mixinStandardHelpOptions = true,
+      description = {
+        "Prints the completion script for bash and zsh.",
+        "To use it in this shell: eval \"$(./rialto completion)\""
+      })
+  private static final class Completion implements Callable<Integer> {
+    @Spec private CommandSpec spec;
+
+    @Override
+    public Integer call() {
+      spec.commandLine().getOut().print(AutoComplete.bash("rialto", spec.root().commandLine()));
+      spec.commandLine().getOut().flush();
+      return CommandLine.ExitCode.OK;
+    }
+  }
+}

@@ -1,0 +1,142 @@
+package io.rialto.launcher;
+
+import io.rialto.admin.backup.BackupVerb;
+import io.rialto.admin.backup.RestoreVerb;
+import io.rialto.admin.certificates.CertsVerb;
+import io.rialto.admin.cluster.cli.ClusterVerb;
+import io.rialto.chaos.bench.cli.BenchVerb;
+import io.rialto.chaos.bench.cli.ExperimentsVerb;
+import io.rialto.chaos.check.CheckVerb;
+import io.rialto.chaos.demo.DemoVerb;
+import io.rialto.chaos.prove.ProveVerb;
+import io.rialto.chaos.run.cli.ChaosVerb;
+import io.rialto.client.cli.MachineVerbs;
+import io.rialto.client.cli.ShortUsageErrors;
+import io.rialto.client.cli.TradingCommands;
+import io.rialto.client.console.ConsoleVerb;
+import io.rialto.machine.plugin.MachineJar;
+import io.rialto.workloads.cli.WorkloadVerbs;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The program behind {@code ./rialto}: puts all verbs together and runs one. */
+@Command(
+    name = "rialto",
+    mixinStandardHelpOptions = true,
+    description = "A replicated trading service: clusters, trading commands, workloads, and proof.")
+public final class RialtoMain implements Runnable {
+
+  @Spec private CommandSpec spec;
+
+  private RialtoMain() {}
+
+  public static void main(String[] arguments) {
+    System.exit(execute(commandLineFor(arguments), arguments));
+  }
+
+  /**
+   * Runs a verb of the whole command line, or of the machine that takes trading's place in the
+   * cluster that is meant.
+   */
+  private static int execute(CommandLine whole, String... arguments) {
+    String verb = arguments.length == 0 ? "-" : arguments[0];
+    boolean isCall = verb.equals("call") && arguments.length > 1;
+    boolean isOurs =
+        verb.startsWith("-")
+            || (whole.getSubcommands().containsKey(verb) && !TradingCommands.isOfTrading(verb));
+    try {
+      Optional<MachineJar> machine =
+          isOurs ? Optional.empty() : MachineVerbs.meant(List.of(arguments));
+      return machine.isPresent()
+          ? executeOf(
+              machine.get(), whole, Arrays.copyOfRange(arguments, isCall ? 1 : 0, arguments.length))
+          : whole.execute(arguments);
+    } catch (IllegalArgumentException e) {
+      whole.getErr().println(verb + ": " + e.getMessage());
+      return CommandLine.ExitCode.USAGE;
+    }
+  }
+
+  private static int executeOf(MachineJar machine, CommandLine whole, String... arguments) {
+    CommandLine line =
+        commandLineOf(MachineVerbs.of(machine)).setOut(whole.getOut()).setErr(whole.getErr());
+    if (line.getSubcommands().containsKey(arguments[0])) {
+      return line.execute(arguments);
+    }
+    return machine.tools().stream()
+        .filter(tool -> tool.name().equals(arguments[0]))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "the cluster's machine is "
+                        + machine.contract().name()
+                        + ", whose verbs are "
+                        + String.join(", ", MachineVerbs.synopses(machine))))
+        .run(whole.getOut(), whole.getErr(), Arrays.copyOfRange(arguments, 1, arguments.length));
+  }
+
+  /** To read the options of all verbs takes a good part of a start. */
+  private static CommandLine commandLineFor(String[] arguments) {
+    List<Object> named =
+        ownVerbs().stream()
+            .filter(
+                verb ->
+                    arguments.length > 0
+                        && verb.getClass().getAnnotation(Command.class).name().equals(arguments[0]))
+            .toList();
+    return named.isEmpty() ? commandLine() : commandLineOf(named);
+  }
+
+  private static List<Object> ownVerbs() {
+    return List.of(
+        new DemoVerb(),
+        new ProveVerb(),
+        new ClusterVerb(),
+        new CertsVerb(),
+        new BackupVerb(),
+        new RestoreVerb(),
+        new ConsoleVerb(),
+        new BenchVerb(),
+        new ExperimentsVerb(),
+        new ChaosVerb(),
+        new CheckVerb());
+  }
+
+  /** The whole command line; every verb a subcommand. */
+  static CommandLine commandLine() {
+    List<Object> verbs = new ArrayList<>(ownVerbs());
+    verbs.addAll(WorkloadVerbs.commands());
+    verbs.addAll(TradingCommands.all());
+    return commandLineOf(verbs);
+  }
+
+  private static CommandLine commandLineOf(List<?> verbs) {
+    CommandLine line = new CommandLine(new RialtoMain());
+    verbs.forEach(line::addSubcommand);
+    sayVersion(line);
+    line.setCaseInsensitiveEnumValuesAllowed(true);
+    line.setParameterExceptionHandler(new ShortUsageErrors());
+    return line;
+  }
+
+  /** {@code --version} of every verb: the jar's, or none that is known when run from classes. */
+  private static void sayVersion(CommandLine line) {
+    String version = RialtoMain.class.getPackage().getImplementationVersion();
+    line.getCommandSpec().version("rialto " + (version == null ? "(not packaged)" : version));
+    line.getSubcommands().values().forEach(RialtoMain::sayVersion);
+  }
+
+  @Override
+  public void run() {
+    throw new ParameterException(
+        spec.commandLine(), "say what to do; ./rialto --help lists the verbs");
+  }
+}

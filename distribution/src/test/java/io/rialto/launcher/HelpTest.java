@@ -1,0 +1,70 @@
+package io.rialto.launcher;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+/** Help and completion, which are generated from the programs' command lines. */
+class HelpTest {
+  private static final CommandLine ALL = HelpMain.allSubcommands();
+
+  @TempDir private static Path folder;
+
+  @BeforeAll
+  static void writeCompletion() throws Exception {
+    StringWriter script = new StringWriter();
+    assertThat(ALL.setOut(new PrintWriter(script)).execute("completion")).isZero();
+    Files.writeString(folder.resolve("completion"), script.toString());
+  }
+
+  @Test
+  void theOverviewListsEverySubcommandThatIsNotHidden() {
+    String overview = Overview.of(ALL);
+
+    assertThat(ALL.getSubcommands().keySet())
+        .contains("node", "quote-proxy", "quote-simulator", "console", "train", "simulate")
+        .allSatisfy(name -> assertThat(overview).contains("\n  " + name + " "));
+    assertThat(ALL.getSubcommands().get("cluster").getSubcommands().keySet())
+        .filteredOn(name -> !name.equals("helper"))
+        .hasSizeGreaterThanOrEqualTo(16)
+        .allSatisfy(name -> assertThat(overview).contains("\n  cluster " + name + " "));
+    assertThat(overview).doesNotContain("cluster helper");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "rialto clu, cluster",
+    "rialto cluster reco, recover",
+    "rialto node --boots, --bootstrap",
+    "rialto quote-proxy --pol, --policy"
+  })
+  void bashCompletesSubcommandsAndOptions(String typed, String completed) throws Exception {
+    Process bash =
+        new ProcessBuilder(
+                "bash",
+                "-c",
+                """
+                . ./completion
+                COMP_LINE=$0 COMP_WORDS=($0)
+                COMP_CWORD=$((${#COMP_WORDS[@]} - 1))
+                _complete_rialto
+                echo "${COMPREPLY[@]}"
+                """,
+                typed)
+            .directory(folder.toFile())
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
+
+    assertThat(bash.getInputStream()).asString(StandardCharsets.UTF_8).isEqualTo(completed + "\n");
+  }
+}
