@@ -14,6 +14,11 @@ import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Changes;
 import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.machine.chassis.Table;
+import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.server.RaftServerRpcWithProxy;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.util.AwaitForSignal;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -171,6 +176,39 @@ class ArrowsTest {
         .should()
         .dependOnClassesThat()
         .resideInAPackage("org.apache.ratis..")
+        .check(node);
+  }
+
+  /** BaseStateMachine lies in an impl package, but is how Ratis is meant to be extended. */
+  @Test
+  void onlyOnePackageTouchesRatisInternals() {
+    noClasses()
+        .that(not(resideInAPackage("io.rialto.node.raft.ratis")))
+        .should()
+        .dependOnClassesThat(
+            resideInAnyPackage(
+                    "org.apache.ratis..impl..",
+                    "org.apache.ratis.grpc.server..",
+                    "org.apache.ratis.server.leader..",
+                    "org.apache.ratis.server.raftlog.segmented..",
+                    "org.apache.ratis.thirdparty.io..")
+                .or(
+                    belongToAnyOf(
+                        GrpcFactory.class,
+                        RaftServerRpcWithProxy.class,
+                        RaftStorageMetadata.class,
+                        AwaitForSignal.class))
+                .and(not(belongToAnyOf(BaseStateMachine.class))))
+        .check(node);
+  }
+
+  @Test
+  void onlyThatPackageUsesReflection() {
+    noClasses()
+        .that(not(resideInAPackage("io.rialto.node.raft.ratis")))
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("java.lang.reflect")
         .check(node);
   }
 

@@ -5,6 +5,7 @@ import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Trading;
+import io.rialto.node.raft.apply.EntryDecoder;
 import io.rialto.node.store.StateStore;
 import io.rialto.node.store.StoreOptions;
 import java.io.IOException;

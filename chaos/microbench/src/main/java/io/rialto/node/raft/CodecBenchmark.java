@@ -1,5 +1,6 @@
 package io.rialto.node.raft;
 
+import io.rialto.node.raft.apply.EntryDecoder;
 import io.rialto.proto.log.LogEntry;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;

@@ -2,8 +2,8 @@ package io.rialto.node.backup;
 
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.trading.AccountReader;
-import io.rialto.node.raft.ReplayedState;
 import io.rialto.node.raft.StateView;
+import io.rialto.node.raft.backup.ReplayedState;
 import io.rialto.node.sequencer.Replies;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummaryReply;

@@ -1,7 +1,7 @@
 package io.rialto.node.backup;
 
 import io.rialto.node.plugged.MachineOption;
-import io.rialto.node.raft.StoredReplica;
+import io.rialto.node.raft.ratis.StoredReplica;
 import io.rialto.node.store.Directories;
 import io.rialto.proto.cluster.BackupContents;
 import java.io.BufferedOutputStream;

@@ -2,7 +2,7 @@ package io.rialto.node.backup;
 
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Blueprint;
-import io.rialto.node.raft.ReplayedState;
+import io.rialto.node.raft.backup.ReplayedState;
 import io.rialto.node.store.Directories;
 import io.rialto.proto.cluster.BackupCheckpoint;
 import io.rialto.proto.cluster.BackupContents;

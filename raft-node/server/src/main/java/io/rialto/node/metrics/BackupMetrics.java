@@ -3,8 +3,8 @@ package io.rialto.node.metrics;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import io.rialto.node.raft.NodeBackups;
 import io.rialto.node.raft.NotOpenException;
+import io.rialto.node.raft.backup.NodeBackups;
 import java.util.function.ToDoubleFunction;
 
 /** What the node knows of the cluster's backups. */

@@ -5,9 +5,9 @@ import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import io.rialto.node.raft.ApplyFigures;
 import io.rialto.node.raft.LogFigures;
 import io.rialto.node.raft.RaftNode;
+import io.rialto.node.raft.apply.ApplyFigures;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 

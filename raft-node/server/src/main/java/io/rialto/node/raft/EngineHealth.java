@@ -2,6 +2,7 @@ package io.rialto.node.raft;
 
 import io.rialto.node.ops.Health;
 import io.rialto.node.ops.Limits;
+import io.rialto.node.raft.apply.MachineHost;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.ratis.server.DivisionInfo;

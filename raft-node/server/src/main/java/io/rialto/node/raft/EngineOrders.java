@@ -19,7 +19,7 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 
 /** What a node orders its own engine to do beside replicating entries. Thread-safe. */
-final class EngineOrders {
+public final class EngineOrders {
   private static final long SNAPSHOT_MILLIS_MAX = 60_000;
   private static final long HAND_OVER_MILLIS_MAX = 3_000;
 
@@ -42,7 +42,7 @@ final class EngineOrders {
    * @return the newest snapshot's index, an older one's if nothing was applied since; fails if none
    *     came about
    */
-  CompletableFuture<Long> snapshot() {
+  public CompletableFuture<Long> snapshot() {
     return server
         .snapshotManagementAsync(
             SnapshotManagementRequest.newCreate(
@@ -82,7 +82,7 @@ final class EngineOrders {
    * @return ends when the new configuration is committed; fails if another change is under way, or
    *     if a newcomer does not get on
    */
-  CompletableFuture<Void> change(
+  public CompletableFuture<Void> change(
       RaftConfiguration now, Collection<RaftPeer> voters, List<RaftPeer> listeners) {
     SetConfigurationRequest request =
         new SetConfigurationRequest(

@@ -13,12 +13,12 @@ package io.rialto.node.raft;
 public record LeaderLoss(
     String nodeId, String leaderId, long term, long lastTerm, long lastIndex, long appliedIndex) {
 
-  boolean isSameAs(LeaderLoss other) {
+  public boolean isSameAs(LeaderLoss other) {
     return term == other.term && leaderId.equals(other.leaderId);
   }
 
   /** Whether this node rather than the other should be elected; no two are equal. */
-  boolean precedes(LeaderLoss other) {
+  public boolean precedes(LeaderLoss other) {
     if (lastTerm != other.lastTerm) {
       return lastTerm > other.lastTerm;
     }

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 public final class LogDamagedException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  LogDamagedException(Path file, long offset, String what) {
+  public LogDamagedException(Path file, long offset, String what) {
     super(
         "the log is damaged: "
             + file

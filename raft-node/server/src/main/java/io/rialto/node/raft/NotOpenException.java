@@ -4,7 +4,7 @@ package io.rialto.node.raft;
 public final class NotOpenException extends IllegalStateException {
   private static final long serialVersionUID = 1L;
 
-  NotOpenException() {
+  public NotOpenException() {
     super("the node is starting or stopping");
   }
 }

@@ -10,6 +10,26 @@ import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Health;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.raft.apply.ApplyFigures;
+import io.rialto.node.raft.apply.MachineHost;
+import io.rialto.node.raft.backup.NodeBackups;
+import io.rialto.node.raft.election.EarlyElection;
+import io.rialto.node.raft.election.LeaderStallDetector;
+import io.rialto.node.raft.election.Succession;
+import io.rialto.node.raft.membership.Configuration;
+import io.rialto.node.raft.membership.MemberChanges;
+import io.rialto.node.raft.ratis.EntriesAtOnce;
+import io.rialto.node.raft.ratis.EntriesInTurn;
+import io.rialto.node.raft.ratis.EntryMessage;
+import io.rialto.node.raft.ratis.LearnerMode;
+import io.rialto.node.raft.ratis.LogScan;
+import io.rialto.node.raft.ratis.SilentPeers;
+import io.rialto.node.raft.ratis.Submissions;
+import io.rialto.node.raft.snapshot.SnapshotFigures;
+import io.rialto.node.raft.snapshot.SnapshotScheduler;
+import io.rialto.node.raft.snapshot.Stragglers;
+import io.rialto.node.raft.snapshot.Turns;
+import io.rialto.node.raft.snapshot.Upkeep;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.StoreFigures;
 import io.rialto.node.store.StoreOptions;
@@ -54,9 +74,9 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
   private final MemberChanges members;
   private final Submissions submissions;
   private final SilentPeers silentPeers;
-  private final StandstillWatch standstill;
+  private final LeaderStallDetector stallDetector;
   private final MachineHost host;
-  private final Maintenance maintenance;
+  private final SnapshotScheduler snapshotScheduler;
   private final NodeBackups backups;
   private final FailStop failStop;
   private final EarlyElection earlyElection;
@@ -130,8 +150,8 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
             .build();
     orders = new EngineOrders(server, self, groupId);
     members = new MemberChanges(server, groupId, orders, membership);
-    maintenance =
-        new Maintenance(
+    snapshotScheduler =
+        new SnapshotScheduler(
             host,
             upkeep,
             new Turns(membership.nodeId(), membership::ids, InstantSource.system()),
@@ -139,20 +159,21 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
             orders,
             failStop);
     submissions = new Submissions(server, self, groupId);
-    backups = new NodeBackups(host, maintenance, () -> division().getRaftLog().getFlushIndex());
+    backups =
+        new NodeBackups(host, snapshotScheduler, () -> division().getRaftLog().getFlushIndex());
     silentPeers = new SilentPeers(server, membership::otherIds);
-    standstill = new StandstillWatch(membership::otherIds, orders::handOver);
+    stallDetector = new LeaderStallDetector(membership::otherIds, orders::handOver);
   }
 
   /**
    * One Raft group serves one shard of users; its id follows from the cluster's name and the shard.
    */
-  static RaftGroupId groupId(String clusterId) {
+  public static RaftGroupId groupId(String clusterId) {
     String name = "rialto/" + clusterId + "/shard-0";
     return RaftGroupId.valueOf(UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)));
   }
 
-  static ScheduledExecutorService scheduler(String name) {
+  public static ScheduledExecutorService scheduler(String name) {
     return Executors.newSingleThreadScheduledExecutor(
         task -> {
           Thread thread = new Thread(task, name);
@@ -164,11 +185,11 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
   public void start() throws IOException {
     server.start();
     Configuration.read(division().getRaftConf(), membership);
-    new Listening(division(), membership, events).start();
+    new LearnerMode(division(), membership, events).start();
     started = true;
     earlyElection.start(server);
     events.scheduleAtFixedRate(this::watch, WATCH_MILLIS, WATCH_MILLIS, TimeUnit.MILLISECONDS);
-    maintenance.start();
+    snapshotScheduler.start();
   }
 
   /**
@@ -177,7 +198,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
    * @return the newest snapshot's log index; fails if none came about
    */
   public CompletableFuture<Long> takeSnapshot() {
-    return maintenance.takeSnapshot();
+    return snapshotScheduler.takeSnapshot();
   }
 
   /** What this node can give to backups, and what it knows of them. */
@@ -194,7 +215,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
       }
       silentPeers.look(info);
       members.look(System.nanoTime());
-      standstill.look(
+      stallDetector.look(
           info.isLeader(), lastLogIndex(), info.getLastAppliedIndex(), System.nanoTime());
       announceLeadership();
       backups.look();
@@ -458,7 +479,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
   @Override
   public void close() throws IOException {
     closing = true;
-    maintenance.close();
+    snapshotScheduler.close();
     host.closing();
     events.shutdown();
     silentPeers.close();

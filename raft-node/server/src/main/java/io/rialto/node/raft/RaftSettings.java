@@ -2,6 +2,7 @@ package io.rialto.node.raft;
 
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Transport;
+import io.rialto.node.raft.ratis.NodeRpc;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.apache.ratis.RaftConfigKeys;

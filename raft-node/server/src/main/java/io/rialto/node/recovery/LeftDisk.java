@@ -3,7 +3,7 @@ package io.rialto.node.recovery;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.ops.Identity.ForeignDirectoryException;
-import io.rialto.node.raft.StoredReplica;
+import io.rialto.node.raft.ratis.StoredReplica;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

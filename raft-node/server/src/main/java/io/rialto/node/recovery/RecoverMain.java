@@ -2,7 +2,7 @@ package io.rialto.node.recovery;
 
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.ops.Identity;
-import io.rialto.node.raft.StoredReplica;
+import io.rialto.node.raft.ratis.StoredReplica;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -16,14 +16,14 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** What a state must be like, as a file of figures by name. */
-record Expectation(Map<String, String> figures) {
+public record Expectation(Map<String, String> figures) {
   /** Whose rows stay as they are; earlier forms did not say which they were. */
   private static final Set<String> LASTING_FORMS = Set.of("4", "5");
 
   /** How much an entry settled. Earlier fixtures do not say it: none of theirs has as much. */
   private static final String SETTLED_PER_ENTRY_MAX = "settledPerEntryMax";
 
-  static Expectation of(StateView state) {
+  public static Expectation of(StateView state) {
     AppliedMark applied = state.applied();
     Map<String, String> figures = new TreeMap<>();
     figures.put("index", Long.toString(applied.index()));

@@ -12,6 +12,7 @@ import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.model.SampleLog;
 import io.rialto.node.ops.Identity;
+import io.rialto.node.raft.apply.MachineState;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.StoreOptions;
 import java.io.IOException;

@@ -35,8 +35,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 
 /** Three real engines on loopback in one process, with their directories below one folder. */
-final class InProcessCluster implements AutoCloseable {
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+public final class InProcessCluster implements AutoCloseable {
+  public static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final Path directory;
   private final RaftSettings settings;
@@ -47,7 +47,7 @@ final class InProcessCluster implements AutoCloseable {
   private volatile String corrupted = "";
   private final Collection<String> halts = new ConcurrentLinkedQueue<>();
 
-  InProcessCluster(Path directory, RaftSettings settings) throws IOException {
+  public InProcessCluster(Path directory, RaftSettings settings) throws IOException {
     this.directory = directory;
     this.settings = settings;
     for (String id : List.of("n1", "n2", "n3")) {
@@ -64,13 +64,13 @@ final class InProcessCluster implements AutoCloseable {
   }
 
   /** Starts a node that is no member. */
-  Member startNewcomer(String id) {
+  public Member startNewcomer(String id) {
     newcomers.put(id, member(id));
     start(id);
     return newcomers.get(id);
   }
 
-  void start(String id) {
+  public void start(String id) {
     try {
       RaftNode node =
           new RaftNode(
@@ -98,11 +98,11 @@ final class InProcessCluster implements AutoCloseable {
   }
 
   /** From its next entry on the node's apply thread stands still, until it is released. */
-  void hold(String id) {
+  public void hold(String id) {
     held.put(id, new CountDownLatch(1));
   }
 
-  void release(String id) {
+  public void release(String id) {
     held.remove(id).countDown();
   }
 
@@ -163,7 +163,7 @@ final class InProcessCluster implements AutoCloseable {
     awaitAgreementAt(leader.submit(reports.build()).get(20, SECONDS).index());
   }
 
-  void stop(String id) {
+  public void stop(String id) {
     try {
       nodes.remove(id).close();
     } catch (IOException e) {
@@ -171,28 +171,28 @@ final class InProcessCluster implements AutoCloseable {
     }
   }
 
-  Path directoryOf(String id) {
+  public Path directoryOf(String id) {
     return directory.resolve(id);
   }
 
-  RaftNode node(String id) {
+  public RaftNode node(String id) {
     return nodes.get(id);
   }
 
-  Collection<String> ids() {
+  public Collection<String> ids() {
     return nodes.keySet();
   }
 
-  Collection<RaftNode> running() {
+  public Collection<RaftNode> running() {
     return nodes.values();
   }
 
   /** What the nodes would have halted for. */
-  Collection<String> halts() {
+  public Collection<String> halts() {
     return halts;
   }
 
-  String leader() {
+  public String leader() {
     return await()
         .atMost(PATIENCE)
         .pollDelay(Duration.ZERO)
@@ -207,7 +207,7 @@ final class InProcessCluster implements AutoCloseable {
             id -> !id.isEmpty());
   }
 
-  String follower() {
+  public String follower() {
     String leader = leader();
     return nodes.keySet().stream().filter(id -> !id.equals(leader)).findFirst().orElseThrow();
   }
@@ -216,7 +216,7 @@ final class InProcessCluster implements AutoCloseable {
    * Adds a dollar to the user's cash through whoever leads; sent again under its id until it is
    * acknowledged.
    */
-  EntryResult add(String user, String requestId) {
+  public EntryResult add(String user, String requestId) {
     return await()
         .atMost(PATIENCE)
         .ignoreException(java.util.concurrent.ExecutionException.class)
@@ -252,7 +252,7 @@ final class InProcessCluster implements AutoCloseable {
    * Waits until all nodes have applied the entry, with a tick now and then as a real leader writes
    * them.
    */
-  void awaitAgreementAt(long index) {
+  public void awaitAgreementAt(long index) {
     for (RaftNode node : nodes.values()) {
       await()
           .atMost(PATIENCE)
@@ -265,7 +265,7 @@ final class InProcessCluster implements AutoCloseable {
     }
   }
 
-  void tick() {
+  public void tick() {
     for (RaftNode node : nodes.values()) {
       if (node.leadership().leading()) {
         node.submit(entry(node).build());

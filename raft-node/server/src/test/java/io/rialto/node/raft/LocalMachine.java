@@ -8,6 +8,8 @@ import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.machine.chassis.Table;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Trading;
+import io.rialto.node.raft.apply.AppliedWaiters;
+import io.rialto.node.raft.apply.EntryDecoder;
 import io.rialto.proto.log.LogEntry;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,8 @@
 package io.rialto.node.raft;
 
 import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.raft.apply.EntryDecoder;
+import io.rialto.node.raft.apply.EntryEncoder;
 import io.rialto.proto.log.HashReport;
 import io.rialto.proto.log.LogEntry;
 import java.io.IOException;

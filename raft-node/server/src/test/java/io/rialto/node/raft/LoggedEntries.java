@@ -1,6 +1,7 @@
 package io.rialto.node.raft;
 
 import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.raft.apply.EntryDecoder;
 import io.rialto.proto.log.LogEntry;
 
 /** Lets tests of other packages decode what is in the log the way a node does. */

@@ -12,6 +12,7 @@ import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.raft.RaftSettings.UpkeepSettings;
+import io.rialto.node.raft.apply.EntryEncoder;
 import io.rialto.node.store.StoreOptions;
 import java.io.IOException;
 import java.nio.file.Path;

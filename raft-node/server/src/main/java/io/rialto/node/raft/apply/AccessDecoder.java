@@ -1,0 +1,72 @@
+package io.rialto.node.raft.apply;
+
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.Role;
+import io.rialto.proto.log.LogIn;
+import io.rialto.proto.log.LoggedOperation;
+import io.rialto.proto.log.PutUser;
+import io.rialto.proto.log.SetCode;
+import io.rialto.proto.log.SetPassword;
+
+/** Turns what is logged about users into what the machine takes. */
+final class AccessDecoder {
+
+  private AccessDecoder() {}
+
+  static Operation decode(LoggedOperation logged) {
+    return switch (logged.getOperationCase()) {
+      case LOG_IN -> logIn(logged.getLogIn());
+      case LOG_OUT ->
+          new Operation.LogOut(logged.getLogOut().getUser(), logged.getLogOut().getSecret());
+      case SET_PASSWORD -> setPassword(logged.getSetPassword());
+      case SIGN_UP ->
+          new Operation.SignUp(logged.getSignUp().getUser(), logged.getSignUp().getPassword());
+      case PUT_USER -> putUser(logged.getPutUser());
+      case SET_CODE -> setCode(logged.getSetCode());
+      case SET_ACCESS ->
+          new Operation.SetAccess(
+              logged.getSetAccess().getIsClosed(), logged.getSetAccess().getAllowsSignUp());
+      case CLOSE ->
+          new Operation.Close(logged.getClose().getUser(), logged.getClose().getPassword());
+      case RECOVER_ACCESS ->
+          new Operation.RecoverAccess(
+              logged.getRecoverAccess().getUser(), logged.getRecoverAccess().getPassword());
+      case LOG_IN_USED ->
+          new Operation.LogInUsed(
+              logged.getLogInUsed().getUser(), logged.getLogInUsed().getSecret());
+      case LOG_INS_REFUSED ->
+          new Operation.LogInsRefused(
+              logged.getLogInsRefused().getUser(), logged.getLogInsRefused().getCount());
+      case SESSION_COMMAND,
+          REQUEST_COMMAND,
+          OPEN_SESSION,
+          RESOLVE,
+          END_SESSION,
+          OPERATION_NOT_SET ->
+          throw new IllegalArgumentException(logged.getOperationCase() + " is no such order");
+    };
+  }
+
+  private static Operation.LogIn logIn(LogIn logged) {
+    return new Operation.LogIn(
+        logged.getUser(), logged.getUserVersion(), logged.getSecret(), logged.getLifeMillis());
+  }
+
+  private static Operation.SetPassword setPassword(SetPassword logged) {
+    return new Operation.SetPassword(
+        logged.getUser(), logged.getUserVersion(), logged.getPassword());
+  }
+
+  private static Operation.PutUser putUser(PutUser logged) {
+    return new Operation.PutUser(
+        logged.getUser(),
+        logged.getIsNew(),
+        logged.getRole() == 0 ? null : Role.of(logged.getRole()),
+        logged.hasIsPremium() ? logged.getIsPremium() : null,
+        logged.hasIsDisabled() ? logged.getIsDisabled() : null);
+  }
+
+  private static Operation.SetCode setCode(SetCode logged) {
+    return new Operation.SetCode(logged.getUser(), logged.getCode(), logged.getLifeMillis());
+  }
+}

@@ -1,0 +1,182 @@
+package io.rialto.node.raft.apply;
+
+import io.rialto.node.machine.chassis.ClusterLife;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.MachineCommand;
+import io.rialto.node.machine.chassis.MachineMark;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.trading.Command;
+import io.rialto.node.machine.trading.CommandKind;
+import io.rialto.node.machine.trading.Quote;
+import io.rialto.node.plugged.PluggedCommand;
+import io.rialto.proto.log.LogEntry;
+import io.rialto.proto.log.LoggedOperation;
+import io.rialto.proto.log.LoggedQuote;
+import io.rialto.proto.trading.SessionCommand;
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Turns what is in the log into what the machine takes. One thread at a time. */
+public final class EntryDecoder {
+  /** Since the fifth form of rows; entries of version 1 mean the same in it. */
+  private static final int NEWEST_VERSION = 2;
+
+  /** So many symbols are shared; the names of others are kept by each who needs them. */
+  private static final int SYMBOLS_MAX = 4_096;
+
+  private final Map<String, String> symbols = new HashMap<>();
+
+  /**
+   * Throws {@link IllegalStateException} if the entry has a format that this version does not know;
+   * one of its operations does when it is asked for, if it is of unknown kind.
+   */
+  public Entry decode(long index, long term, LogEntry logged) {
+    if (logged.getFormatVersion() < 1 || logged.getFormatVersion() > NEWEST_VERSION) {
+      throw new IllegalStateException(
+          "entry "
+              + index
+              + " has format version "
+              + logged.getFormatVersion()
+              + ", this version reads up to "
+              + NEWEST_VERSION);
+    }
+    List<Quote> quotes = new ArrayList<>(logged.getQuotesCount());
+    for (LoggedQuote quote : logged.getQuotesList()) {
+      quotes.add(quote(quote));
+    }
+    return new Entry(
+        index,
+        term,
+        logged.hasLife() ? life(logged.getLife()) : null,
+        logged.getMachineVersion() == 0
+            ? null
+            : new MachineMark(logged.getMachine(), logged.getMachineVersion()),
+        logged.getServer(),
+        logged.getStampMillis(),
+        quotes,
+        new Operations(index, logged.getOperationsList()));
+  }
+
+  private static ClusterLife life(io.rialto.proto.log.ClusterLife logged) {
+    return new ClusterLife(logged.getId(), logged.getFirstSession(), logged.getEndsSessions());
+  }
+
+  /**
+   * An entry's operations, each decoded when it is asked for: of an entry with thousands, the first
+   * would have left the processor's caches when the last is decoded.
+   */
+  private final class Operations extends AbstractList<Operation> {
+    private final long index;
+    private final List<LoggedOperation> logged;
+
+    Operations(long index, List<LoggedOperation> logged) {
+      this.index = index;
+      this.logged = logged;
+    }
+
+    @Override
+    public Operation get(int place) {
+      return operation(index, logged.get(place));
+    }
+
+    @Override
+    public int size() {
+      return logged.size();
+    }
+  }
+
+  private Quote quote(LoggedQuote quote) {
+    return new Quote(
+        shared(quote.getSymbol()),
+        quote.getPriceCents(),
+        quote.getUser(),
+        quote.getNumber(),
+        quote.getForOperation(),
+        quote.getTimeMillis(),
+        quote.getQuoteServerTimeMillis(),
+        quote.getCryptokey(),
+        quote.getProxyName(),
+        quote.getKeyId(),
+        quote.getSignature().toByteArray());
+  }
+
+  private Operation operation(long index, LoggedOperation logged) {
+    Operation asked = asked(index, logged);
+    return logged.getCallerVersion() == 0
+        ? asked
+        : new Operation.ByUser(logged.getCaller(), logged.getCallerVersion(), asked);
+  }
+
+  private Operation asked(long index, LoggedOperation logged) {
+    return switch (logged.getOperationCase()) {
+      case SESSION_COMMAND -> sessionCommand(logged.getSessionCommand(), logged.getCaller());
+      case REQUEST_COMMAND ->
+          new Operation.RequestCommand(
+              logged.getRequestCommand().getRequestId(),
+              logged.getCaller(),
+              command(logged.getRequestCommand().getCommand()));
+      case OPEN_SESSION -> new Operation.OpenSession();
+      case RESOLVE ->
+          new Operation.Resolve(
+              logged.getResolve().getSession(),
+              logged.getResolve().getSequence(),
+              logged.getResolve().getLowestUnanswered());
+      case END_SESSION -> new Operation.EndSession(logged.getEndSession().getSession());
+      case LOG_IN,
+          LOG_OUT,
+          SET_PASSWORD,
+          SIGN_UP,
+          PUT_USER,
+          SET_CODE,
+          SET_ACCESS,
+          CLOSE,
+          RECOVER_ACCESS,
+          LOG_IN_USED,
+          LOG_INS_REFUSED ->
+          AccessDecoder.decode(logged);
+      case OPERATION_NOT_SET ->
+          throw new IllegalStateException("entry " + index + " has an operation of unknown kind");
+    };
+  }
+
+  private Operation sessionCommand(SessionCommand logged, String caller) {
+    return new Operation.SessionCommand(
+        logged.getSession(),
+        logged.getSequence(),
+        logged.getLowestUnanswered(),
+        logged.getPredecessor(),
+        caller,
+        command(logged.getCommand()));
+  }
+
+  private MachineCommand command(io.rialto.proto.trading.Command logged) {
+    if (logged.hasCall()) {
+      return new PluggedCommand(logged.getUser(), logged.getNumber(), logged.getCall());
+    }
+    return new Command(
+        CommandKind.of(logged.getKindValue()),
+        logged.getUser(),
+        shared(logged.getSymbol()),
+        logged.getAmountCents(),
+        logged.getFilename(),
+        logged.getNumber());
+  }
+
+  /**
+   * One object for each symbol: thousands of accounts name the same hundred, and what all of them
+   * share stays in the processor's caches.
+   */
+  private String shared(String symbol) {
+    String known = symbols.get(symbol);
+    if (known != null) {
+      return known;
+    }
+    if (symbols.size() < SYMBOLS_MAX) {
+      symbols.put(symbol, symbol);
+    }
+    return symbol;
+  }
+}

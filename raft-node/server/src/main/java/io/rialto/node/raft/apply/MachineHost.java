@@ -1,0 +1,575 @@
+package io.rialto.node.raft.apply;
+
+import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.OtherMachineException;
+import io.rialto.node.ops.ExitCode;
+import io.rialto.node.ops.FailStop;
+import io.rialto.node.ops.Membership;
+import io.rialto.node.raft.NotOpenException;
+import io.rialto.node.raft.StateView;
+import io.rialto.node.raft.backup.RetainedLog;
+import io.rialto.node.raft.election.SuccessionWatch;
+import io.rialto.node.raft.membership.Configuration;
+import io.rialto.node.raft.ratis.EntryMessage;
+import io.rialto.node.raft.ratis.SnapshotStorage;
+import io.rialto.node.raft.snapshot.SnapshotFigures;
+import io.rialto.node.raft.snapshot.SnapshotMaker;
+import io.rialto.node.raft.snapshot.Upkeep;
+import io.rialto.node.store.LiveDirectory;
+import io.rialto.node.store.SnapshotDamagedException;
+import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
+import io.rialto.node.store.StoreException;
+import io.rialto.node.store.StoreFigures;
+import io.rialto.node.store.StoreOptions;
+import io.rialto.proto.log.HashReport;
+import io.rialto.proto.log.LogEntry;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.StateMachineStorage;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.util.LifeCycle;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The engine's state machine: applies entries, takes and loads snapshots, and tells who leads.
+ *
+ * <p>The engine applies on one thread, in log order; pausing and shutting down come from others,
+ * hence the lock. The engine replays from its newest snapshot, while the live database may be ahead
+ * of it after a restart: entries that it holds already are passed over. Whatever goes wrong here
+ * halts the node, because the engine would go on without a state machine and still look alive.
+ */
+public final class MachineHost extends BaseStateMachine {
+  private static final Logger LOG = LoggerFactory.getLogger(MachineHost.class);
+
+  private final SnapshotStorage snapshots = new SnapshotStorage();
+  private final SnapshotMaker maker = new SnapshotMaker(snapshots);
+  private final LiveDirectory live;
+  private final StoreOptions storeOptions;
+  private final Blueprint blueprint;
+  private final FailStop failStop;
+  private final Runnable leadershipChanged;
+  private final Membership membership;
+  private final HashJury jury;
+  private final Upkeep upkeep;
+  private final Consumer<String> diverged;
+  private final Consumer<String> removed;
+  private final UnaryOperator<Entry> received;
+  private final AppliedEntries applied = new AppliedEntries();
+  private final SuccessionWatch succession = new SuccessionWatch();
+  private final ApplyFigures applying = new ApplyFigures();
+  private final EntryDecoder decoder = new EntryDecoder();
+  private final ReentrantLock lock = new ReentrantLock();
+  private volatile MachineState state;
+  private volatile RetainedLog keptLog;
+  private volatile boolean leaderReady;
+  private volatile boolean closing;
+  private long pausedNanos;
+
+  /**
+   * @param diverged keeps the node out for good, with the reason
+   * @param received what the machine gets of an entry: the same, but in tests that corrupt a
+   *     replica
+   */
+  public MachineHost(
+      LiveDirectory live,
+      StoreOptions storeOptions,
+      Blueprint blueprint,
+      Membership membership,
+      Upkeep upkeep,
+      FailStop failStop,
+      Consumer<String> diverged,
+      Consumer<String> removed,
+      UnaryOperator<Entry> received,
+      Runnable leadershipChanged) {
+    this.live = live;
+    this.storeOptions = storeOptions;
+    this.blueprint = blueprint;
+    this.membership = membership;
+    this.jury = new HashJury(membership.nodeId(), membership::ids);
+    this.upkeep = upkeep;
+    this.failStop = failStop;
+    this.diverged = diverged;
+    this.removed = removed;
+    this.received = received;
+    this.leadershipChanged = leadershipChanged;
+  }
+
+  // Life cycle.
+
+  @Override
+  public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage)
+      throws IOException {
+    super.initialize(server, group, storage);
+    try {
+      getLifeCycle()
+          .startAndTransition(
+              () -> {
+                snapshots.init(storage);
+                keptLog = RetainedLog.in(storage.getStorageDir().getRoot().toPath());
+                long start = System.nanoTime();
+                load();
+                maker.opened(state.applied().index(), millisSince(start));
+              },
+              IOException.class);
+    } catch (SnapshotDamagedException e) {
+      failStop.halt(ExitCode.SNAPSHOT, e.getMessage(), e);
+      throw e;
+    } catch (OtherMachineException e) {
+      failStop.halt(ExitCode.IDENTITY, e.getMessage(), null);
+      throw e;
+    } catch (IOException | StoreException | IllegalStateException e) {
+      failStop.halt(ExitCode.STORE, "the state cannot be opened: " + e.getMessage(), e);
+      throw e;
+    }
+  }
+
+  /** Wherever damage is met, in a read, a flush or a compaction: nothing is answered from it. */
+  private void damaged(StoreException failure) {
+    if (!closing) {
+      failStop.halt(ExitCode.STORE, failure.getMessage(), failure);
+    }
+  }
+
+  @Override
+  public void pause() {
+    maker.rest();
+    lock.lock();
+    try {
+      pausedNanos = System.nanoTime();
+      getLifeCycle().transition(LifeCycle.State.PAUSING);
+      getLifeCycle().transition(LifeCycle.State.PAUSED);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public void reinitialize() throws IOException {
+    lock.lock();
+    try {
+      getLifeCycle().startAndTransition(this::load, IOException.class);
+      maker.installed(millisSince(pausedNanos));
+    } catch (IOException | RuntimeException e) {
+      failStop.halt(ExitCode.SNAPSHOT, "an installed snapshot cannot be loaded", e);
+      throw e;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void load() throws IOException {
+    MachineState before = state;
+    if (before != null) {
+      state = null;
+      before.close();
+    }
+    StoredSnapshot newest = snapshots.rescan();
+    MachineState opened = MachineState.open(live, newest, storeOptions, blueprint, this::damaged);
+    AppliedMark mark = opened.applied();
+    boolean newestIsOfEarlierForm =
+        newest != null && opened.wasUpgraded() && newest.index() < mark.index();
+    if ((newest == null && mark.index() > 0) || newestIsOfEarlierForm) {
+      // Without a snapshot the engine would replay from the first entry, which may have been
+      // purged. And whoever started from one of an earlier form would upgrade before the entries
+      // behind it, which were applied to rows of that form: its hash would differ.
+      newest = opened.snapshot(snapshots.directory(), mark.term(), mark.index());
+      snapshots.publish(newest);
+    }
+    state = opened;
+    if (newest != null) {
+      setLastAppliedTermIndex(TermIndex.valueOf(newest.term(), newest.index()));
+    }
+    maker.begin(newest == null ? 0 : newest.index());
+    applied.loaded(mark);
+  }
+
+  /**
+   * Tells that the node is being stopped on purpose: what the engine ends from now on is no
+   * failure.
+   */
+  public void closing() {
+    closing = true;
+  }
+
+  public Blueprint blueprint() {
+    return blueprint;
+  }
+
+  @Override
+  public void close() {
+    if (!closing) {
+      ended("the engine closed its state machine");
+    }
+    lock.lock();
+    try {
+      MachineState open = state;
+      if (open != null) {
+        state = null;
+        open.close();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  // Entries.
+
+  @Override
+  public TransactionContext startTransaction(RaftClientRequest request) {
+    return TransactionContext.newBuilder()
+        .setServerRole(RaftPeerRole.LEADER)
+        .setStateMachine(this)
+        .setClientRequest(request)
+        .setLogData(request.getMessage().getContent())
+        .setStateMachineContext(request.getMessage())
+        .build();
+  }
+
+  @Override
+  public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+    LogEntryProto logged = transaction.getLogEntry();
+    try {
+      apply(logged, transaction.getStateMachineContext());
+    } catch (StoreException e) {
+      failStop.halt(ExitCode.STORE, "entry " + logged.getIndex() + " could not be stored", e);
+      throw e;
+    } catch (Exception | Error e) {
+      failStop.halt(ExitCode.APPLY, "entry " + logged.getIndex() + " could not be applied", e);
+      throw new IllegalStateException("entry " + logged.getIndex() + " could not be applied", e);
+    }
+    return CompletableFuture.completedFuture(Message.EMPTY);
+  }
+
+  private void apply(LogEntryProto logged, Object context) throws IOException {
+    long index = logged.getIndex();
+    EntryMessage own = context instanceof EntryMessage message ? message : null;
+    EntryResult result;
+    long start = System.nanoTime();
+    lock.lock();
+    try {
+      if (getLifeCycleState() != LifeCycle.State.RUNNING) {
+        // Paused for an install: the snapshot holds this entry, and waiting would block the install
+        // itself.
+        return;
+      }
+      if (index > state.applied().index()) {
+        LogEntry entry = parse(logged, own);
+        compare(entry.getHashReportsList());
+        Entry decoded = decoder.decode(index, logged.getTerm(), entry);
+        result = state.apply(received.apply(decoded), own != null);
+        applying.applied(decoded.operations().size(), System.nanoTime() - start);
+        applying.holds(state.machine().openSessions());
+        maker.applied(state.writeNanos());
+        upkeep.applied(result, logged.getStateMachineLogEntry().getLogData().size());
+      } else {
+        result = null;
+      }
+      updateLastAppliedTermIndex(logged.getTerm(), index);
+    } finally {
+      lock.unlock();
+    }
+    if (result != null) {
+      applied.announce(result);
+      if (own != null) {
+        succession.applied();
+        own.result().complete(result);
+      }
+    }
+  }
+
+  private static LogEntry parse(LogEntryProto logged, EntryMessage own) throws IOException {
+    return own != null
+        ? own.entry()
+        : LogEntry.parseFrom(logged.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
+  }
+
+  /**
+   * A node that is wrong says so to nobody any more: it halts before it applies or answers anything
+   * else.
+   */
+  private void compare(List<HashReport> reports) {
+    for (HashReport report : reports) {
+      long index = report.getLogIndex();
+      String verdict =
+          jury.hear(
+              report.getNodeId(), index, report.getHash().toByteArray(), applied.hashAt(index));
+      if (verdict != null) {
+        diverged.accept(verdict);
+        failStop.halt(ExitCode.DIVERGED, verdict, null);
+      }
+    }
+  }
+
+  // Flushes and snapshots.
+
+  /**
+   * Puts what is in memtables into files, beside applying; not while a snapshot is being installed.
+   */
+  public void flush() {
+    maintain(MachineState::flush);
+  }
+
+  /** Looks whether the state has failed where no call of ours was told. */
+  public void requireSound() {
+    maintain(MachineState::requireSound);
+  }
+
+  private void maintain(Consumer<MachineState> work) {
+    MachineState open = state;
+    if (open == null || getLifeCycleState() != LifeCycle.State.RUNNING) {
+      return;
+    }
+    try {
+      work.accept(open);
+    } catch (StoreException e) {
+      if (open == state && getLifeCycleState() == LifeCycle.State.RUNNING) {
+        damaged(e);
+      }
+    }
+  }
+
+  /** Makes a snapshot beside applying, for the engine to take. Not on the engine's threads. */
+  public void makeSnapshot() {
+    MachineState open = state;
+    if (open == null || !applied.any() || getLifeCycleState() != LifeCycle.State.RUNNING) {
+      return;
+    }
+    try {
+      maker.make(open);
+    } catch (IOException | RuntimeException e) {
+      if (open == state && !closing) {
+        failStop.halt(ExitCode.SNAPSHOT, "a snapshot could not be made", e);
+      }
+    }
+  }
+
+  /** What was made beside applying; when a node stops, or at once after a start, here and now. */
+  @Override
+  public long takeSnapshot() throws IOException {
+    // Waiting for the lock counts: the engine's apply thread is here, so nothing is applied.
+    long start = System.nanoTime();
+    lock.lock();
+    try {
+      TermIndex latest = getLastAppliedTermIndex();
+      if (getLifeCycleState() != LifeCycle.State.RUNNING || latest.getIndex() < 0) {
+        return -1;
+      }
+      // The engine deletes what the snapshot makes superfluous as soon as it has it.
+      keptLog.keep(latest.getIndex());
+      return maker.take(state, latest.getTerm(), latest.getIndex(), start).index();
+    } catch (IOException | RuntimeException e) {
+      failStop.halt(ExitCode.SNAPSHOT, "a snapshot could not be taken", e);
+      throw e;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public StateMachineStorage getStateMachineStorage() {
+    return snapshots;
+  }
+
+  // Leadership and failures.
+
+  @Override
+  public void notifyLeaderReady() {
+    leaderReady = true;
+    succession.ready();
+    leadershipChanged.run();
+  }
+
+  @Override
+  public void notifyNotLeader(Collection<TransactionContext> pending) {
+    leaderReady = false;
+    leadershipChanged.run();
+  }
+
+  @Override
+  public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
+    if (member.getPeerId().equals(leader)) {
+      succession.elected();
+    } else {
+      succession.follows();
+    }
+    leadershipChanged.run();
+  }
+
+  @Override
+  public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
+    failStop.halt(ExitCode.LOG, "the log failed", cause);
+  }
+
+  /** Called on the apply thread, in the log's order: all nodes judge by the same members. */
+  @Override
+  public void notifyConfigurationChanged(
+      long term, long index, RaftConfigurationProto configuration) {
+    Configuration.read(configuration, membership);
+  }
+
+  /** The others tell a node that they have let go when it asks for their votes. */
+  @Override
+  public void notifyServerShutdown(RoleInfoProto role, boolean allServers) {
+    if (!closing) {
+      ended("the engine shut down");
+    }
+  }
+
+  private void ended(String how) {
+    if (isLetGo()) {
+      String reason = "this node is no member any more";
+      removed.accept(reason);
+      failStop.halt(ExitCode.REMOVED, reason, null);
+    } else {
+      failStop.halt(ExitCode.ENGINE, how, null);
+    }
+  }
+
+  private boolean isLetGo() {
+    try {
+      RaftConfiguration latest = getServer().join().getDivision(getGroupId()).getRaftConf();
+      return latest.getPreviousPeers().isEmpty()
+          ? !membership.has(membership.nodeId())
+          : latest.getCurrentPeers().stream()
+              .noneMatch(peer -> peer.getId().toString().equals(membership.nodeId()));
+    } catch (IOException e) {
+      LOG.debug("the engine does not say any more who the members are", e);
+      return false;
+    }
+  }
+
+  // What the rest of the node asks.
+
+  public boolean leaderReady() {
+    return leaderReady;
+  }
+
+  public AppliedEntries applied() {
+    return applied;
+  }
+
+  public SuccessionWatch succession() {
+    return succession;
+  }
+
+  public ApplyFigures applyFigures() {
+    return applying;
+  }
+
+  public SnapshotFigures snapshotFigures() {
+    return maker.figures();
+  }
+
+  /** What the database says of itself; null while none is open. Any thread. */
+  public StoreFigures storeFigures() {
+    MachineState open = state;
+    try {
+      return open == null ? null : open.storeFigures();
+    } catch (StoreException closed) {
+      LOG.debug("the database is being closed or replaced", closed);
+      return null;
+    }
+  }
+
+  private static long millisSince(long startNanos) {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+  }
+
+  public StateView view() {
+    MachineState open = running();
+    try {
+      return open.view();
+    } catch (StoreException closed) {
+      if (open != state) {
+        throw new NotOpenException();
+      }
+      throw closed;
+    }
+  }
+
+  public <T> T withMachine(Function<Chassis, T> reader) {
+    lock.lock();
+    try {
+      return reader.apply(running().machine());
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private MachineState running() {
+    MachineState open = state;
+    if (open == null) {
+      throw new NotOpenException();
+    }
+    return open;
+  }
+
+  /**
+   * Where this node stands.
+   *
+   * @param applied with the index of the last entry that was passed, which may be the engine's own
+   * @param clusterLife the life of the cluster then
+   */
+  public record End(AppliedMark applied, long clusterLife) {}
+
+  public End end() {
+    return withMachine(
+        machine -> {
+          AppliedMark mark = machine.applied();
+          TermIndex latest = getLastAppliedTermIndex();
+          // After a restart the state is ahead of what the engine has passed since.
+          AppliedMark end =
+              latest == null || latest.getIndex() <= mark.index()
+                  ? mark
+                  : new AppliedMark(
+                      latest.getIndex(), latest.getTerm(), mark.logTimeMillis(), mark.hash());
+          return new End(end, machine.clusterLife());
+        });
+  }
+
+  /** What backups need of the log. */
+  public RetainedLog keptLog() {
+    RetainedLog open = keptLog;
+    if (open == null) {
+      throw new NotOpenException();
+    }
+    return open;
+  }
+
+  /** The newest snapshot on the disk; empty if there is none. */
+  public Optional<StoredSnapshot> newestSnapshot() throws IOException {
+    return snapshots.directory().list().stream().findFirst();
+  }
+
+  /** The index of the newest snapshot, 0 if there is none. */
+  public long snapshotIndex() {
+    return snapshots.getLatestSnapshot() == null ? 0 : snapshots.getLatestSnapshot().getIndex();
+  }
+}

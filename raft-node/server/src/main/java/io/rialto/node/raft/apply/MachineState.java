@@ -1,0 +1,184 @@
+package io.rialto.node.raft.apply;
+
+import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.raft.StateView;
+import io.rialto.node.store.CheckpointMark;
+import io.rialto.node.store.LiveDirectory;
+import io.rialto.node.store.SnapshotDamagedException;
+import io.rialto.node.store.SnapshotDirectory;
+import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
+import io.rialto.node.store.StateStore;
+import io.rialto.node.store.StoreException;
+import io.rialto.node.store.StoreFigures;
+import io.rialto.node.store.StoreOptions;
+import io.rialto.node.store.StoreView;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+
+/**
+ * The machine together with the store that holds its state. One thread at a time, but for {@link
+ * #view}, {@link #flush} and {@link #snapshotBeside}.
+ */
+public final class MachineState implements AutoCloseable {
+  private final StateStore store;
+  private final Chassis machine;
+  private final boolean wasUpgraded;
+  private long writeNanos;
+
+  private MachineState(StateStore store, Blueprint blueprint) {
+    this.store = store;
+    this.wasUpgraded = blueprint.convert(store.reader(), store::write);
+    if (wasUpgraded) {
+      // What the upgrade deleted must not meet what entries put in its place.
+      store.flush();
+    }
+    this.machine = new Chassis(store.reader(), blueprint);
+  }
+
+  /**
+   * Opens the live database; first makes it from the newest snapshot if that is ahead, as after an
+   * install, or if there is none yet.
+   *
+   * @param snapshot the newest, or null
+   * @param failed is told of damage found later, on any thread
+   */
+  public static MachineState open(
+      LiveDirectory live,
+      StoredSnapshot snapshot,
+      StoreOptions options,
+      Blueprint blueprint,
+      Consumer<StoreException> failed)
+      throws IOException {
+    live.deleteOthers();
+    Path current = live.current();
+    if (current != null) {
+      StateStore store = StateStore.open(current, options, failed);
+      if (snapshot == null || isAt(store, snapshot.index())) {
+        return on(store, blueprint);
+      }
+      store.close();
+    }
+    StateStore store =
+        snapshot == null
+            ? StateStore.open(live.create(), options, failed)
+            : openFrom(live, snapshot, options, failed);
+    return on(store, blueprint);
+  }
+
+  private static MachineState on(StateStore store, Blueprint blueprint) {
+    try {
+      return new MachineState(store, blueprint);
+    } catch (RuntimeException e) {
+      store.close();
+      throw e;
+    }
+  }
+
+  private static boolean isAt(StateStore store, long index) {
+    try {
+      return AppliedMark.read(store.reader()).index() >= index;
+    } catch (StoreException e) {
+      store.close();
+      throw e;
+    }
+  }
+
+  /** A snapshot has come over the network, or has lain on a disk: it is read as a whole first. */
+  private static StateStore openFrom(
+      LiveDirectory live,
+      StoredSnapshot snapshot,
+      StoreOptions options,
+      Consumer<StoreException> failed)
+      throws IOException {
+    Path directory = live.createFrom(snapshot);
+    try {
+      StateStore store = StateStore.open(directory, options, failed);
+      verify(store);
+      return store;
+    } catch (StoreException e) {
+      live.forget();
+      throw new SnapshotDamagedException(snapshot.directory(), e.getMessage(), e);
+    }
+  }
+
+  private static void verify(StateStore store) {
+    try {
+      store.verify();
+    } catch (StoreException e) {
+      store.close();
+      throw e;
+    }
+  }
+
+  /** Whether the rows were of an earlier form when they were opened. */
+  boolean wasUpgraded() {
+    return wasUpgraded;
+  }
+
+  public AppliedMark applied() {
+    return machine.applied();
+  }
+
+  Chassis machine() {
+    return machine;
+  }
+
+  /** Applies the entry and gives the store all that it changes, as one. */
+  public EntryResult apply(Entry entry, boolean withBodies) {
+    EntryResult result = machine.apply(entry, withBodies);
+    long start = System.nanoTime();
+    store.write(result.changes());
+    writeNanos = System.nanoTime() - start;
+    return result;
+  }
+
+  /** How long the store took for the latest entry's changes. */
+  long writeNanos() {
+    return writeNanos;
+  }
+
+  /** Any thread, beside applying. */
+  void flush() {
+    store.flush();
+  }
+
+  /** Throws if the store has failed beside the calls to it. Any thread. */
+  void requireSound() {
+    store.requireSound();
+  }
+
+  /** Any thread. */
+  StoreFigures storeFigures() {
+    return store.figures();
+  }
+
+  public StoredSnapshot snapshot(SnapshotDirectory directory, long term, long index)
+      throws IOException {
+    return directory.create(term, index, store::checkpoint);
+  }
+
+  /** Any thread, beside applying: of some entry that is applied meanwhile. */
+  public StoredSnapshot snapshotBeside(SnapshotDirectory directory) throws IOException {
+    return directory.create(
+        target -> {
+          store.checkpoint(target);
+          return CheckpointMark.read(target);
+        });
+  }
+
+  /** Any thread. */
+  public StateView view() {
+    StoreView rows = store.view();
+    return StateView.of(rows, rows::close);
+  }
+
+  @Override
+  public void close() {
+    store.close();
+  }
+}

@@ -1,0 +1,219 @@
+package io.rialto.node.raft.backup;
+
+import io.rialto.node.ops.DurableFile;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.raft.ratis.LogSegment;
+import io.rialto.node.store.Directories;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Log files that the next backup needs: linked aside before the engine deletes them, and let go
+ * once a backup has them. A cluster that was never backed up keeps none.
+ *
+ * <p>Only files whose entries are all applied are linked: the engine may still cut others short, in
+ * place. What is kept beyond the engine's own log has a bound; what is let go for it is a gap that
+ * the next backup begins behind, and an alarm. Thread-safe.
+ */
+public final class RetainedLog {
+  private static final Logger LOG = LoggerFactory.getLogger(RetainedLog.class);
+
+  /** In the engine's directory of a group, on the same file system. */
+  static final String DIRECTORY = "backup";
+
+  private static final String MARK = "latest";
+  private static final String SENT = "sent-";
+
+  private final Path engineLog;
+  private final Path directory;
+  private final long bytesMax;
+  private BackupMark latest;
+
+  /** The last entry that was let go before a backup had it; 0 if there is none. */
+  private long lostIndex;
+
+  /**
+   * @param group the engine's directory of a group
+   * @param bytesMax kept beyond the engine's own log
+   */
+  RetainedLog(Path group, long bytesMax) throws IOException {
+    this.engineLog = group.resolve("current");
+    this.directory = group.resolve(DIRECTORY);
+    this.bytesMax = bytesMax;
+    this.latest = BackupMark.read(directory.resolve(MARK));
+    deleteSent();
+  }
+
+  /** With room for what {@link Limits} says. */
+  public static RetainedLog in(Path group) throws IOException {
+    long diskBytes = Files.getFileStore(group).getTotalSpace();
+    return new RetainedLog(
+        group,
+        Math.min(Limits.BACKUP_LOG_BYTES_MAX, diskBytes / 100 * Limits.BACKUP_LOG_PERCENT_MAX));
+  }
+
+  /** What a call was sending when the node died. */
+  private void deleteSent() throws IOException {
+    if (Files.isDirectory(directory)) {
+      try (Stream<Path> inside = Files.list(directory)) {
+        for (Path path : inside.toList()) {
+          if (path.getFileName().toString().startsWith(SENT)) {
+            Directories.deleteFully(path);
+          }
+        }
+      }
+    }
+  }
+
+  /** Where the files of one call may be linked; to be deleted by it. */
+  Path forCall(String name) {
+    return directory.resolve(SENT + name);
+  }
+
+  synchronized BackupMark latest() {
+    return latest;
+  }
+
+  /**
+   * To be called before the engine deletes files. A failure costs the next backup its continuity,
+   * and the node nothing.
+   *
+   * @param appliedIndex the last entry that this node has applied
+   */
+  public synchronized void keep(long appliedIndex) {
+    if (latest.logIndex() == 0) {
+      return;
+    }
+    try {
+      for (LogSegment segment : LogSegment.in(engineLog)) {
+        if (!segment.open() && segment.end() <= appliedIndex && segment.end() > latest.logIndex()) {
+          link(segment);
+        }
+      }
+      letGoOfTooMuch();
+    } catch (IOException e) {
+      LOG.warn("backup: log files could not be kept for the next one", e);
+    }
+  }
+
+  private void link(LogSegment segment) throws IOException {
+    Path link = directory.resolve(segment.file().getFileName());
+    if (!Files.exists(link)) {
+      Files.createLink(link, segment.file());
+    }
+  }
+
+  private void letGoOfTooMuch() throws IOException {
+    List<LogSegment> alone = keptAlone();
+    long bytes = bytes(alone);
+    for (LogSegment oldest : alone) {
+      if (bytes <= bytesMax) {
+        return;
+      }
+      bytes -= Files.size(oldest.file());
+      Files.delete(oldest.file());
+      lostIndex = oldest.end();
+    }
+  }
+
+  /** The files that the engine has deleted: they alone take room. */
+  private List<LogSegment> keptAlone() throws IOException {
+    List<LogSegment> engines = LogSegment.in(engineLog);
+    long start = engines.isEmpty() ? Long.MAX_VALUE : engines.get(0).start();
+    return LogSegment.in(directory).stream().filter(kept -> kept.end() < start).toList();
+  }
+
+  private static long bytes(List<LogSegment> segments) throws IOException {
+    long bytes = 0;
+    for (LogSegment segment : segments) {
+      bytes += Files.size(segment.file());
+    }
+    return bytes;
+  }
+
+  /** Bytes that are kept beyond the engine's own log. */
+  synchronized long bytes() {
+    try {
+      return bytes(keptAlone());
+    } catch (IOException e) {
+      LOG.debug("files of the log come and go", e);
+      return 0;
+    }
+  }
+
+  /** A good backup has all up to an entry: what only that one needed is let go. */
+  synchronized void backedUp(BackupMark taken) throws IOException {
+    if (taken.logIndex() < latest.logIndex()) {
+      return;
+    }
+    // One by hand, in between, ends no rhythm.
+    BackupMark mark = taken.everyMillis() == 0 ? taken.every(latest.everyMillis()) : taken;
+    Files.createDirectories(directory);
+    DurableFile.write(directory.resolve(MARK), mark.text() + "\n");
+    latest = mark;
+    if (lostIndex <= mark.logIndex()) {
+      lostIndex = 0;
+    }
+    for (LogSegment kept : LogSegment.in(directory)) {
+      if (kept.end() <= mark.logIndex()) {
+        Files.delete(kept.file());
+      }
+    }
+  }
+
+  /**
+   * The file that holds an entry, the engine's or one kept aside; empty if neither has it any more.
+   */
+  synchronized Optional<LogSegment> holding(long index) throws IOException {
+    List<LogSegment> all = new ArrayList<>(LogSegment.in(directory));
+    all.addAll(LogSegment.in(engineLog));
+    return all.stream()
+        .filter(segment -> segment.start() <= index && (segment.open() || index <= segment.end()))
+        .findFirst();
+  }
+
+  /** What is wrong with the cluster's backups, in words; null while nothing is. */
+  synchronized String alarm(long nowMillis) {
+    if (lostIndex > latest.logIndex()) {
+      return "backup: the log up to entry "
+          + lostIndex
+          + " was let go before a backup had it, since more than "
+          + bytesMax
+          + " bytes waited: no moment between entry "
+          + latest.logIndex()
+          + " and the next backup can be restored";
+    }
+    long ageMillis = nowMillis - latest.timeMillis();
+    if (latest.everyMillis() > 0 && ageMillis > 2 * latest.everyMillis()) {
+      return "backup: the last good one is of "
+          + Instant.ofEpochMilli(latest.timeMillis()).truncatedTo(ChronoUnit.SECONDS)
+          + ", and one was to be made every "
+          + Duration.ofMillis(latest.everyMillis())
+              .toString()
+              .substring(2)
+              .toLowerCase(Locale.ROOT);
+    }
+    return null;
+  }
+
+  /** The bytes of a file of the log; empty if it has another name or place by now. */
+  static Optional<byte[]> read(LogSegment segment) throws IOException {
+    try {
+      return Optional.of(Files.readAllBytes(segment.file()));
+    } catch (NoSuchFileException closedOrLetGo) {
+      return Optional.empty();
+    }
+  }
+}

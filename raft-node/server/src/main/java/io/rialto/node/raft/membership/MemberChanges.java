@@ -1,0 +1,188 @@
+package io.rialto.node.raft.membership;
+
+import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Member;
+import io.rialto.node.ops.Membership;
+import io.rialto.node.raft.EngineOrders;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes members in and lets them go, one at a time, on the leader. Thread-safe.
+ *
+ * <p>A newcomer is sent the state and the log, and becomes a listener, which no majority needs. It
+ * gets a vote when it has applied the log, not when it has merely stored it: one that cannot, never
+ * counts. Both steps are in the log, and the newcomer asks for each, so any leader goes on where
+ * another has left off.
+ */
+public final class MemberChanges {
+  private static final Logger LOG = LoggerFactory.getLogger(MemberChanges.class);
+
+  private final RaftServer server;
+  private final RaftGroupId group;
+  private final EngineOrders orders;
+  private final Membership membership;
+
+  /** When the listener last asked this leader, or when there was none to do so. */
+  private volatile long askedNanos = System.nanoTime();
+
+  public MemberChanges(
+      RaftServer server, RaftGroupId group, EngineOrders orders, Membership membership) {
+    this.server = server;
+    this.group = group;
+    this.orders = orders;
+    this.membership = membership;
+  }
+
+  /**
+   * Takes a newcomer one step further, if it is ready for that.
+   *
+   * @param appliedIndex up to which it has applied the log
+   * @param trial comes before each step; if it fails, nothing changes
+   * @return whether it has a vote now, else it listens; fails if this node does not lead, if
+   *     another change is under way, or if the newcomer falls silent while it is sent the state
+   */
+  public CompletableFuture<Boolean> admit(
+      Member newcomer, long appliedIndex, Supplier<CompletableFuture<Void>> trial) {
+    try {
+      RaftServer.Division engine = server.getDivision(group);
+      RaftConfiguration now = engine.getRaftConf();
+      RaftPeer peer = Configuration.peer(newcomer);
+      if (now.getCurrentPeers().contains(peer)) {
+        return CompletableFuture.completedFuture(true);
+      }
+      if (!listeners(now).contains(peer)) {
+        requireNoListener(now);
+        return trial.get().thenCompose(passed -> letListen(newcomer, now)).thenApply(done -> false);
+      }
+      askedNanos = System.nanoTime();
+      return hasCaughtUp(appliedIndex, engine)
+          ? trial.get().thenCompose(passed -> promote(newcomer, now)).thenApply(done -> true)
+          : CompletableFuture.completedFuture(false);
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /**
+   * Each leader begins with a configuration: who has applied the latest one follows this leader.
+   */
+  private static boolean hasCaughtUp(long appliedIndex, RaftServer.Division engine) {
+    return appliedIndex >= engine.getRaftConf().getLogEntryIndex()
+        && appliedIndex
+            >= engine.getRaftLog().getLastCommittedIndex() - Limits.LISTENER_LAG_ENTRIES_MAX;
+  }
+
+  private CompletableFuture<Void> letListen(Member newcomer, RaftConfiguration now) {
+    // The engine keeps its address even if it never gets into the log.
+    membership.meet(newcomer);
+    return orders
+        .change(now, now.getCurrentPeers(), List.of(Configuration.peer(newcomer)))
+        .thenRun(() -> LOG.info("{} is a listener now", newcomer.id()));
+  }
+
+  /**
+   * In two changes. One alone would name the node as a former listener and as a new voter, and a
+   * leader that is elected meanwhile fails to make two senders for it (engine 3.3.0): so does each
+   * one after it, for good.
+   */
+  private CompletableFuture<Void> promote(Member listener, RaftConfiguration now) {
+    return dropListener(now).thenCompose(dropped -> letVote(listener));
+  }
+
+  private CompletableFuture<Void> dropListener(RaftConfiguration now) {
+    return orders.change(now, now.getCurrentPeers(), List.of());
+  }
+
+  /** The second half of a promotion. */
+  CompletableFuture<Void> letVote(Member newcomer) {
+    try {
+      RaftConfiguration now = server.getDivision(group).getRaftConf();
+      requireNoListener(now);
+      List<RaftPeer> voters = new ArrayList<>(now.getCurrentPeers());
+      voters.add(Configuration.peer(newcomer));
+      return orders
+          .change(now, voters, List.of())
+          .thenRun(() -> LOG.info("{} is a member now", newcomer.id()));
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /**
+   * Why the cluster cannot do without a member; empty if it can.
+   *
+   * @param isForced gives up the spare node, but never the majority
+   */
+  public CompletableFuture<Optional<String>> objectionToRemoving(String id, boolean isForced) {
+    try {
+      return new QuorumCheck(server.getDivision(group), id, isForced).objection();
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /**
+   * Lets another member go.
+   *
+   * @return ends when the others do without it; fails if this node does not lead, or if another
+   *     change is under way
+   */
+  public CompletableFuture<Void> remove(String id) {
+    try {
+      RaftConfiguration now = server.getDivision(group).getRaftConf();
+      requireNoListener(now);
+      List<RaftPeer> left =
+          now.getCurrentPeers().stream()
+              .filter(peer -> !peer.getId().toString().equals(id))
+              .toList();
+      return orders.change(now, left, List.of());
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /**
+   * Lets a listener go that asks for no vote any more: it would stand in the way of all changes.
+   * Called regularly.
+   */
+  public void look(long nowNanos) throws IOException {
+    RaftServer.Division engine = server.getDivision(group);
+    RaftConfiguration now = engine.getRaftConf();
+    if (!engine.getInfo().isLeader() || listeners(now).isEmpty()) {
+      askedNanos = nowNanos;
+    } else if (nowNanos - askedNanos
+        > TimeUnit.MILLISECONDS.toNanos(Limits.LISTENER_SILENT_MILLIS_MAX)) {
+      LOG.warn("listener {} has fallen silent, and is let go", listeners(now).get(0).getId());
+      dropListener(now)
+          .exceptionally(
+              failure -> {
+                LOG.debug("the listener stays until the next look", failure);
+                return null;
+              });
+    }
+  }
+
+  private static void requireNoListener(RaftConfiguration now) throws IOException {
+    if (!listeners(now).isEmpty()) {
+      throw new IOException(
+          "one change at a time: " + listeners(now).get(0).getId() + " is being taken in");
+    }
+  }
+
+  private static List<RaftPeer> listeners(RaftConfiguration now) {
+    return List.copyOf(now.getCurrentPeers(RaftPeerRole.LISTENER));
+  }
+}

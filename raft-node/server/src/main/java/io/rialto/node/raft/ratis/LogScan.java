@@ -1,0 +1,120 @@
+package io.rialto.node.raft.ratis;
+
+import io.rialto.node.raft.LogDamagedException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Looks through the Raft log before the engine does.
+ *
+ * <p>The engine is set to go on after a bad checksum, because a crash in the middle of a write
+ * leaves one; it then drops the rest of the file, whatever that is. So the two cases are told apart
+ * here. The end of the newest file may be torn: what was being written when the node died was never
+ * acknowledged by it, and the engine cuts it off. Anything else lost or changed may have been
+ * acknowledged: the node refuses to start.
+ *
+ * <p>The limit: damage to the very last entry looks like a torn write and is cut off too. Its other
+ * copies are on a majority's disks, unless these rot at the same time.
+ */
+public final class LogScan {
+  private static final Logger LOG = LoggerFactory.getLogger(LogScan.class);
+
+  /**
+   * What the log holds.
+   *
+   * @param lastIndex of the last whole entry, -1 if there is none
+   * @param tornBytes what the engine will cut off behind it, 0 if the log ends cleanly
+   * @param last the last whole entry, null if there is none
+   * @param lastOfMachine the last that is the trading machine's, not the engine's; null if there is
+   *     none
+   */
+  public record Found(
+      long lastIndex, long tornBytes, LogEntryProto last, LogEntryProto lastOfMachine) {
+
+    static final Found NOTHING = new Found(-1, 0, null, null);
+
+    /** With the entries of the files before, where the newest ones hold none. */
+    private Found after(Found before) {
+      return new Found(
+          lastIndex,
+          tornBytes,
+          last == null ? before.last : last,
+          lastOfMachine == null ? before.lastOfMachine : lastOfMachine);
+    }
+  }
+
+  private LogScan() {}
+
+  /**
+   * Reads every file of the log.
+   *
+   * @param directory the engine's directory of log files; may be missing
+   * @throws LogDamagedException naming file, offset and what to do
+   */
+  public static Found check(Path directory) throws IOException {
+    Found found = Found.NOTHING;
+    List<LogSegment> segments = LogSegment.in(directory);
+    for (int i = 0; i < segments.size(); i++) {
+      LogSegment segment = segments.get(i);
+      if (i > 0 && segment.start() != found.lastIndex() + 1) {
+        throw new LogDamagedException(
+            segment.file(),
+            0,
+            "it starts with entry "
+                + segment.start()
+                + ", but the file before it ends with entry "
+                + found.lastIndex());
+      }
+      found = check(segment, i == segments.size() - 1).after(found);
+    }
+    return found;
+  }
+
+  private static Found check(LogSegment segment, boolean newest) throws IOException {
+    SegmentScan scan = SegmentScan.read(segment.file(), segment.start());
+    if (segment.open() && newest) {
+      return checkNewest(segment, scan);
+    }
+    if (segment.open()) {
+      throw damaged(segment, scan, "it is unfinished, but another file follows it");
+    }
+    if (scan.fault() != null) {
+      throw damaged(segment, scan, scan.fault() + ", in a finished file");
+    }
+    if (scan.lastIndex() != segment.end()) {
+      throw damaged(
+          segment, scan, "it ends with entry " + scan.lastIndex() + ", not as its name says");
+    }
+    return new Found(scan.lastIndex(), 0, scan.lastEntry(), scan.lastOfMachine());
+  }
+
+  private static Found checkNewest(LogSegment segment, SegmentScan scan) throws IOException {
+    boolean torn = scan.fault() != null;
+    if (torn && !scan.headerIsWhole()) {
+      throw damaged(segment, scan, scan.fault());
+    }
+    if (torn && scan.entriesBehind()) {
+      throw damaged(segment, scan, "unreadable, but whole entries follow");
+    }
+    if (torn) {
+      LOG.warn(
+          "{} is torn at byte {}, behind entry {}: the {} bytes there were being written when the"
+              + " node died and are cut off. What was acknowledged is with a majority",
+          segment.file(),
+          scan.end(),
+          scan.lastIndex(),
+          scan.bytesBehind());
+    }
+    return new Found(
+        scan.lastIndex(), torn ? scan.bytesBehind() : 0, scan.lastEntry(), scan.lastOfMachine());
+  }
+
+  private static LogDamagedException damaged(LogSegment segment, SegmentScan scan, String what) {
+    return new LogDamagedException(
+        segment.file(), scan.end(), what + " (the last whole entry is " + scan.lastIndex() + ")");
+  }
+}

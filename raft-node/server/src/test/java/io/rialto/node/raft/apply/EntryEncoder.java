@@ -1,0 +1,108 @@
+package io.rialto.node.raft.apply;
+
+import com.google.protobuf.ByteString;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.trading.Command;
+import io.rialto.node.machine.trading.Quote;
+import io.rialto.proto.log.ClusterLife;
+import io.rialto.proto.log.EndSession;
+import io.rialto.proto.log.LogEntry;
+import io.rialto.proto.log.LoggedOperation;
+import io.rialto.proto.log.LoggedQuote;
+import io.rialto.proto.log.OpenSession;
+import io.rialto.proto.log.RequestCommand;
+import io.rialto.proto.log.Resolve;
+import io.rialto.proto.trading.SessionCommand;
+
+/** The way back of {@link EntryDecoder}: what a leader puts into the log. */
+public final class EntryEncoder {
+
+  private EntryEncoder() {}
+
+  public static LogEntry encode(Entry entry) {
+    LogEntry.Builder logged =
+        LogEntry.newBuilder()
+            .setFormatVersion(entry.life() == null ? 1 : 2)
+            .setServer(entry.server())
+            .setStampMillis(entry.stampMillis());
+    if (entry.life() != null) {
+      logged.setLife(
+          ClusterLife.newBuilder()
+              .setId(entry.life().id())
+              .setFirstSession(entry.life().firstSession())
+              .setEndsSessions(entry.life().endsSessions()));
+    }
+    Quote.in(entry).forEach(quote -> logged.addQuotes(quote(quote)));
+    entry.operations().forEach(operation -> logged.addOperations(operation(operation)));
+    return logged.build();
+  }
+
+  private static LoggedQuote quote(Quote quote) {
+    return LoggedQuote.newBuilder()
+        .setSymbol(quote.symbol())
+        .setPriceCents(quote.priceCents())
+        .setUser(quote.user())
+        .setNumber(quote.number())
+        .setForOperation(quote.forOperation())
+        .setTimeMillis(quote.timeMillis())
+        .setQuoteServerTimeMillis(quote.quoteServerTimeMillis())
+        .setCryptokey(quote.cryptokey())
+        .setProxyName(quote.proxyName())
+        .setKeyId(quote.keyId())
+        .setSignature(ByteString.copyFrom(quote.signature()))
+        .build();
+  }
+
+  private static LoggedOperation operation(Operation operation) {
+    if (operation instanceof Operation.ByUser by) {
+      return operation(by.operation()).toBuilder()
+          .setCaller(by.user())
+          .setCallerVersion(by.version())
+          .build();
+    }
+    LoggedOperation.Builder logged = LoggedOperation.newBuilder();
+    if (operation instanceof Operation.SessionCommand session) {
+      logged
+          .setCaller(session.caller())
+          .setSessionCommand(
+              SessionCommand.newBuilder()
+                  .setSession(session.session())
+                  .setSequence(session.sequence())
+                  .setLowestUnanswered(session.lowestUnanswered())
+                  .setPredecessor(session.predecessor())
+                  .setCommand(command((Command) session.command())));
+    } else if (operation instanceof Operation.RequestCommand request) {
+      logged
+          .setCaller(request.caller())
+          .setRequestCommand(
+              RequestCommand.newBuilder()
+                  .setRequestId(request.requestId())
+                  .setCommand(command((Command) request.command())));
+    } else if (operation instanceof Operation.Resolve resolve) {
+      logged.setResolve(
+          Resolve.newBuilder()
+              .setSession(resolve.session())
+              .setSequence(resolve.sequence())
+              .setLowestUnanswered(resolve.lowestUnanswered()));
+    } else if (operation instanceof Operation.EndSession end) {
+      logged.setEndSession(EndSession.newBuilder().setSession(end.session()));
+    } else if (operation instanceof Operation.OpenSession) {
+      logged.setOpenSession(OpenSession.getDefaultInstance());
+    } else {
+      AccessEncoder.encode(operation, logged);
+    }
+    return logged.build();
+  }
+
+  private static io.rialto.proto.trading.Command command(Command command) {
+    return io.rialto.proto.trading.Command.newBuilder()
+        .setKindValue(command.kind().number())
+        .setUser(command.user())
+        .setSymbol(command.symbol())
+        .setAmountCents(command.amountCents())
+        .setFilename(command.filename())
+        .setNumber(command.number())
+        .build();
+  }
+}

@@ -1,0 +1,97 @@
+package io.rialto.node.raft.election;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.rialto.node.raft.InProcessCluster;
+import io.rialto.node.raft.RaftSettings;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.util.ExitUtils;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LeaderStallDetectorTest {
+  private static final int MANY = 20;
+
+  private final List<String> askedToLead = new ArrayList<>();
+  private CompletableFuture<Void> handingOver = new CompletableFuture<>();
+  private final LeaderStallDetector watch =
+      new LeaderStallDetector(
+          () -> List.of("n2", "n3"),
+          next -> {
+            askedToLead.add(next);
+            return handingOver;
+          });
+  private long nowNanos;
+
+  @BeforeAll
+  static void neverExitTheTest() {
+    ExitUtils.disableSystemExit();
+  }
+
+  @Test
+  void aLeaderWhoseApplyThreadIsHeldGivesLeadershipUpAndCatchesUpLater(@TempDir Path directory)
+      throws Exception {
+    try (InProcessCluster cluster = new InProcessCluster(directory, RaftSettings.standard())) {
+      cluster.add("alice", "before");
+      String held = cluster.leader();
+      cluster.hold(held);
+      try {
+        cluster.tick();
+        await()
+            .atMost(InProcessCluster.PATIENCE)
+            .until(
+                () ->
+                    cluster.ids().stream()
+                        .filter(id -> !id.equals(held))
+                        .anyMatch(id -> cluster.node(id).leadership().leading()));
+        assertThat(cluster.add("alice", "after").results()).hasSize(1);
+      } finally {
+        cluster.release(held);
+      }
+      cluster.awaitAgreementAt(cluster.add("alice", "later").index());
+      assertThat(cluster.halts()).isEmpty();
+    }
+  }
+
+  @Test
+  void theOthersAreAskedInTurnUntilOneLeads() {
+    look(MANY, true, 8, 7);
+    assertThat(askedToLead).containsExactly("n2");
+
+    handingOver.completeExceptionally(new IllegalStateException("n2 is away"));
+    handingOver = new CompletableFuture<>();
+    look(1, true, 8, 7);
+    assertThat(askedToLead).containsExactly("n2", "n3");
+  }
+
+  @Test
+  void whoAppliesOrHasNothingToApplyOrFollowsKeepsItsPlace() {
+    for (int applied = 1; applied < MANY; applied++) {
+      look(1, true, 100, applied);
+    }
+    look(MANY, true, 100, 100);
+    look(MANY, false, 200, 100);
+    assertThat(askedToLead).isEmpty();
+  }
+
+  @Test
+  void aPauseOfTheWholeProcessIsNoStandstill() {
+    look(2, true, 8, 7);
+    nowNanos += TimeUnit.MINUTES.toNanos(1);
+    look(1, true, 8, 7);
+    assertThat(askedToLead).isEmpty();
+  }
+
+  private void look(int times, boolean leads, long last, long applied) {
+    for (int i = 0; i < times; i++) {
+      nowNanos += TimeUnit.SECONDS.toNanos(1);
+      watch.look(leads, last, applied, nowNanos);
+    }
+  }
+}
