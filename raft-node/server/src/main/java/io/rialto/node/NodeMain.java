@@ -7,11 +7,11 @@ import io.rialto.node.birth.Birth;
 import io.rialto.node.birth.Joined;
 import io.rialto.node.birth.Joining;
 import io.rialto.node.host.HostReader;
-import io.rialto.node.ingress.ClusterService;
 import io.rialto.node.ingress.Ingress;
 import io.rialto.node.ingress.IngressOptions;
-import io.rialto.node.ingress.MemberForms;
-import io.rialto.node.ingress.MembershipService;
+import io.rialto.node.ingress.admin.ClusterService;
+import io.rialto.node.ingress.admin.MemberProtos;
+import io.rialto.node.ingress.admin.MembershipService;
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.metrics.NodeMetrics;
 import io.rialto.node.ops.AddressException;
@@ -201,7 +201,7 @@ public final class NodeMain implements Callable<Integer> {
             UnaryOperator.identity());
     Birth birth = new Birth(membership, options.without(), transport);
     Joining joining =
-        new Joining(membership, MemberForms.of(membership.self()), node::appliedIndex, transport);
+        new Joining(membership, MemberProtos.of(membership.self()), node::appliedIndex, transport);
     Supplier<String> waits = () -> birth.reason() == null ? joining.reason() : birth.reason();
     ClusterService status =
         new ClusterService(node, membership, birth, waits, new HostReader(directory));

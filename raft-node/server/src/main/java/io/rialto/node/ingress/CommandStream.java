@@ -3,6 +3,8 @@ package io.rialto.node.ingress;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.rialto.node.ingress.adapter.MachineAdapter;
+import io.rialto.node.ingress.auth.StreamLogin;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.sequencer.Operations;
@@ -29,8 +31,8 @@ import java.util.List;
  * lost by that, since it can send the same sequences again.
  */
 final class CommandStream implements StreamObserver<CommandBatch>, Responder.Outbox {
-  private final Served served;
-  private final LastingLogIn logIn;
+  private final MachineAdapter adapter;
+  private final StreamLogin logIn;
   private final ServerCallStreamObserver<ReplyBatch> out;
   private final Sequencer sequencer;
   private final Responder responder;
@@ -48,13 +50,13 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
    * @param onEnd called once, when the stream is over
    */
   CommandStream(
-      Served served,
-      LastingLogIn logIn,
+      MachineAdapter adapter,
+      StreamLogin logIn,
       ServerCallStreamObserver<ReplyBatch> out,
       Sequencer sequencer,
       Responder responder,
       Runnable onEnd) {
-    this.served = served;
+    this.adapter = adapter;
     this.logIn = logIn;
     this.out = out;
     this.sequencer = sequencer;
@@ -102,7 +104,7 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
 
   private Refusal fault(SessionCommand command) {
     Refusal shape = Operations.fault(command);
-    return shape == null ? served.fault(command.getCommand()) : shape;
+    return shape == null ? adapter.fault(command.getCommand()) : shape;
   }
 
   private static Refusal fault(CommandBatch batch) {

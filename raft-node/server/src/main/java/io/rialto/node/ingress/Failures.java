@@ -15,12 +15,12 @@ import java.util.concurrent.TimeoutException;
  * The one place where failures become what a caller sees: a {@link Refusal} where the reply has a
  * result code, a gRPC status where it has none.
  */
-final class Failures {
+public final class Failures {
 
   private Failures() {}
 
   /** The refusal that tells of a read's failure, or null if it is none that was foreseen. */
-  static Refusal refusal(Throwable failure) {
+  public static Refusal refusal(Throwable failure) {
     Throwable cause = cause(failure);
     if (cause instanceof RefusedException refused) {
       return refused.refusal();
@@ -37,7 +37,7 @@ final class Failures {
     return null;
   }
 
-  static Status status(Throwable failure) {
+  public static Status status(Throwable failure) {
     Throwable cause = cause(failure);
     Refusal refusal = refusal(cause);
     if (refusal != null) {
@@ -52,7 +52,7 @@ final class Failures {
     return Status.INTERNAL.withDescription("the node failed to answer").withCause(cause);
   }
 
-  static Status status(Refusal refusal) {
+  public static Status status(Refusal refusal) {
     return statusOf(refusal.code()).withDescription(refusal.code() + ": " + refusal.message());
   }
 

@@ -8,6 +8,24 @@ import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.rialto.node.access.PasswordThread;
 import io.rialto.node.access.Passwords;
+import io.rialto.node.ingress.adapter.MachineAdapter;
+import io.rialto.node.ingress.auth.AccessOperations;
+import io.rialto.node.ingress.auth.AccessReads;
+import io.rialto.node.ingress.auth.AccessRecovery;
+import io.rialto.node.ingress.auth.AccessService;
+import io.rialto.node.ingress.auth.Authentication;
+import io.rialto.node.ingress.auth.CredentialVerifier;
+import io.rialto.node.ingress.auth.LogInCounts;
+import io.rialto.node.ingress.auth.LoginActivityRecorder;
+import io.rialto.node.ingress.auth.RemotePasswordHashing;
+import io.rialto.node.ingress.forwarding.Forwarding;
+import io.rialto.node.ingress.peers.ClockWatch;
+import io.rialto.node.ingress.peers.HashReporter;
+import io.rialto.node.ingress.peers.LossTeller;
+import io.rialto.node.ingress.peers.NodeConnections;
+import io.rialto.node.ingress.peers.PeerService;
+import io.rialto.node.ingress.reads.ReadThreads;
+import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.ops.FailStop;
@@ -88,13 +106,14 @@ public final class Ingress implements AutoCloseable {
     sequencer = new Sequencer(machine, desk, responder, leaders, failStop, stamps, lives);
     machine.onApplied(new HashReporter(sequencer, leaders, connections)::applied);
     machine.onLeaderLost(new LossTeller(leaders, connections)::tell);
-    Served served = Served.of(machine);
-    Reads reads = new Reads(machine, served, sequencer, readThreads);
-    trading = new TradingService(machine, served, sequencer, responder, reads, readThreads);
+    MachineAdapter adapter = MachineAdapter.of(machine);
+    Reads reads = new Reads(machine, adapter, sequencer, readThreads);
+    trading = new TradingService(machine, adapter, sequencer, responder, reads, readThreads);
     forwarding = new Forwarding(leaders, connections);
-    AccessNotes notes = new AccessNotes(sequencer);
+    LoginActivityRecorder notes = new LoginActivityRecorder(sequencer);
     Authentication authentication = new Authentication(machine, transport, notes, callThreads);
-    Passwords passwords = new Passwords(new HashingElsewhere(leaders, connections, passwordThread));
+    Passwords passwords =
+        new Passwords(new RemotePasswordHashing(leaders, connections, passwordThread));
     recovery =
         options
             .recoveryPassword()
@@ -104,8 +123,8 @@ public final class Ingress implements AutoCloseable {
             machine,
             transport,
             passwords,
-            new Proofs(machine, passwords, notes),
-            new UserOrders(machine, sequencer),
+            new CredentialVerifier(machine, passwords, notes),
+            new AccessOperations(machine, sequencer),
             new AccessReads(machine, readThreads, options.clock().millis()),
             logIns);
     NettyServerBuilder builder =
@@ -174,7 +193,7 @@ public final class Ingress implements AutoCloseable {
    * @return completes with that index, or with 0 if they have that form; fails with {@link
    *     RefusedException} if this node does not lead, or if another one could not follow
    */
-  CompletableFuture<Long> upgradeRows() {
+  public CompletableFuture<Long> upgradeRows() {
     List<String> lacking = clocks.lacking(Chassis.NEWEST_FORM, machine.blueprint().mark());
     return lacking.isEmpty()
         ? sequencer.upgradeRows()

@@ -3,6 +3,15 @@ package io.rialto.node.ingress;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.rialto.node.ingress.adapter.MachineAdapter;
+import io.rialto.node.ingress.auth.Authentication;
+import io.rialto.node.ingress.auth.Identity;
+import io.rialto.node.ingress.auth.StreamLogin;
+import io.rialto.node.ingress.reads.AuditDump;
+import io.rialto.node.ingress.reads.ReadThreads;
+import io.rialto.node.ingress.reads.Readiness;
+import io.rialto.node.ingress.reads.Reads;
+import io.rialto.node.ingress.watch.Watches;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.ops.Limits;
@@ -47,7 +56,7 @@ final class TradingService extends TradingGrpc.TradingImplBase {
   private static final Logger LOG = LoggerFactory.getLogger(TradingService.class);
 
   private final ReplicatedMachine machine;
-  private final Served served;
+  private final MachineAdapter adapter;
   private final Sequencer sequencer;
   private final Responder responder;
   private final Reads reads;
@@ -57,18 +66,18 @@ final class TradingService extends TradingGrpc.TradingImplBase {
 
   TradingService(
       ReplicatedMachine machine,
-      Served served,
+      MachineAdapter adapter,
       Sequencer sequencer,
       Responder responder,
       Reads reads,
       ReadThreads threads) {
     this.machine = machine;
-    this.served = served;
+    this.adapter = adapter;
     this.sequencer = sequencer;
     this.responder = responder;
     this.reads = reads;
     this.threads = threads;
-    this.watches = new Watches(machine, served, reads, threads);
+    this.watches = new Watches(machine, adapter, reads, threads);
   }
 
   @Override
@@ -109,8 +118,8 @@ final class TradingService extends TradingGrpc.TradingImplBase {
     CommandStream[] opened = new CommandStream[1];
     CommandStream stream =
         new CommandStream(
-            served,
-            new LastingLogIn(machine, Authentication.identity()),
+            adapter,
+            new StreamLogin(machine, Authentication.identity()),
             (ServerCallStreamObserver<ReplyBatch>) out,
             sequencer,
             responder,
@@ -131,7 +140,7 @@ final class TradingService extends TradingGrpc.TradingImplBase {
     ReplyTo replyTo = new UnaryReply<>(out, Replies::reply, Replies::reply);
     Refusal fault = Operations.fault(request);
     if (fault == null) {
-      fault = served.fault(request.getCommand());
+      fault = adapter.fault(request.getCommand());
     }
     if (fault == null) {
       sequencer.accept(
@@ -209,7 +218,7 @@ final class TradingService extends TradingGrpc.TradingImplBase {
       long applied = view.applied().index();
       long upTo = request.getUpToLogIndex() == 0 ? applied : request.getUpToLogIndex();
       new AuditDump(
-              view, served, request.getUser(), request.getFromLogIndex(), upTo, readiness, call)
+              view, adapter, request.getUser(), request.getFromLogIndex(), upTo, readiness, call)
           .run();
     }
   }

@@ -4,7 +4,7 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import io.rialto.node.ingress.LogInCounts;
+import io.rialto.node.ingress.auth.LogInCounts;
 import io.rialto.node.raft.RaftNode;
 import java.util.function.ToDoubleFunction;
 

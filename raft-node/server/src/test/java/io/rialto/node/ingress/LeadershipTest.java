@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.ListenableFuture;
+import io.rialto.node.ingress.peers.PeerClock;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;

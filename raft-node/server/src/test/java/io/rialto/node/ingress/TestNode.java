@@ -30,15 +30,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** An ingress on a port, over a machine of its own, with a scripted quote proxy, and a caller. */
 public final class TestNode implements AutoCloseable {
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  public static final Duration PATIENCE = Duration.ofSeconds(60);
 
   public final LocalMachine machine;
   public final ScriptedQuoteProxy proxy = new ScriptedQuoteProxy("key1");
-  final Collection<String> halts = new ConcurrentLinkedQueue<>();
-  final AtomicInteger stepDowns = new AtomicInteger();
-  final Ingress ingress;
-  final String endpoint;
-  final ManagedChannel channel;
+  public final Collection<String> halts = new ConcurrentLinkedQueue<>();
+  public final AtomicInteger stepDowns = new AtomicInteger();
+  public final Ingress ingress;
+  public final String endpoint;
+  public final ManagedChannel channel;
 
   /** A node that leads. */
   public TestNode() {
@@ -80,7 +80,7 @@ public final class TestNode implements AutoCloseable {
   }
 
   /** A node that leads, with another machine. */
-  TestNode(Blueprint blueprint, Collection<LogEntry> restored) {
+  public TestNode(Blueprint blueprint, Collection<LogEntry> restored) {
     this(
         new LocalMachine("n1", blueprint),
         "n1",
@@ -127,12 +127,12 @@ public final class TestNode implements AutoCloseable {
     channel = NettyChannelBuilder.forTarget(endpoint).usePlaintext().build();
   }
 
-  TradingGrpc.TradingBlockingStub calls() {
+  public TradingGrpc.TradingBlockingStub calls() {
     return TradingGrpc.newBlockingStub(channel)
         .withDeadlineAfter(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
-  TradingGrpc.TradingFutureStub futures() {
+  public TradingGrpc.TradingFutureStub futures() {
     return TradingGrpc.newFutureStub(channel)
         .withDeadlineAfter(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** A client's stream: sends what it is told and remembers what comes back, in order. */
-final class TestStream implements StreamObserver<ReplyBatch> {
-  final long session;
+public final class TestStream implements StreamObserver<ReplyBatch> {
+  public final long session;
   private final StreamObserver<CommandBatch> out;
   private final Collection<Answered> answers = new ConcurrentLinkedQueue<>();
   private volatile Status ended;
@@ -27,13 +27,13 @@ final class TestStream implements StreamObserver<ReplyBatch> {
   /** A reply and what it is the reply to. */
   record Answered(long session, long sequence, Reply reply) {}
 
-  TestStream(Channel channel, long session) {
+  public TestStream(Channel channel, long session) {
     this.session = session;
     out = TradingGrpc.newStub(channel).stream(this);
   }
 
   /** A command of this session; everything may still be asked for again. */
-  SessionCommand command(long sequence, long predecessor, Command command) {
+  public SessionCommand command(long sequence, long predecessor, Command command) {
     return SessionCommand.newBuilder()
         .setSession(session)
         .setSequence(sequence)
@@ -43,25 +43,25 @@ final class TestStream implements StreamObserver<ReplyBatch> {
         .build();
   }
 
-  void send(SessionCommand... commands) {
+  public void send(SessionCommand... commands) {
     out.onNext(CommandBatch.newBuilder().addAllCommands(Arrays.asList(commands)).build());
   }
 
-  void send(long sequence, long predecessor, Command command) {
+  public void send(long sequence, long predecessor, Command command) {
     send(command(sequence, predecessor, command));
   }
 
-  void end() {
+  public void end() {
     out.onCompleted();
   }
 
   /** The first reply to the sequence, once it is there. */
-  Reply reply(long sequence) {
+  public Reply reply(long sequence) {
     return reply(sequence, 1);
   }
 
   /** The reply of that place to the sequence, once it is there. */
-  Reply reply(long sequence, int place) {
+  public Reply reply(long sequence, int place) {
     await()
         .atMost(TestNode.PATIENCE)
         .pollDelay(Duration.ZERO)
@@ -70,7 +70,7 @@ final class TestStream implements StreamObserver<ReplyBatch> {
     return replies(sequence).get(place - 1);
   }
 
-  List<Reply> replies(long sequence) {
+  public List<Reply> replies(long sequence) {
     return answers.stream()
         .filter(answer -> answer.sequence == sequence)
         .map(Answered::reply)
@@ -82,12 +82,12 @@ final class TestStream implements StreamObserver<ReplyBatch> {
   }
 
   /** How the stream ended, once it has. */
-  Status ended() {
+  public Status ended() {
     await().atMost(TestNode.PATIENCE).until(() -> ended != null);
     return ended;
   }
 
-  boolean lives() {
+  public boolean lives() {
     return ended == null;
   }
 

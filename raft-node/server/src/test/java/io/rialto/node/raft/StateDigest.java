@@ -2,7 +2,7 @@ package io.rialto.node.raft;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.rialto.node.ingress.AuditDocument;
+import io.rialto.node.ingress.reads.AuditDocument;
 import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.machine.chassis.Table;
 import java.nio.ByteBuffer;

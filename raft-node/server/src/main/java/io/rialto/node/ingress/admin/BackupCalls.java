@@ -1,0 +1,208 @@
+package io.rialto.node.ingress.admin;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import io.rialto.node.ingress.reads.Readiness;
+import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Member;
+import io.rialto.node.ops.Membership;
+import io.rialto.node.raft.NotOpenException;
+import io.rialto.node.raft.backup.BackupMark;
+import io.rialto.node.raft.backup.BackupSource;
+import io.rialto.node.raft.backup.BackupSource.HashedFile;
+import io.rialto.node.raft.backup.NodeBackups;
+import io.rialto.node.raft.ratis.LogPiece;
+import io.rialto.proto.cluster.BackupCheckpoint;
+import io.rialto.proto.cluster.BackupContents;
+import io.rialto.proto.cluster.BackupFigures;
+import io.rialto.proto.cluster.BackupFile;
+import io.rialto.proto.cluster.BackupPart;
+import io.rialto.proto.cluster.BackupRequest;
+import io.rialto.proto.cluster.BackupTakenReply;
+import io.rialto.proto.cluster.BackupTakenRequest;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends a backup what it lacks, one at a time and no faster than it is read, on a thread of its
+ * own.
+ */
+final class BackupCalls {
+  private static final Logger LOG = LoggerFactory.getLogger(BackupCalls.class);
+
+  private final NodeBackups backups;
+  private final Membership membership;
+  private final AtomicBoolean busy = new AtomicBoolean();
+
+  BackupCalls(NodeBackups backups, Membership membership) {
+    this.backups = backups;
+    this.membership = membership;
+  }
+
+  void backup(BackupRequest request, ServerCallStreamObserver<BackupPart> out) {
+    Readiness readiness = new Readiness(out);
+    if (!busy.compareAndSet(false, true)) {
+      fail(out, Status.RESOURCE_EXHAUSTED, "this node serves another backup", null);
+      return;
+    }
+    Thread thread =
+        new Thread(
+            () -> {
+              try {
+                send(request, readiness, out);
+              } finally {
+                busy.set(false);
+              }
+            },
+            "rialto-backup");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private void send(
+      BackupRequest request, Readiness readiness, ServerCallStreamObserver<BackupPart> out) {
+    try (BackupSource source = backups.open(request.getAfterLogIndex(), request.getMinLogIndex())) {
+      BackupContents contents = contents(source);
+      out.onNext(BackupPart.newBuilder().setContents(contents).build());
+      Set<ByteString> held = Set.copyOf(request.getHeldFilesList());
+      if (sendCheckpoint(source, held, readiness, out)
+          && source.readLog(piece -> send(piece, readiness, out))) {
+        out.onCompleted();
+      } else {
+        out.onError(Readiness.stalled().asException());
+      }
+    } catch (BackupSource.GapException e) {
+      fail(out, Status.OUT_OF_RANGE, e.getMessage(), e);
+    } catch (IOException | NotOpenException e) {
+      LOG.warn("a backup could not be served", e);
+      fail(out, Status.UNAVAILABLE, e.getMessage(), e);
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+      fail(out, Status.UNAVAILABLE, "this node is stopping", stopping);
+    } catch (RuntimeException e) {
+      LOG.warn("a backup failed", e);
+      fail(out, Status.INTERNAL, e.toString(), e);
+    }
+  }
+
+  private BackupContents contents(BackupSource source) {
+    BackupSource.Checkpoint checkpoint = source.checkpoint();
+    AppliedMark end = source.end();
+    BackupCheckpoint.Builder described =
+        BackupCheckpoint.newBuilder()
+            .setLogIndex(checkpoint.index())
+            .setTerm(checkpoint.term())
+            .setLogTimeMillis(checkpoint.mark().logTimeMillis());
+    checkpoint.files().forEach(file -> described.addFiles(described(file)));
+    return BackupContents.newBuilder()
+        .setClusterId(membership.clusterId())
+        .setNodeId(membership.nodeId())
+        .addAllMembers(
+            membership.members().stream().map(Member::id).sorted().collect(Collectors.toList()))
+        .setCheckpoint(described)
+        .setFirstLogIndex(source.first())
+        .setLastLogIndex(end.index())
+        .setLastTerm(end.term())
+        .setLogTimeMillis(end.logTimeMillis())
+        .setHash(ByteString.copyFrom(end.hash()))
+        .setClusterLife(source.clusterLife())
+        .build();
+  }
+
+  private static BackupFile described(HashedFile file) {
+    return BackupFile.newBuilder()
+        .setName(file.path().getFileName().toString())
+        .setLengthBytes(file.bytes())
+        .setSha256(file.sha256())
+        .build();
+  }
+
+  private static boolean sendCheckpoint(
+      BackupSource source,
+      Set<ByteString> held,
+      Readiness readiness,
+      ServerCallStreamObserver<BackupPart> out)
+      throws IOException {
+    for (HashedFile file : source.checkpoint().files()) {
+      if (!held.contains(file.sha256()) && !send(file, readiness, out)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean send(
+      HashedFile file, Readiness readiness, ServerCallStreamObserver<BackupPart> out)
+      throws IOException {
+    out.onNext(BackupPart.newBuilder().setFile(described(file)).build());
+    try (InputStream in = Files.newInputStream(file.path())) {
+      byte[] chunk = in.readNBytes(Limits.DUMP_CHUNK_BYTES);
+      while (chunk.length > 0) {
+        if (!readiness.await()) {
+          return false;
+        }
+        out.onNext(
+            BackupPart.newBuilder().setBytes(UnsafeByteOperations.unsafeWrap(chunk)).build());
+        chunk = in.readNBytes(Limits.DUMP_CHUNK_BYTES);
+      }
+    }
+    return true;
+  }
+
+  private static boolean send(
+      LogPiece piece, Readiness readiness, ServerCallStreamObserver<BackupPart> out) {
+    out.onNext(
+        BackupPart.newBuilder()
+            .setFile(
+                BackupFile.newBuilder().setName(piece.name()).setLengthBytes(piece.bytes().size()))
+            .build());
+    ByteString bytes = piece.bytes();
+    for (int from = 0; from < bytes.size(); from += Limits.DUMP_CHUNK_BYTES) {
+      if (!readiness.await()) {
+        return false;
+      }
+      int to = Math.min(bytes.size(), from + Limits.DUMP_CHUNK_BYTES);
+      out.onNext(BackupPart.newBuilder().setBytes(bytes.substring(from, to)).build());
+    }
+    return true;
+  }
+
+  void taken(BackupTakenRequest request, StreamObserver<BackupTakenReply> out) {
+    try {
+      backups.taken(
+          new BackupMark(
+              request.getLastLogIndex(), request.getTimeMillis(), request.getEveryMillis()));
+      out.onNext(BackupTakenReply.getDefaultInstance());
+      out.onCompleted();
+    } catch (IOException | NotOpenException e) {
+      fail(out, Status.UNAVAILABLE, e.getMessage(), e);
+    }
+  }
+
+  /** Throws {@link NotOpenException} while the node starts or stops. */
+  BackupFigures figures() {
+    BackupMark latest = backups.latest();
+    String alarm = backups.alarm();
+    return BackupFigures.newBuilder()
+        .setLastLogIndex(latest.logIndex())
+        .setTimeMillis(latest.timeMillis())
+        .setWaitingBytes(backups.waitingBytes())
+        .setAlarm(alarm == null ? "" : alarm)
+        .build();
+  }
+
+  private static void fail(
+      StreamObserver<?> out, Status status, String description, Throwable cause) {
+    out.onError(status.withDescription(description).withCause(cause).asRuntimeException());
+  }
+}

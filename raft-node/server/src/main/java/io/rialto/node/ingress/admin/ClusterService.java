@@ -1,0 +1,378 @@
+package io.rialto.node.ingress.admin;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import io.rialto.node.birth.Birth;
+import io.rialto.node.host.HostReader;
+import io.rialto.node.ingress.Failures;
+import io.rialto.node.ingress.Ingress;
+import io.rialto.node.ingress.auth.Authentication;
+import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.ops.Membership;
+import io.rialto.node.plugged.Plugged;
+import io.rialto.node.quotes.QuoteDesk;
+import io.rialto.node.raft.Leadership;
+import io.rialto.node.raft.RaftNode;
+import io.rialto.node.raft.RaftStatus;
+import io.rialto.node.raft.apply.ApplyFigures;
+import io.rialto.node.raft.election.Succession;
+import io.rialto.node.raft.snapshot.SnapshotFigures;
+import io.rialto.node.sequencer.AnswerFigures;
+import io.rialto.node.sequencer.Refusal;
+import io.rialto.proto.cluster.BackupPart;
+import io.rialto.proto.cluster.BackupRequest;
+import io.rialto.proto.cluster.BackupTakenReply;
+import io.rialto.proto.cluster.BackupTakenRequest;
+import io.rialto.proto.cluster.ClusterGrpc;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.QuoteFigures;
+import io.rialto.proto.cluster.RemoveMemberReply;
+import io.rialto.proto.cluster.RemoveMemberRequest;
+import io.rialto.proto.cluster.Role;
+import io.rialto.proto.cluster.ServiceFigures;
+import io.rialto.proto.cluster.StatusRequest;
+import io.rialto.proto.cluster.SuccessionFigures;
+import io.rialto.proto.cluster.TakeSnapshotReply;
+import io.rialto.proto.cluster.TakeSnapshotRequest;
+import io.rialto.proto.cluster.TransferLeadershipReply;
+import io.rialto.proto.cluster.TransferLeadershipRequest;
+import io.rialto.proto.cluster.UpgradeRowsReply;
+import io.rialto.proto.cluster.UpgradeRowsRequest;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Says how this node is, and does what its operator orders. Never forwarded, and answered in every
+ * state but starting and stopping; a new node that still waits counts as neither.
+ */
+public final class ClusterService extends ClusterGrpc.ClusterImplBase {
+  private final RaftNode node;
+  private final Membership membership;
+  private final Birth birth;
+  private final Supplier<String> waits;
+  private final HostReader host;
+  private final BackupCalls backups;
+  private volatile AnswerFigures answered = new AnswerFigures();
+  private volatile Supplier<QuoteDesk.Figures> quotes = () -> QuoteDesk.Figures.NONE;
+  private volatile Supplier<List<String>> unheard = List::of;
+  private volatile Supplier<CompletableFuture<Long>> upgrade =
+      () -> CompletableFuture.failedFuture(new IllegalStateException("the node is starting"));
+
+  /**
+   * @param waits whom this node waits for, and what to do; null while there is nothing to do
+   */
+  public ClusterService(
+      RaftNode node, Membership membership, Birth birth, Supplier<String> waits, HostReader host) {
+    this.node = node;
+    this.membership = membership;
+    this.birth = birth;
+    this.waits = waits;
+    this.host = host;
+    this.backups = new BackupCalls(node.backups(), membership);
+  }
+
+  /** What this node answers with, and what upgrades rows; neither is there before. */
+  public void serves(Ingress ingress) {
+    answered = ingress.answered();
+    quotes = ingress::quotes;
+    unheard = ingress::unheardMembers;
+    upgrade = ingress::upgradeRows;
+  }
+
+  @Override
+  public void status(StatusRequest request, StreamObserver<NodeStatus> replies) {
+    NodeStatus status;
+    try {
+      status = status(request.getHashAtLogIndex());
+    } catch (IOException | IllegalStateException e) {
+      if (birth.isBlank()) {
+        // Others wait for this answer: without it each of them would start only after this node.
+        replies.onNext(self().setLifeCycle("NEW").setBlank(true).build());
+        replies.onCompleted();
+        return;
+      }
+      fail(
+          replies,
+          Status.UNAVAILABLE,
+          "node " + membership.nodeId() + " is starting or stopping",
+          e);
+      return;
+    }
+    replies.onNext(status);
+    replies.onCompleted();
+  }
+
+  @Override
+  public void transferLeadership(
+      TransferLeadershipRequest request, StreamObserver<TransferLeadershipReply> replies) {
+    if (!mayOperate(replies)) {
+      return;
+    }
+    String to = request.getNodeId();
+    if (!to.isEmpty() && !membership.has(to)) {
+      fail(replies, Status.FAILED_PRECONDITION, "no member " + to, null);
+    } else if (to.equals(membership.nodeId()) || !node.leadership().leading()) {
+      fail(
+          replies,
+          Status.FAILED_PRECONDITION,
+          "node " + membership.nodeId() + " has nothing to hand over",
+          null);
+    } else {
+      node.transferLeadership(to.isEmpty() ? null : to)
+          .whenComplete(
+              (done, failure) ->
+                  answer(replies, TransferLeadershipReply.getDefaultInstance(), failure));
+    }
+  }
+
+  @Override
+  public void upgradeRows(UpgradeRowsRequest request, StreamObserver<UpgradeRowsReply> replies) {
+    if (!mayOperate(replies)) {
+      return;
+    }
+    upgrade
+        .get()
+        .whenComplete(
+            (index, failure) -> {
+              if (failure == null) {
+                answer(
+                    replies,
+                    UpgradeRowsReply.newBuilder()
+                        .setRowForm(Chassis.NEWEST_FORM)
+                        .setMachineVersion(
+                            node.blueprint() instanceof Plugged plugged
+                                ? plugged.mark().version()
+                                : 0)
+                        .setLogIndex(index)
+                        .build(),
+                    null);
+              } else {
+                fail(replies, Status.FAILED_PRECONDITION, failure.getMessage(), failure);
+              }
+            });
+  }
+
+  /** The leader itself goes as soon as another one leads. */
+  @Override
+  public void removeMember(RemoveMemberRequest request, StreamObserver<RemoveMemberReply> replies) {
+    if (!mayOperate(replies)) {
+      return;
+    }
+    String id = request.getNodeId();
+    if (!node.leadership().leading()) {
+      fail(
+          replies,
+          Status.FAILED_PRECONDITION,
+          "node " + membership.nodeId() + " does not lead",
+          null);
+    } else if (!membership.has(id)) {
+      fail(replies, Status.FAILED_PRECONDITION, "no member " + id, null);
+    } else {
+      node.members()
+          .objectionToRemoving(id, request.getForce())
+          .thenAccept(
+              objection ->
+                  objection.ifPresentOrElse(
+                      reason -> fail(replies, Status.FAILED_PRECONDITION, reason, null),
+                      () -> remove(id, replies)))
+          .exceptionally(
+              failure -> {
+                answer(replies, null, failure);
+                return null;
+              });
+    }
+  }
+
+  private void remove(String id, StreamObserver<RemoveMemberReply> replies) {
+    if (id.equals(membership.nodeId())) {
+      node.transferLeadership(null)
+          .whenComplete(
+              (done, failure) ->
+                  fail(
+                      replies,
+                      Status.UNAVAILABLE,
+                      "node " + id + " hands leadership over: ask its successor",
+                      failure));
+    } else {
+      node.members()
+          .remove(id)
+          .whenComplete(
+              (done, failure) -> answer(replies, RemoveMemberReply.getDefaultInstance(), failure));
+    }
+  }
+
+  @Override
+  public void takeSnapshot(TakeSnapshotRequest request, StreamObserver<TakeSnapshotReply> replies) {
+    if (!mayOperate(replies)) {
+      return;
+    }
+    node.takeSnapshot()
+        .whenComplete(
+            (index, failure) ->
+                answer(
+                    replies,
+                    failure == null
+                        ? TakeSnapshotReply.newBuilder().setSnapshotLogIndex(index).build()
+                        : null,
+                    failure));
+  }
+
+  @Override
+  public void backup(BackupRequest request, StreamObserver<BackupPart> replies) {
+    if (isAllowed(Authentication.identity().mayBackUp(), replies)) {
+      backups.backup(request, (ServerCallStreamObserver<BackupPart>) replies);
+    }
+  }
+
+  @Override
+  public void backupTaken(BackupTakenRequest request, StreamObserver<BackupTakenReply> replies) {
+    if (isAllowed(Authentication.identity().mayBackUp(), replies)) {
+      backups.taken(request, replies);
+    }
+  }
+
+  private static boolean mayOperate(StreamObserver<?> replies) {
+    return isAllowed(Authentication.identity().mayOperate(), replies);
+  }
+
+  private static boolean isAllowed(Refusal refusal, StreamObserver<?> replies) {
+    if (refusal != null) {
+      replies.onError(Failures.status(refusal).asRuntimeException());
+    }
+    return refusal == null;
+  }
+
+  /** What the engine could not do now, it may do when asked again. */
+  private static <R> void answer(StreamObserver<R> replies, R reply, Throwable failure) {
+    if (failure != null) {
+      Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+      fail(replies, Status.UNAVAILABLE, cause.getMessage(), cause);
+    } else {
+      replies.onNext(reply);
+      replies.onCompleted();
+    }
+  }
+
+  private static void fail(
+      StreamObserver<?> replies, Status status, String description, Throwable cause) {
+    replies.onError(status.withDescription(description).withCause(cause).asRuntimeException());
+  }
+
+  private NodeStatus status(long hashAtIndex) throws IOException {
+    RaftStatus raft = node.status();
+    boolean isMember = membership.has(membership.nodeId());
+    Leadership leadership = node.leadership();
+    AppliedMark applied = node.withMachine(Chassis::applied);
+    byte[] hashAt = hashAtIndex == 0 ? null : node.hashAt(hashAtIndex);
+    NodeStatus.Builder status =
+        self()
+            .setGroupId(raft.groupId())
+            .setRole(isMember ? role(raft.role()) : Role.FOLLOWER)
+            .setReady(isMember && node.ready())
+            .setLifeCycle(raft.lifeCycle())
+            .setTerm(leadership.term())
+            .setLeaderId(leadership.leaderId() == null ? "" : leadership.leaderId())
+            .setAppliedLogIndex(applied.index())
+            .setLogTimeMillis(applied.logTimeMillis())
+            .setHash(ByteString.copyFrom(applied.hash()))
+            .setCommitLogIndex(Math.max(0, raft.commitIndex()))
+            .setSnapshotLogIndex(raft.snapshotIndex())
+            .setRowForm(node.withMachine(Chassis::rowForm))
+            .setNewestRowForm(Chassis.NEWEST_FORM)
+            .setClusterLife(node.withMachine(Chassis::clusterLife))
+            .setBlank(node.isBlank())
+            .setSnapshots(figures(node.snapshotFigures()))
+            .setService(figures(answered, node.applyFigures()))
+            .setQuotes(figures(quotes.get()))
+            .setBackups(backups.figures())
+            .addAllUnheardMembers(unheard.get());
+    Succession succession = node.succession();
+    if (!succession.equals(Succession.NONE)) {
+      status.setSuccession(figures(succession));
+    }
+    if (hashAt != null) {
+      status.setHashAt(ByteString.copyFrom(hashAt));
+    }
+    return status.build();
+  }
+
+  /** What can be said whether the engine runs or not. */
+  private NodeStatus.Builder self() {
+    String reason = waits.get();
+    NodeStatus.Builder self =
+        NodeStatus.newBuilder()
+            .setClusterId(membership.clusterId())
+            .setNodeId(membership.nodeId())
+            .setUptimeMillis(ManagementFactory.getRuntimeMXBean().getUptime())
+            .setProcessId(ProcessHandle.current().pid())
+            .setVersion(version())
+            .setHost(host.read())
+            .setWaits(reason == null ? "" : reason);
+    return self.addAllMembers(MemberProtos.of(membership.members()))
+        .addAllListeners(MemberProtos.of(membership.listeners()));
+  }
+
+  private static io.rialto.proto.cluster.SnapshotFigures figures(SnapshotFigures figures) {
+    return io.rialto.proto.cluster.SnapshotFigures.newBuilder()
+        .setTaken(figures.taken())
+        .setApplyPauseMillisLast(figures.applyPauseMillisLast())
+        .setApplyPauseMillisMax(figures.applyPauseMillisMax())
+        .setBytes(figures.bytes())
+        .setInstalled(figures.installed())
+        .setInstallMillisLast(figures.installMillisLast())
+        .setOpenedLogIndex(figures.openedIndex())
+        .setOpenMillis(figures.openMillis())
+        .build();
+  }
+
+  private static ServiceFigures figures(AnswerFigures answered, ApplyFigures applied) {
+    return ServiceFigures.newBuilder()
+        .setAnswered(answered.operations())
+        .setAnswerMicros(answered.micros())
+        .setPriceWaitMicros(answered.priceWaitMicros())
+        .addAllAnswersByTime(answered.byTime())
+        .setEntriesApplied(applied.entries())
+        .setOperationsApplied(applied.operations())
+        .setApplyMicros(applied.micros())
+        .build();
+  }
+
+  private static QuoteFigures figures(QuoteDesk.Figures quotes) {
+    return QuoteFigures.newBuilder()
+        .setReceived(quotes.received())
+        .setRefused(quotes.refused())
+        .setFailed(quotes.failed())
+        .setClocksApart(quotes.clocksApart())
+        .setFetched(quotes.fetched())
+        .build();
+  }
+
+  private static SuccessionFigures figures(Succession succession) {
+    return SuccessionFigures.newBuilder()
+        .setLostMillis(succession.lostMillis())
+        .setElectedMillis(succession.electedMillis())
+        .setReadyMillis(succession.readyMillis())
+        .setAppliedMillis(succession.appliedMillis())
+        .build();
+  }
+
+  private static Role role(String name) {
+    return switch (name) {
+      case "LEADER" -> Role.LEADER;
+      case "CANDIDATE" -> Role.CANDIDATE;
+      case "FOLLOWER" -> Role.FOLLOWER;
+      default -> Role.ROLE_UNSPECIFIED;
+    };
+  }
+
+  private static String version() {
+    String version = ClusterService.class.getPackage().getImplementationVersion();
+    return version == null ? "development" : version;
+  }
+}

@@ -1,0 +1,27 @@
+package io.rialto.node.ingress.admin;
+
+import io.rialto.node.ops.Member;
+import java.util.List;
+
+/** Members as the contract writes them. */
+public final class MemberProtos {
+  private MemberProtos() {}
+
+  static List<io.rialto.proto.cluster.Member> of(List<Member> members) {
+    return members.stream().map(MemberProtos::of).toList();
+  }
+
+  public static io.rialto.proto.cluster.Member of(Member member) {
+    return io.rialto.proto.cluster.Member.newBuilder()
+        .setNodeId(member.id())
+        .setRaftEndpoint(member.raft().toString())
+        .setEndpoint(member.service().toString())
+        .build();
+  }
+
+  /** Throws {@link IllegalArgumentException} naming what is wrong. */
+  public static Member read(io.rialto.proto.cluster.Member member) {
+    String text = member.getNodeId() + "=" + member.getRaftEndpoint() + "/" + member.getEndpoint();
+    return Member.parseAll(text).get(0);
+  }
+}

@@ -1,0 +1,270 @@
+package io.rialto.node.ingress.admin;
+
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Member;
+import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.Transport;
+import io.rialto.node.raft.RaftNode;
+import io.rialto.proto.cluster.IntroduceRequest;
+import io.rialto.proto.cluster.Introduction;
+import io.rialto.proto.cluster.JoinReply;
+import io.rialto.proto.cluster.JoinRequest;
+import io.rialto.proto.cluster.MembershipGrpc;
+import io.rialto.proto.cluster.TryWaysReply;
+import io.rialto.proto.cluster.TryWaysRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes new nodes in. A wrong address or a firewall that is open in one direction must never cost a
+ * majority: all ways are tried before anything changes.
+ */
+public final class MembershipService extends MembershipGrpc.MembershipImplBase
+    implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(MembershipService.class);
+
+  private final RaftNode node;
+  private final Membership membership;
+  private final Transport transport;
+  private final List<String> quoteProxies;
+  private final Optional<Path> quoteKeys;
+  private final ReachabilityProbe probe = new ReachabilityProbe();
+  private final AtomicReference<String> warned = new AtomicReference<>();
+
+  /**
+   * @param quoteProxies host:port of each
+   * @param quoteKeys the file with their public keys
+   */
+  public MembershipService(
+      RaftNode node,
+      Membership membership,
+      Transport transport,
+      List<String> quoteProxies,
+      Optional<Path> quoteKeys) {
+    this.node = node;
+    this.membership = membership;
+    this.transport = transport;
+    this.quoteProxies = quoteProxies;
+    this.quoteKeys = quoteKeys;
+  }
+
+  @Override
+  public void introduce(IntroduceRequest request, StreamObserver<Introduction> replies) {
+    Introduction.Builder introduction =
+        Introduction.newBuilder()
+            .setClusterId(membership.clusterId())
+            .addAllMembers(MemberProtos.of(membership.members()))
+            .addAllFormerIds(membership.formerIds())
+            .addAllQuoteProxies(quoteProxies);
+    try {
+      if (quoteKeys.isPresent() && Files.exists(quoteKeys.get())) {
+        introduction.addAllQuoteKeys(Files.readAllLines(quoteKeys.get()));
+      }
+      replies.onNext(introduction.build());
+      replies.onCompleted();
+    } catch (IOException e) {
+      refuse(replies, Status.UNAVAILABLE, "the quote keys cannot be read", e);
+    }
+  }
+
+  @Override
+  public void tryWays(TryWaysRequest request, StreamObserver<TryWaysReply> replies) {
+    if (request.getEndpointsCount() > Limits.WAYS_TRIED_MAX) {
+      refuse(replies, Status.INVALID_ARGUMENT, "too many addresses", null);
+      return;
+    }
+    TryWaysReply.Builder reply = TryWaysReply.newBuilder();
+    if (request.hasNewcomer()) {
+      reply.setObjection(objection(MemberProtos.read(request.getNewcomer())));
+    }
+    probe
+        .closed(request.getEndpointsList())
+        .thenAccept(
+            closed -> {
+              replies.onNext(reply.addAllClosed(closed).build());
+              replies.onCompleted();
+            });
+  }
+
+  /** Why a newcomer cannot be a member beside this node; empty if it can. */
+  private String objection(Member newcomer) {
+    return membership.isAnothers(newcomer)
+        ? membership.nodeId()
+            + " knows another node as "
+            + newcomer.id()
+            + ": join with another --id, on an empty directory"
+        : "";
+  }
+
+  @Override
+  public void join(JoinRequest request, StreamObserver<JoinReply> replies) {
+    Member newcomer;
+    try {
+      newcomer = MemberProtos.read(request.getNewcomer());
+    } catch (IllegalArgumentException e) {
+      refuse(replies, Status.INVALID_ARGUMENT, e.getMessage(), e);
+      return;
+    }
+    String objection = objection(request.getClusterId(), newcomer);
+    if (objection != null) {
+      refuse(replies, Status.FAILED_PRECONDITION, objection, null);
+      return;
+    }
+    node.members()
+        .admit(
+            newcomer,
+            request.getAppliedLogIndex(),
+            () -> tryAllWays(newcomer).thenAccept(MembershipService::requireNone))
+        .whenComplete(
+            (hasVote, failure) -> {
+              if (failure == null) {
+                replies.onNext(JoinReply.newBuilder().setHasVote(hasVote).build());
+                replies.onCompleted();
+              } else {
+                Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+                warnOnce(newcomer.id() + " is not taken in: " + cause.getMessage());
+                replies.onError(
+                    Status.fromThrowable(cause).getCode() == Status.Code.UNKNOWN
+                        ? Status.UNAVAILABLE
+                            .withDescription(cause.getMessage())
+                            .withCause(cause)
+                            .asRuntimeException()
+                        : cause);
+              }
+            });
+  }
+
+  /** A newcomer asks many times a second. */
+  private void warnOnce(String sentence) {
+    if (!sentence.equals(warned.getAndSet(sentence))) {
+      LOG.warn("{}", sentence);
+    }
+  }
+
+  private static void requireNone(List<String> closed) {
+    if (!closed.isEmpty()) {
+      throw Status.FAILED_PRECONDITION
+          .withDescription(String.join("; ", closed))
+          .asRuntimeException();
+    }
+  }
+
+  private String objection(String clusterId, Member newcomer) {
+    if (!node.leadership().leading()) {
+      return "node " + membership.nodeId() + " does not lead";
+    }
+    if (!membership.clusterId().equals(clusterId)) {
+      return "this is cluster " + membership.clusterId() + ", not " + clusterId;
+    }
+    if (!membership.has(newcomer.id()) && membership.isAnothers(newcomer)) {
+      return objection(newcomer);
+    }
+    return membership.members().stream()
+        .filter(member -> !member.equals(newcomer))
+        .filter(
+            member -> member.id().equals(newcomer.id()) || member.raft().equals(newcomer.raft()))
+        .findAny()
+        .map(
+            other ->
+                other.id()
+                    + " is a member already, at "
+                    + other.service()
+                    + ": join with another --id or --address, on an empty directory")
+        .orElse(null);
+  }
+
+  /**
+   * Between the newcomer and all members that are there, in both directions; says what is not open.
+   */
+  private CompletableFuture<List<String>> tryAllWays(Member newcomer) {
+    List<String> its = List.of(newcomer.raft().toString(), newcomer.service().toString());
+    List<String> ours =
+        membership.members().stream()
+            .filter(member -> !member.id().equals(newcomer.id()))
+            .flatMap(member -> Stream.of(member.raft().toString(), member.service().toString()))
+            .toList();
+    List<CompletableFuture<List<String>>> asked = new ArrayList<>();
+    TryWaysRequest question =
+        TryWaysRequest.newBuilder()
+            .addAllEndpoints(its)
+            .setNewcomer(MemberProtos.of(newcomer))
+            .build();
+    asked.add(probe.closed(its).thenApply(closed -> sentences(membership.nodeId(), closed)));
+    for (Member other : membership.others()) {
+      if (!other.id().equals(newcomer.id())) {
+        // Who is down now cannot be asked, and need not be.
+        asked.add(ask(other, question).exceptionally(down -> List.of()));
+      }
+    }
+    // What this node cannot reach either is down, and no fault of the newcomer's.
+    CompletableFuture<List<String>> down = probe.closed(ours);
+    asked.add(
+        ask(newcomer, TryWaysRequest.newBuilder().addAllEndpoints(ours).build())
+            .exceptionally(silent -> List.of(newcomer.id() + " does not answer at " + its.get(1)))
+            .thenCombine(
+                down,
+                (closed, gone) ->
+                    closed.stream()
+                        .filter(one -> gone.stream().noneMatch(one::endsWith))
+                        .toList()));
+    return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
+        .thenApply(done -> asked.stream().flatMap(one -> one.join().stream()).toList());
+  }
+
+  private CompletableFuture<List<String>> ask(Member member, TryWaysRequest question) {
+    ManagedChannel channel = transport.to(member.service().toString()).directExecutor().build();
+    CompletableFuture<List<String>> answer = new CompletableFuture<>();
+    MembershipGrpc.newStub(channel)
+        .withDeadlineAfter(Limits.WAYS_TRIED_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        .tryWays(
+            question,
+            new StreamObserver<>() {
+              @Override
+              public void onNext(TryWaysReply reply) {
+                List<String> wrong = new ArrayList<>(sentences(member.id(), reply.getClosedList()));
+                if (!reply.getObjection().isEmpty()) {
+                  wrong.add(reply.getObjection());
+                }
+                answer.complete(wrong);
+              }
+
+              @Override
+              public void onError(Throwable failure) {
+                answer.completeExceptionally(failure);
+              }
+
+              @Override
+              public void onCompleted() {
+                channel.shutdown();
+              }
+            });
+    return answer.whenComplete((closed, failure) -> channel.shutdown());
+  }
+
+  private static List<String> sentences(String from, List<String> closed) {
+    return closed.stream().map(to -> from + " cannot connect to " + to).toList();
+  }
+
+  private static void refuse(
+      StreamObserver<?> replies, Status status, String description, Throwable cause) {
+    replies.onError(status.withDescription(description).withCause(cause).asRuntimeException());
+  }
+
+  @Override
+  public void close() {
+    probe.close();
+  }
+}

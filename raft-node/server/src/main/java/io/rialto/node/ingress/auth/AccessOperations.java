@@ -1,0 +1,109 @@
+package io.rialto.node.ingress.auth;
+
+import com.google.protobuf.Message;
+import io.grpc.stub.StreamObserver;
+import io.rialto.node.ingress.Failures;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.raft.ReplicatedMachine;
+import io.rialto.node.sequencer.Caller;
+import io.rialto.node.sequencer.Operations;
+import io.rialto.node.sequencer.Refusal;
+import io.rialto.node.sequencer.Replies;
+import io.rialto.node.sequencer.ReplyTo;
+import io.rialto.node.sequencer.Sequencer;
+import io.rialto.proto.access.AccessReply;
+import io.rialto.proto.log.LoggedOperation;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Puts what callers want of users into the log, and answers with what came of it. Thread-safe. */
+public final class AccessOperations {
+
+  private final ReplicatedMachine machine;
+  private final Sequencer sequencer;
+
+  public AccessOperations(ReplicatedMachine machine, Sequencer sequencer) {
+    this.machine = machine;
+    this.sequencer = sequencer;
+  }
+
+  void submit(
+      Caller caller, Consumer<LoggedOperation.Builder> order, StreamObserver<AccessReply> out) {
+    submit(caller, order, out, "");
+  }
+
+  /**
+   * @param advice what the caller is told if it is done
+   */
+  void submit(
+      Caller caller,
+      Consumer<LoggedOperation.Builder> order,
+      StreamObserver<AccessReply> out,
+      String advice) {
+    submit(
+        caller,
+        order,
+        out,
+        AccessReply.getDefaultInstance(),
+        result -> {
+          AccessReply.Builder reply =
+              Replies.marked(
+                  AccessReply.newBuilder(), result.reply().outcome(), result.reply().message());
+          return (reply.getCodeValue() == 0 ? reply.setMessage(advice) : reply)
+              .setLogIndex(result.reply().index())
+              .build();
+        });
+  }
+
+  /**
+   * @param kind of reply, for what is refused without a result
+   */
+  <R extends Message> void submit(
+      Caller caller,
+      Consumer<LoggedOperation.Builder> order,
+      StreamObserver<R> out,
+      R kind,
+      Function<Result, R> settled) {
+    if (machine.withMachine(Chassis::rowForm) < Chassis.NEWEST_FORM) {
+      refuse(
+          out,
+          kind,
+          Refusal.unavailable("users come with the new form of rows: ./rialto cluster upgrade"));
+      return;
+    }
+    ReplyTo replyTo =
+        new ReplyTo() {
+          @Override
+          public void settled(Result result) {
+            answer(out, settled.apply(result));
+          }
+
+          @Override
+          public void refused(Refusal refusal) {
+            refuse(out, kind, refusal);
+          }
+        };
+    sequencer.accept(List.of(Operations.order(caller, order, replyTo)));
+  }
+
+  static <R extends Message> void refuse(StreamObserver<R> out, R kind, Refusal refusal) {
+    answer(out, Replies.refused(kind, refusal));
+  }
+
+  /** Tells why it came to no order. */
+  static <R extends Message> void fail(StreamObserver<R> out, R kind, Throwable failure) {
+    Refusal refusal = Failures.refusal(failure);
+    if (refusal == null) {
+      out.onError(Failures.status(failure).asException());
+    } else {
+      refuse(out, kind, refusal);
+    }
+  }
+
+  static <R> void answer(StreamObserver<R> out, R reply) {
+    out.onNext(reply);
+    out.onCompleted();
+  }
+}

@@ -1,0 +1,222 @@
+package io.rialto.node.ingress.auth;
+
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.rialto.node.access.Token;
+import io.rialto.node.ingress.Failures;
+import io.rialto.node.ingress.forwarding.Forwarding;
+import io.rialto.node.machine.chassis.ClusterLife;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Origin;
+import io.rialto.node.ops.Transport;
+import io.rialto.node.raft.NotOpenException;
+import io.rialto.node.raft.ReplicatedMachine;
+import io.rialto.node.raft.StateView;
+import io.rialto.node.sequencer.Caller;
+import io.rialto.node.sequencer.Refusal;
+import io.rialto.proto.access.AccessGrpc;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Finds out who makes a call, by the log-in that it carries. A log-in that this node has not
+ * applied yet is waited for; one that does not count is refused here, in words.
+ */
+public final class Authentication implements ServerInterceptor {
+
+  public static final Metadata.Key<String> AUTHORIZATION =
+      Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
+  private static final String SCHEME = "Bearer ";
+  private static final Context.Key<Identity> IDENTITY =
+      Context.keyWithDefault("rialto-identity", Identity.UNKNOWN);
+  private static final Context.Key<Origin> ORIGIN = Context.key("rialto-origin");
+
+  private final ReplicatedMachine machine;
+  private final Transport transport;
+  private final LoginActivityRecorder notes;
+  private final Executor callThreads;
+  private final Semaphore waiting = new Semaphore(Limits.READS_WAITING_MAX);
+
+  /**
+   * @param callThreads on which calls begin whose log-in had to be waited for
+   */
+  public Authentication(
+      ReplicatedMachine machine,
+      Transport transport,
+      LoginActivityRecorder notes,
+      Executor callThreads) {
+    this.machine = machine;
+    this.transport = transport;
+    this.notes = notes;
+    this.callThreads = callThreads;
+  }
+
+  /** Who makes the call that this thread begins to answer. */
+  public static Identity identity() {
+    return IDENTITY.get();
+  }
+
+  public static Caller caller() {
+    return identity().caller();
+  }
+
+  /** Where that call comes from, also if another node has passed it on. */
+  static Origin origin() {
+    return ORIGIN.get();
+  }
+
+  @Override
+  public <Q, R> ServerCall.Listener<Q> interceptCall(
+      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+    String given = headers.get(AUTHORIZATION);
+    if (given == null) {
+      return decide(null, call, headers, next);
+    }
+    Token token;
+    try {
+      token = Token.parse(given.startsWith(SCHEME) ? given.substring(SCHEME.length()) : given);
+    } catch (IllegalArgumentException e) {
+      return refuse(call, Refusal.notLoggedIn("that is no token of a log-in: " + e.getMessage()));
+    }
+    if (isApplied(token)) {
+      return decide(token, call, headers, next);
+    }
+    if (!waiting.tryAcquire()) {
+      return refuse(call, Refusal.overloaded("too many log-ins are waited for on this node"));
+    }
+    Deferred<Q> deferred = new Deferred<>();
+    machine
+        .whenApplied(token.logIndex())
+        .orTimeout(Limits.READ_WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        .whenCompleteAsync(
+            (applied, failure) -> {
+              waiting.release();
+              deferred.begin(
+                  () ->
+                      failure == null
+                          ? decide(token, call, headers, next)
+                          : refuse(
+                              call,
+                              Refusal.unavailable("this node has not heard of that log-in yet")));
+            },
+            callThreads);
+    return deferred;
+  }
+
+  /** One of another life of the cluster never will be, and can be judged as well. */
+  private boolean isApplied(Token token) {
+    try (StateView view = machine.view()) {
+      return ClusterLife.idIn(view) != token.life() || token.logIndex() <= view.applied().index();
+    } catch (NotOpenException starting) {
+      return true;
+    }
+  }
+
+  /** Whoever shows a token that does not count is told so; who shows none may ask some things. */
+  private <Q, R> ServerCall.Listener<Q> decide(
+      Token token, ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+    Identity identity;
+    try (StateView view = machine.view()) {
+      identity = Identity.in(view, token);
+      if (identity.loggedIn() != null
+          && identity.loggedIn().logIn().isUseWorthNoting(view.applied().logTimeMillis())) {
+        notes.used(token);
+      }
+    } catch (NotOpenException starting) {
+      if (token != null || isAboutUsers(call)) {
+        return refuse(call, Refusal.unavailable(starting.getMessage()));
+      }
+      identity = Identity.UNKNOWN;
+    }
+    if (token != null && identity.refusal() != null && !isForEverybody(call)) {
+      return refuse(call, identity.refusal());
+    }
+    return Contexts.interceptCall(
+        Context.current().withValues(IDENTITY, identity, ORIGIN, origin(call, headers)),
+        call,
+        headers,
+        next);
+  }
+
+  private static boolean isAboutUsers(ServerCall<?, ?> call) {
+    return AccessGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName());
+  }
+
+  /** Who asks who it is may well be nobody any more. */
+  private static boolean isForEverybody(ServerCall<?, ?> call) {
+    return call.getMethodDescriptor()
+        .getFullMethodName()
+        .equals(AccessGrpc.getWhoAmIMethod().getFullMethodName());
+  }
+
+  /**
+   * A node says for whom it passes a call on; what that caller's connection has shown it cannot.
+   */
+  private Origin origin(ServerCall<?, ?> call, Metadata headers) {
+    Origin origin = Origin.of(call);
+    String from = headers.get(Forwarding.FROM);
+    return from != null && transport.mayBeNode(origin) ? new Origin(from, false, "") : origin;
+  }
+
+  private static <Q, R> ServerCall.Listener<Q> refuse(ServerCall<Q, R> call, Refusal refusal) {
+    if (!Forwarding.answer(call, refusal)) {
+      call.close(Failures.status(refusal), new Metadata());
+    }
+    return new ServerCall.Listener<>() {};
+  }
+
+  /** Keeps what a caller does until it is known who it is. */
+  private static final class Deferred<Q> extends ServerCall.Listener<Q> {
+    private final List<Consumer<ServerCall.Listener<Q>>> events = new ArrayList<>();
+    private ServerCall.Listener<Q> begun;
+
+    synchronized void begin(Supplier<ServerCall.Listener<Q>> start) {
+      begun = start.get();
+      events.forEach(event -> event.accept(begun));
+      events.clear();
+    }
+
+    private synchronized void tell(Consumer<ServerCall.Listener<Q>> event) {
+      if (begun == null) {
+        events.add(event);
+      } else {
+        event.accept(begun);
+      }
+    }
+
+    @Override
+    public void onMessage(Q message) {
+      tell(listener -> listener.onMessage(message));
+    }
+
+    @Override
+    public void onHalfClose() {
+      tell(ServerCall.Listener::onHalfClose);
+    }
+
+    @Override
+    public void onCancel() {
+      tell(ServerCall.Listener::onCancel);
+    }
+
+    @Override
+    public void onComplete() {
+      tell(ServerCall.Listener::onComplete);
+    }
+
+    @Override
+    public void onReady() {
+      tell(ServerCall.Listener::onReady);
+    }
+  }
+}

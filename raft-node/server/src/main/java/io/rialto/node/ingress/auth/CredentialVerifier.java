@@ -1,0 +1,108 @@
+package io.rialto.node.ingress.auth;
+
+import io.rialto.node.access.Passwords;
+import io.rialto.node.access.WrongTries;
+import io.rialto.node.machine.chassis.AccessReader;
+import io.rialto.node.machine.chassis.User;
+import io.rialto.node.raft.ReplicatedMachine;
+import io.rialto.node.raft.StateView;
+import io.rialto.node.sequencer.Refusal;
+import io.rialto.node.sequencer.RefusedException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Finds out whether somebody has shown what only one user has. The futures fail with {@link
+ * RefusedException} if not: in the same words, after the same time, whether there is such a user or
+ * not. Thread-safe.
+ */
+public final class CredentialVerifier {
+
+  private final ReplicatedMachine machine;
+  private final Passwords passwords;
+  private final LoginActivityRecorder notes;
+  private final WrongTries wrongTries = new WrongTries();
+
+  public CredentialVerifier(
+      ReplicatedMachine machine, Passwords passwords, LoginActivityRecorder notes) {
+    this.machine = machine;
+    this.passwords = passwords;
+    this.notes = notes;
+  }
+
+  /**
+   * @param address from which the password comes
+   */
+  CompletableFuture<User> byPassword(String name, String password, String address) {
+    return tried(
+        name,
+        address,
+        () -> {
+          User user = user(name);
+          return passwords
+              .matches(password, user == null ? "" : user.password())
+              .thenApply(isRight -> isRight && !user.isDisabled() ? user : null);
+        });
+  }
+
+  /** The same for a code that an administrator gave. */
+  CompletableFuture<User> byCode(String name, String code, String address) {
+    return tried(name, address, () -> CompletableFuture.completedFuture(userOfCode(name, code)));
+  }
+
+  private User userOfCode(String name, String code) {
+    try (StateView view = machine.view()) {
+      User user = AccessReader.user(view, name);
+      boolean isRight =
+          user != null
+              && !user.isDisabled()
+              && user.code().equals(Passwords.hashOfCode(code))
+              && view.applied().logTimeMillis() <= user.codeEndMillis();
+      return isRight ? user : null;
+    }
+  }
+
+  /**
+   * The same for a client's certificate.
+   *
+   * @param name that it holds; empty if none was shown
+   */
+  CompletableFuture<User> byCertificate(String name) {
+    User user = name.isEmpty() ? null : user(name);
+    return user == null || user.isDisabled()
+        ? refused(Refusal.noCertificate())
+        : CompletableFuture.completedFuture(user);
+  }
+
+  private User user(String name) {
+    try (StateView view = machine.view()) {
+      return AccessReader.user(view, name);
+    }
+  }
+
+  private CompletableFuture<User> tried(
+      String name, String address, Supplier<CompletableFuture<User>> look) {
+    long waitMillis = wrongTries.waitMillis(name, address);
+    return waitMillis > 0
+        ? refused(Refusal.tryLater((int) waitMillis))
+        : look.get().thenCompose(user -> user == null ? wrong(name, address) : right(user));
+  }
+
+  private CompletableFuture<User> right(User user) {
+    wrongTries.right(user.id());
+    return CompletableFuture.completedFuture(user);
+  }
+
+  private CompletableFuture<User> wrong(String name, String address) {
+    notes.refused(user(name) == null ? "" : name);
+    long delayMillis = wrongTries.wrong(name, address);
+    return CompletableFuture.runAsync(
+            () -> {}, CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS))
+        .thenCompose(held -> refused(Refusal.wrongPassword()));
+  }
+
+  private static CompletableFuture<User> refused(Refusal refusal) {
+    return CompletableFuture.failedFuture(new RefusedException(refusal));
+  }
+}

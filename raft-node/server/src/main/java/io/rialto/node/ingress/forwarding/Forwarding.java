@@ -1,0 +1,276 @@
+package io.rialto.node.ingress.forwarding;
+
+import com.google.protobuf.Message;
+import io.grpc.CallOptions;
+import io.grpc.ForwardingServerCallListener;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.PrototypeMarshaller;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.Status;
+import io.rialto.node.ingress.Failures;
+import io.rialto.node.ingress.auth.Authentication;
+import io.rialto.node.ingress.peers.NodeConnections;
+import io.rialto.node.ops.Origin;
+import io.rialto.node.raft.Leadership;
+import io.rialto.node.sequencer.Leaders;
+import io.rialto.node.sequencer.Refusal;
+import io.rialto.node.sequencer.Replies;
+import io.rialto.proto.access.AccessGrpc;
+import io.rialto.proto.trading.Consistency;
+import io.rialto.proto.trading.Leader;
+import io.rialto.proto.trading.QueryRequest;
+import io.rialto.proto.trading.ResolveReply;
+import io.rialto.proto.trading.SummariesRequest;
+import io.rialto.proto.trading.SummaryRequest;
+import io.rialto.proto.trading.TradingGrpc;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/**
+ * Lets a follower take any trading call: it passes the call on to the leader and says so in the
+ * response headers. A call is passed on once at most, and refused at once if too many are. What a
+ * follower may answer itself stays here: dumps, watching, and reads that ask for a state that it
+ * has or is about to have. Without a known leader the service answers with NOT_LEADER itself.
+ */
+public final class Forwarding implements ServerInterceptor {
+
+  /** On a call that a follower passes on: the follower's id. Such a call is not passed on again. */
+  static final Metadata.Key<String> FORWARDED = key("rialto-forwarded");
+
+  /** On such a call: the address from which it came to the follower. */
+  public static final Metadata.Key<String> FROM = key("rialto-from");
+
+  /** On its answer: the follower's id, and the endpoint of the leader that answered. */
+  static final Metadata.Key<String> FORWARDED_BY = key("rialto-forwarded-by");
+
+  static final Metadata.Key<String> LEADER = key("rialto-leader");
+
+  private static final Refusal LOST = Refusal.unknown("the leader was lost before it answered");
+  private static final Refusal READ_LOST =
+      Refusal.unavailable("the leader was lost before it answered");
+
+  private static final Set<String> READS =
+      Set.of(
+          TradingGrpc.getSummaryMethod().getFullMethodName(),
+          TradingGrpc.getQueryMethod().getFullMethodName(),
+          TradingGrpc.getSummariesMethod().getFullMethodName());
+
+  /** What is answered by the state that a node has, or by what its own connection has shown. */
+  private static final Set<String> ANSWERED_HERE =
+      Set.of(
+          TradingGrpc.getDumpLogMethod().getFullMethodName(),
+          TradingGrpc.getWatchMethod().getFullMethodName(),
+          AccessGrpc.getListUsersMethod().getFullMethodName(),
+          AccessGrpc.getReadLogMethod().getFullMethodName(),
+          AccessGrpc.getWhoAmIMethod().getFullMethodName(),
+          AccessGrpc.getLogInWithCertificateMethod().getFullMethodName());
+
+  private final Leaders leaders;
+  private final NodeConnections connections;
+  private final Map<ForwardedCall<?, ?>, String> streams = new ConcurrentHashMap<>();
+
+  public Forwarding(Leaders leaders, NodeConnections connections) {
+    this.leaders = leaders;
+    this.connections = connections;
+  }
+
+  private static Metadata.Key<String> key(String name) {
+    return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
+  }
+
+  @Override
+  public <Q, R> ServerCall.Listener<Q> interceptCall(
+      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> here) {
+    MethodDescriptor<Q, R> method = call.getMethodDescriptor();
+    boolean mayForward =
+        !ANSWERED_HERE.contains(method.getFullMethodName()) && !headers.containsKey(FORWARDED);
+    if (!mayForward || leaders.elsewhere().isEmpty()) {
+      return here.startCall(call, headers);
+    }
+    return isRead(method)
+        ? new DecideByRequest<>(call, headers, here)
+        : forward(call, headers, here);
+  }
+
+  private static boolean isRead(MethodDescriptor<?, ?> method) {
+    return READS.contains(method.getFullMethodName());
+  }
+
+  private <Q, R> ServerCall.Listener<Q> forward(
+      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> here) {
+    Optional<Leader> leader = leaders.elsewhere();
+    if (leader.isEmpty()) {
+      return here.startCall(call, headers);
+    }
+    Metadata toLeader = new Metadata();
+    toLeader.put(FORWARDED, leaders.nodeId());
+    toLeader.put(FROM, Origin.of(call).address());
+    String logIn = headers.get(Authentication.AUTHORIZATION);
+    if (logIn != null) {
+      toLeader.put(Authentication.AUTHORIZATION, logIn);
+    }
+    Metadata toCaller = new Metadata();
+    toCaller.put(FORWARDED_BY, leaders.nodeId());
+    toCaller.put(LEADER, leader.get().getEndpoint());
+    MethodDescriptor<Q, R> method = call.getMethodDescriptor();
+    boolean isStream = !method.getType().clientSendsOneMessage();
+    Optional<ForwardingChannels.Place> free = connections.linesTo(leader.get()).take(isStream);
+    if (free.isEmpty()) {
+      return refuse(call, toCaller);
+    }
+    ForwardingChannels.Place place = free.get();
+    List<ForwardedCall<Q, R>> made = new ArrayList<>(1);
+    ForwardedCall<Q, R> forwarded =
+        new ForwardedCall<>(
+            call,
+            place.channel().newCall(method, CallOptions.DEFAULT),
+            toCaller,
+            replyWhenLost(method),
+            () -> {
+              place.leave();
+              made.forEach(streams::remove);
+            });
+    made.add(forwarded);
+    if (isStream) {
+      streams.put(forwarded, leader.get().getNodeId());
+    }
+    return forwarded.start(toLeader);
+  }
+
+  /** Nothing has happened: the caller may come again, or go to the leader itself. */
+  private static <Q, R> ServerCall.Listener<Q> refuse(ServerCall<Q, R> call, Metadata toCaller) {
+    Refusal refusal = Refusal.overloaded("too many calls are being passed on to the leader");
+    Optional<R> answer = answer(call.getMethodDescriptor(), refusal);
+    if (answer.isPresent()) {
+      call.sendHeaders(toCaller);
+      call.sendMessage(answer.get());
+      call.close(Status.OK, new Metadata());
+    } else {
+      call.close(Failures.status(refusal), toCaller);
+    }
+    return new ServerCall.Listener<>() {};
+  }
+
+  private static <R> Function<Status, Optional<R>> replyWhenLost(MethodDescriptor<?, R> method) {
+    return status ->
+        status.getCode() == Status.Code.UNAVAILABLE
+            ? answer(method, isRead(method) ? READ_LOST : LOST)
+            : Optional.empty();
+  }
+
+  /** How a call's answer tells of a refusal; empty for a stream, which has to end instead. */
+  @SuppressWarnings("unchecked")
+  private static <R> Optional<R> answer(MethodDescriptor<?, R> method, Refusal refusal) {
+    Message kind = kind(method);
+    if (kind instanceof ResolveReply) {
+      return Optional.of((R) ResolveReply.newBuilder().setReply(Replies.reply(refusal)).build());
+    }
+    return kind != null && kind.getDescriptorForType().findFieldByName("code") != null
+        ? Optional.of((R) Replies.refused(kind, refusal))
+        : Optional.empty();
+  }
+
+  private static Message kind(MethodDescriptor<?, ?> method) {
+    return method.getResponseMarshaller() instanceof PrototypeMarshaller<?> marshaller
+        ? (Message) marshaller.getMessagePrototype()
+        : null;
+  }
+
+  /** Answers a call with a refusal; false if its kind has no such answer. */
+  public static <R> boolean answer(ServerCall<?, R> call, Refusal refusal) {
+    Optional<R> answer = answer(call.getMethodDescriptor(), refusal);
+    answer.ifPresent(
+        reply -> {
+          call.sendHeaders(new Metadata());
+          call.sendMessage(reply);
+          call.close(Status.OK, new Metadata());
+        });
+    return answer.isPresent();
+  }
+
+  /**
+   * Ends the streams that go to a node which leads no more, so that their clients look for the new
+   * leader. While none is known the old one's answers still count.
+   */
+  public void leadershipChanged(Leadership now) {
+    if (now.leaderId() == null) {
+      return;
+    }
+    streams.forEach(
+        (stream, leaderId) -> {
+          if (!leaderId.equals(now.leaderId())) {
+            stream.abandon(
+                Status.UNAVAILABLE.withDescription("the leader is now " + now.leaderId()));
+          }
+        });
+  }
+
+  /** Which of a node's calls are passed on is known only when the request has been read. */
+  private final class DecideByRequest<Q, R> extends ForwardingServerCallListener<Q> {
+    private final ServerCall<Q, R> call;
+    private final Metadata headers;
+    private final ServerCallHandler<Q, R> here;
+    private ServerCall.Listener<Q> chosen;
+
+    DecideByRequest(ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> here) {
+      this.call = call;
+      this.headers = headers;
+      this.here = here;
+      call.request(2);
+    }
+
+    @Override
+    protected ServerCall.Listener<Q> delegate() {
+      return chosen == null ? UNDECIDED.cast() : chosen;
+    }
+
+    @Override
+    public void onMessage(Q request) {
+      if (chosen == null) {
+        chosen =
+            isForThisNode(request) ? here.startCall(call, headers) : forward(call, headers, here);
+        if (call.isReady()) {
+          chosen.onReady();
+        }
+      }
+      chosen.onMessage(request);
+    }
+  }
+
+  private boolean isForThisNode(Object request) {
+    if (request instanceof SummaryRequest summary) {
+      return isForThisNode(summary.getConsistency(), summary.getMinLogIndex());
+    }
+    if (request instanceof QueryRequest query) {
+      return isForThisNode(query.getConsistency(), query.getMinLogIndex());
+    }
+    return request instanceof SummariesRequest summaries
+        && isForThisNode(summaries.getConsistency(), summaries.getMinLogIndex());
+  }
+
+  private boolean isForThisNode(Consistency consistency, long minLogIndex) {
+    return switch (consistency) {
+      case STRICT -> false;
+      case SESSION -> leaders.hasReceived(minLogIndex);
+      case STALE, UNRECOGNIZED -> true;
+    };
+  }
+
+  /** Listens to a call about which nothing is decided yet. */
+  private static final class Undecided<Q> extends ServerCall.Listener<Q> {
+    @SuppressWarnings("unchecked")
+    <T> ServerCall.Listener<T> cast() {
+      return (ServerCall.Listener<T>) this;
+    }
+  }
+
+  private static final Undecided<Object> UNDECIDED = new Undecided<>();
+}

@@ -1,0 +1,227 @@
+package io.rialto.node.ingress.peers;
+
+import io.grpc.stub.StreamObserver;
+import io.rialto.node.machine.chassis.MachineMark;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.sequencer.ClockVerdict;
+import io.rialto.node.sequencer.Leaders;
+import io.rialto.proto.cluster.ClockReading;
+import io.rialto.proto.cluster.ClockRequest;
+import io.rialto.proto.cluster.PeersGrpc;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares this node's clock with the other nodes'. A leader whose clock is far ahead would make
+ * log time run ahead for ever, one far behind would freeze it.
+ *
+ * <p>Every node reads every other's clock, at its start and regularly, whether it leads or not: so
+ * one that is elected knows already, and a failover waits for nothing. A reading is kept as the
+ * other clock's lead over this node's monotonic time; so it says nothing of this node's own wall
+ * clock, which may be set at any moment. Thread-safe.
+ */
+public final class ClockWatch {
+  private static final Logger LOG = LoggerFactory.getLogger(ClockWatch.class);
+
+  private record Reading(
+      long leadMillis,
+      long uncertaintyMillis,
+      long takenNanos,
+      int newestRowForm,
+      int newestMachineVersion) {
+    static Reading of(ClockReading reading, long sentNanos, long receivedNanos) {
+      long halfNanos = (receivedNanos - sentNanos) / 2;
+      return new Reading(
+          reading.getTimeMillis() - TimeUnit.NANOSECONDS.toMillis(sentNanos + halfNanos),
+          TimeUnit.NANOSECONDS.toMillis(halfNanos) + 1,
+          receivedNanos,
+          reading.getNewestRowForm(),
+          Math.max(1, reading.getNewestMachineVersion()));
+    }
+
+    boolean counts(long nowNanos) {
+      return nowNanos - takenNanos
+          <= TimeUnit.MILLISECONDS.toNanos(Limits.CLOCK_READING_MILLIS_MAX);
+    }
+
+    boolean isClose(long millis, long nowNanos) {
+      long theirs = TimeUnit.NANOSECONDS.toMillis(nowNanos) + leadMillis;
+      return Math.abs(millis - theirs) - uncertaintyMillis <= Limits.CLOCK_SKEW_MILLIS_MAX;
+    }
+  }
+
+  private final Leaders leaders;
+  private final NodeConnections connections;
+  private final InstantSource clock;
+  private final Map<String, Reading> readings = new ConcurrentHashMap<>();
+  private final Set<String> underWay = ConcurrentHashMap.newKeySet();
+  private volatile BooleanSupplier isBusy = () -> false;
+  private volatile BiConsumer<String, ClockReading> onReading = (node, reading) -> {};
+  private volatile ClockVerdict announced = ClockVerdict.UNKNOWN;
+  private long lastRoundNanos;
+
+  /**
+   * @param clock this node's wall clock
+   */
+  public ClockWatch(Leaders leaders, NodeConnections connections, InstantSource clock) {
+    this.leaders = leaders;
+    this.connections = connections;
+    this.clock = clock;
+  }
+
+  /**
+   * @param busy whether this node leads under such a load that it should know more often how the
+   *     others are; any thread
+   * @param listener called with each reading and whose it is, on a thread that must not be blocked
+   */
+  public void start(
+      ScheduledExecutorService thread,
+      BooleanSupplier busy,
+      BiConsumer<String, ClockReading> listener) {
+    isBusy = busy;
+    onReading = listener;
+    lastRoundNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(Limits.CLOCK_READ_MILLIS);
+    thread.scheduleWithFixedDelay(
+        this::readIfDue, 0, Limits.CLOCK_READ_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** What this node knows of the time. Any thread; quick. */
+  public ClockVerdict verdict(long millis) {
+    long nowNanos = System.nanoTime();
+    Set<String> others = leaders.others();
+    int close = 1;
+    int far = 0;
+    for (String other : others) {
+      Reading reading = readings.get(other);
+      if (reading != null && reading.counts(nowNanos)) {
+        if (reading.isClose(millis, nowNanos)) {
+          close++;
+        } else {
+          far++;
+        }
+      }
+    }
+    int members = others.size() + 1;
+    int majority = members / 2 + 1;
+    if (close >= majority) {
+      return ClockVerdict.WITHIN;
+    }
+    return members - far < majority ? ClockVerdict.OUTSIDE : ClockVerdict.UNKNOWN;
+  }
+
+  /**
+   * Of the other nodes, those that were not heard of lately, or whose version cannot write a form
+   * of rows; each with the reason. Any thread.
+   */
+  public List<String> lacking(int rowForm, MachineMark machine) {
+    List<String> unheard = unheard();
+    List<String> lacking = new ArrayList<>();
+    for (String other : leaders.others()) {
+      if (unheard.contains(other)) {
+        lacking.add(other + " does not answer");
+      } else if (readings.get(other).newestRowForm() < rowForm) {
+        lacking.add(other + " has a version that does not know rows of form " + rowForm);
+      } else if (readings.get(other).newestMachineVersion() < machine.version()) {
+        lacking.add(other + " has a jar from before " + machine);
+      } else if (readings.get(other).newestMachineVersion() > machine.version()) {
+        lacking.add(other + " has a later jar than the leader's " + machine);
+      }
+    }
+    return lacking;
+  }
+
+  /** The other nodes that were not heard of lately. Any thread. */
+  public List<String> unheard() {
+    long nowNanos = System.nanoTime();
+    return leaders.others().stream()
+        .filter(
+            other -> {
+              Reading reading = readings.get(other);
+              return reading == null
+                  || nowNanos - reading.takenNanos()
+                      > TimeUnit.MILLISECONDS.toNanos(2 * Limits.CLOCK_READ_MILLIS);
+            })
+        .sorted()
+        .toList();
+  }
+
+  private void readIfDue() {
+    long nowNanos = System.nanoTime();
+    boolean due =
+        nowNanos - lastRoundNanos >= TimeUnit.MILLISECONDS.toNanos(Limits.CLOCK_READ_MILLIS);
+    if (due || isBusy.getAsBoolean() || verdict(clock.millis()) == ClockVerdict.UNKNOWN) {
+      lastRoundNanos = nowNanos;
+      leaders.others().forEach(this::read);
+    }
+  }
+
+  private void read(String other) {
+    if (!underWay.add(other)) {
+      return;
+    }
+    try {
+      connections.reconnect(other);
+      PeersGrpc.newStub(connections.peer(other))
+          .withDeadlineAfter(Limits.CLOCK_CALL_MILLIS_MAX, TimeUnit.MILLISECONDS)
+          .readClock(ClockRequest.getDefaultInstance(), new Reader(other));
+    } catch (RuntimeException e) {
+      // Thrown on, it would end all further readings, and with them this node's leading.
+      underWay.remove(other);
+      LOG.warn("the clock of {} could not be asked for", other, e);
+    }
+  }
+
+  private final class Reader implements StreamObserver<ClockReading> {
+    private final String other;
+    private final long sentNanos = System.nanoTime();
+
+    Reader(String other) {
+      this.other = other;
+    }
+
+    @Override
+    public void onNext(ClockReading reading) {
+      readings.put(other, Reading.of(reading, sentNanos, System.nanoTime()));
+      announce();
+      onReading.accept(other, reading);
+    }
+
+    @Override
+    public void onError(Throwable failure) {
+      underWay.remove(other);
+      LOG.debug("the clock of {} could not be read", other, failure);
+    }
+
+    @Override
+    public void onCompleted() {
+      underWay.remove(other);
+    }
+  }
+
+  /** Skew is an alarm on every node: one that follows now may lead next. */
+  private synchronized void announce() {
+    ClockVerdict now = verdict(clock.millis());
+    if (now == announced) {
+      return;
+    }
+    announced = now;
+    switch (now) {
+      case WITHIN -> LOG.info("this node's clock agrees with a majority's");
+      case UNKNOWN -> LOG.warn("the clocks of too few nodes are known");
+      case OUTSIDE ->
+          LOG.error(
+              "clock skew: this node's clock is more than {} ms from a majority's; it cannot lead",
+              Limits.CLOCK_SKEW_MILLIS_MAX);
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package io.rialto.node.ingress.peers;
+
+import io.grpc.ManagedChannel;
+import io.rialto.node.ingress.forwarding.ForwardingChannels;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Transport;
+import io.rialto.node.sequencer.Leaders;
+import io.rialto.proto.trading.Leader;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+
+/**
+ * How the other nodes are reached. What nodes tell each other has a connection of its own, so that
+ * it never waits behind callers' calls that are passed on. Thread-safe.
+ */
+public final class NodeConnections implements AutoCloseable {
+  private final Leaders leaders;
+  private final Executor executor;
+  private final Transport transport;
+
+  // Guarded by this; both by endpoint.
+  private final Map<String, ManagedChannel> peers = new HashMap<>();
+  private final Map<String, ForwardingChannels> lines = new HashMap<>();
+
+  public NodeConnections(Leaders leaders, Executor executor, Transport transport) {
+    this.leaders = leaders;
+    this.executor = executor;
+    this.transport = transport;
+  }
+
+  /**
+   * The channel for what nodes tell each other, to one of {@link Leaders#others}. Its callbacks run
+   * on the connection's thread and must not block.
+   */
+  public synchronized ManagedChannel peer(String otherId) {
+    return peers.computeIfAbsent(
+        leaders.endpoint(otherId), endpoint -> transport.to(endpoint).directExecutor().build());
+  }
+
+  /** The connections on which calls are passed on to the leader. */
+  public synchronized ForwardingChannels linesTo(Leader leader) {
+    return lines.computeIfAbsent(
+        leader.getEndpoint(),
+        endpoint ->
+            new ForwardingChannels(
+                () ->
+                    transport
+                        .to(endpoint)
+                        .executor(executor)
+                        .maxInboundMessageSize(Limits.MESSAGE_BYTES_RECEIVED_MAX)
+                        .build()));
+  }
+
+  /**
+   * A node that was away for long must not be waited for as long again: one of {@link
+   * Leaders#others}.
+   */
+  void reconnect(String otherId) {
+    List<ManagedChannel> channels = new ArrayList<>(List.of(peer(otherId)));
+    synchronized (this) {
+      ForwardingChannels toOther = lines.get(leaders.endpoint(otherId));
+      if (toOther != null) {
+        channels.addAll(toOther.channels());
+      }
+    }
+    // Without the lock: the channel may use this thread for what else it has to do.
+    channels.forEach(ManagedChannel::resetConnectBackoff);
+  }
+
+  @Override
+  public synchronized void close() {
+    peers.values().forEach(ManagedChannel::shutdownNow);
+    peers.clear();
+    lines.values().forEach(ForwardingChannels::close);
+    lines.clear();
+  }
+}

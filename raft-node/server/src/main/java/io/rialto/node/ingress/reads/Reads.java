@@ -1,0 +1,278 @@
+package io.rialto.node.ingress.reads;
+
+import com.google.protobuf.Message;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.rialto.node.ingress.Failures;
+import io.rialto.node.ingress.adapter.MachineAdapter;
+import io.rialto.node.ingress.auth.Authentication;
+import io.rialto.node.ingress.auth.Identity;
+import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.ClusterLife;
+import io.rialto.node.machine.trading.AccountReader;
+import io.rialto.node.machine.trading.Summary;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.raft.ReplicatedMachine;
+import io.rialto.node.raft.StateView;
+import io.rialto.node.sequencer.Refusal;
+import io.rialto.node.sequencer.RefusedException;
+import io.rialto.node.sequencer.Replies;
+import io.rialto.node.sequencer.Sequencer;
+import io.rialto.proto.shape.CommandShape;
+import io.rialto.proto.shape.MachineCalls;
+import io.rialto.proto.trading.Consistency;
+import io.rialto.proto.trading.MachineCall;
+import io.rialto.proto.trading.QueryReply;
+import io.rialto.proto.trading.QueryRequest;
+import io.rialto.proto.trading.ResultCode;
+import io.rialto.proto.trading.SummariesRequest;
+import io.rialto.proto.trading.SummaryReply;
+import io.rialto.proto.trading.SummaryRequest;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads of accounts, and queries. A strict read waits until an entry that was submitted after it
+ * arrived has been applied here; all that wait share one. The engine's own linearizable reads are
+ * not used: they have been seen to return stale values from a leader that was cut off.
+ */
+public final class Reads {
+  private static final Logger LOG = LoggerFactory.getLogger(Reads.class);
+
+  private final ReplicatedMachine machine;
+  private final MachineAdapter adapter;
+  private final Sequencer sequencer;
+  private final ReadThreads threads;
+  private final Semaphore waiting = new Semaphore(Limits.READS_WAITING_MAX);
+
+  public Reads(
+      ReplicatedMachine machine, MachineAdapter adapter, Sequencer sequencer, ReadThreads threads) {
+    this.machine = machine;
+    this.adapter = adapter;
+    this.sequencer = sequencer;
+    this.threads = threads;
+  }
+
+  public void summary(SummaryRequest request, ServerCallStreamObserver<SummaryReply> out) {
+    out.setOnCancelHandler(() -> LOG.debug("a reader hung up"));
+    Optional<String> fault = CommandShape.checkUser(request.getUser());
+    CompletableFuture<Void> reached =
+        fault.isPresent()
+            ? refused(Refusal.invalid(fault.get()))
+            : reach(request.getConsistency(), request.getMinLogIndex());
+    Identity identity = Authentication.identity();
+    answerWhen(
+        reached.thenRunAsync(() -> answer(request.getUser(), identity, out), threads.points()),
+        SummaryReply.getDefaultInstance(),
+        out);
+  }
+
+  public void summaries(SummariesRequest request, ServerCallStreamObserver<SummaryReply> out) {
+    Readiness readiness = new Readiness(out);
+    Identity identity = Authentication.identity();
+    answerWhen(
+        reach(request.getConsistency(), request.getMinLogIndex())
+            .thenRunAsync(() -> scan(identity, readiness, out), threads.scans()),
+        SummaryReply.getDefaultInstance(),
+        out);
+  }
+
+  public void query(QueryRequest request, ServerCallStreamObserver<QueryReply> out) {
+    out.setOnCancelHandler(() -> LOG.debug("a reader hung up"));
+    CompletableFuture<Void> reached =
+        MachineCalls.check(request.getCall())
+            .map(fault -> refused(Refusal.invalid(fault)))
+            .orElseGet(() -> reach(request.getConsistency(), request.getMinLogIndex()));
+    Identity identity = Authentication.identity();
+    answerWhen(
+        reached.thenRunAsync(() -> answerQuery(request.getCall(), identity, out), threads.points()),
+        QueryReply.getDefaultInstance(),
+        out);
+  }
+
+  private void answerQuery(
+      MachineCall call, Identity identity, ServerCallStreamObserver<QueryReply> out) {
+    try (StateView view = machine.view()) {
+      Identity asker = identity.in(view);
+      require(asker.refusal());
+      require(
+          view.applied().index() == 0 ? Refusal.unavailable("this node has no rows yet") : null);
+      out.onNext(
+          Replies.queryReply(
+              adapter.query(call, asker, view), view.applied(), ClusterLife.idIn(view)));
+    } catch (IllegalArgumentException e) {
+      require(Refusal.invalid(e.getMessage()));
+    }
+    out.onCompleted();
+  }
+
+  /** Turns a read's failure into its reply, or into the call's status if it has none. */
+  private <R extends Message> void answerWhen(
+      CompletableFuture<Void> read, R kind, ServerCallStreamObserver<R> out) {
+    read.whenComplete(
+        (ignored, failure) -> {
+          if (failure == null) {
+            return;
+          }
+          Refusal refusal = Failures.refusal(failure);
+          if (refusal == null) {
+            LOG.warn("a read failed", failure);
+            out.onError(Failures.status(failure).asException());
+          } else {
+            out.onNext(
+                Replies.refusedRead(kind, refusal, machine.withMachine(Chassis::clusterLife)));
+            out.onCompleted();
+          }
+        });
+  }
+
+  /** Completes when the state here is what the consistency asks for. */
+  private CompletableFuture<Void> reach(Consistency consistency, long minLogIndex) {
+    return switch (consistency) {
+      case STRICT -> bounded(sequencer::barrier);
+      case SESSION -> whenSeen(minLogIndex);
+      case STALE -> CompletableFuture.completedFuture(null);
+      case UNRECOGNIZED -> refused(Refusal.invalid("the consistency is not known"));
+    };
+  }
+
+  private CompletableFuture<Void> whenSeen(long index) {
+    return isInLog(index)
+        .thenCompose(
+            isInLog ->
+                isInLog
+                    ? CompletableFuture.completedFuture(null)
+                    : refused(
+                        Refusal.unavailable(
+                            "log index "
+                                + index
+                                + " is not in this log: it was seen before the cluster was made"
+                                + " anew or restored")));
+  }
+
+  /**
+   * Completes when this node has applied what a client has seen. A leader has applied all that any
+   * client can have seen in this life of the cluster, so one that knows more knows it of another:
+   * then it completes with false.
+   */
+  public CompletableFuture<Boolean> isInLog(long index) {
+    return !sequencer.leading() || index <= appliedIndex()
+        ? whenApplied(index).thenApply(applied -> true)
+        : bounded(sequencer::barrier).thenApply(applied -> index <= appliedIndex());
+  }
+
+  private long appliedIndex() {
+    return machine.withMachine(Chassis::applied).index();
+  }
+
+  /** Completes when this node has applied the index; fails if that takes too long. */
+  public CompletableFuture<Void> whenApplied(long index) {
+    if (index < 0) {
+      return refused(Refusal.invalid("log index " + Long.toUnsignedString(index)));
+    }
+    return bounded(
+        () -> {
+          CompletableFuture<Void> applied = machine.whenApplied(index);
+          // Its failure also makes the machine forget that somebody waits.
+          return applied.orTimeout(Limits.READ_WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS);
+        });
+  }
+
+  private CompletableFuture<Void> bounded(Supplier<CompletableFuture<Void>> wait) {
+    if (!waiting.tryAcquire()) {
+      return refused(Refusal.overloaded(Limits.READS_WAITING_MAX + " reads wait on this node"));
+    }
+    return wait.get().whenComplete((ignored, failure) -> waiting.release());
+  }
+
+  private static CompletableFuture<Void> refused(Refusal refusal) {
+    return CompletableFuture.failedFuture(new RefusedException(refusal));
+  }
+
+  /** Whether a caller may read is judged by the state that is read. */
+  public static void require(Refusal refusal) {
+    if (refusal != null) {
+      throw new CompletionException(new RefusedException(refusal));
+    }
+  }
+
+  private void answer(String user, Identity identity, ServerCallStreamObserver<SummaryReply> out) {
+    try (StateView view = machine.view()) {
+      require(identity.in(view).mayRead(user));
+      Summary summary = AccountReader.summary(view, user);
+      SummaryReply.Builder reply = marked(view.applied(), ClusterLife.idIn(view));
+      if (summary == null) {
+        reply.setCode(ResultCode.UNKNOWN_USER).setMessage("there is no user " + user);
+      } else {
+        reply.setSummary(Replies.summary(summary));
+      }
+      out.onNext(reply.build());
+    }
+    out.onCompleted();
+  }
+
+  private void scan(
+      Identity identity, Readiness readiness, ServerCallStreamObserver<SummaryReply> out) {
+    try (StateView view = machine.view()) {
+      require(identity.in(view).mayReadAll());
+      SummariesScan scan = new SummariesScan(view, readiness, out);
+      AccountReader.users(view, scan::visit);
+      scan.finish();
+    }
+  }
+
+  private static SummaryReply.Builder marked(AppliedMark mark, long clusterLife) {
+    return SummaryReply.newBuilder()
+        .setCode(ResultCode.OK)
+        .setLogIndex(mark.index())
+        .setTerm(mark.term())
+        .setLogTimeMillis(mark.logTimeMillis())
+        .setClusterLife(clusterLife);
+  }
+
+  /** One walk over all users, at one log index. */
+  private static final class SummariesScan {
+    private final StateView view;
+    private final AppliedMark mark;
+    private final long clusterLife;
+    private final Readiness readiness;
+    private final ServerCallStreamObserver<SummaryReply> out;
+    private boolean anyUser;
+    private boolean stopped;
+
+    SummariesScan(StateView view, Readiness readiness, ServerCallStreamObserver<SummaryReply> out) {
+      this.view = view;
+      this.mark = view.applied();
+      this.clusterLife = ClusterLife.idIn(view);
+      this.readiness = readiness;
+      this.out = out;
+    }
+
+    boolean visit(String user) {
+      stopped = !readiness.await();
+      if (!stopped) {
+        anyUser = true;
+        Summary summary = AccountReader.summary(view, user);
+        out.onNext(marked(mark, clusterLife).setSummary(Replies.summary(summary)).build());
+      }
+      return !stopped;
+    }
+
+    void finish() {
+      if (stopped) {
+        out.onError(Readiness.stalled().asException());
+        return;
+      }
+      if (!anyUser) {
+        out.onNext(marked(mark, clusterLife).build());
+      }
+      out.onCompleted();
+    }
+  }
+}

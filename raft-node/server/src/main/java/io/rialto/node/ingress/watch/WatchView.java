@@ -1,0 +1,53 @@
+package io.rialto.node.ingress.watch;
+
+import io.rialto.node.ingress.adapter.MachineAdapter;
+import io.rialto.node.machine.chassis.ClusterLife;
+import io.rialto.node.raft.StateView;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The state after one entry, for all who watch: what has changed behind another one is found out
+ * once. One thread.
+ */
+final class WatchView {
+  private final StateView view;
+  private final MachineAdapter adapter;
+  private final long clusterLife;
+  private final Map<Long, Optional<MachineAdapter.News>> changedBehind = new HashMap<>();
+
+  WatchView(StateView view, MachineAdapter adapter) {
+    this.adapter = adapter;
+    this.view = view;
+    this.clusterLife = ClusterLife.idIn(view);
+  }
+
+  StateView view() {
+    return view;
+  }
+
+  long logIndex() {
+    return view.applied().index();
+  }
+
+  long logTimeMillis() {
+    return view.applied().logTimeMillis();
+  }
+
+  /** 0 while the rows have the fourth form. */
+  long clusterLife() {
+    return clusterLife;
+  }
+
+  /** What has changed behind a log index; empty if that lies too far back. */
+  Optional<MachineAdapter.News> changedBehind(long index) {
+    return changedBehind.computeIfAbsent(index, from -> adapter.newsBehind(view, from));
+  }
+
+  /** As {@link MachineAdapter#tellAll}. */
+  boolean tellAll(Set<String> users, WatchReplies replies) {
+    return adapter.tellAll(view, users, replies);
+  }
+}

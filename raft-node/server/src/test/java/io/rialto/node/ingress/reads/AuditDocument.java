@@ -1,0 +1,26 @@
+package io.rialto.node.ingress.reads;
+
+import io.rialto.node.machine.chassis.AuditBlock;
+import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.trading.AuditBlocks;
+
+/** Everyone's audit log as a dump has it, for tests of other packages. */
+public final class AuditDocument {
+
+  private AuditDocument() {}
+
+  public static String of(StateReader state) {
+    StringBuilder text = new StringBuilder(AuditXml.HEAD);
+    AuditXml xml = new AuditXml(text);
+    state.scan(
+        Table.AUDIT,
+        new byte[0],
+        null,
+        (key, block) -> {
+          AuditBlocks.decode(AuditBlock.open(block)).forEach(xml::write);
+          return true;
+        });
+    return text.append(AuditXml.FOOT).toString();
+  }
+}
