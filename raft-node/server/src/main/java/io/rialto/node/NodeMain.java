@@ -3,9 +3,9 @@ package io.rialto.node;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.rialto.metrics.Metrics;
 import io.rialto.net.NameLookups;
-import io.rialto.node.birth.Birth;
-import io.rialto.node.birth.Joined;
-import io.rialto.node.birth.Joining;
+import io.rialto.node.bootstrap.Bootstrap;
+import io.rialto.node.bootstrap.JoinRecord;
+import io.rialto.node.bootstrap.JoinRequester;
 import io.rialto.node.host.HostReader;
 import io.rialto.node.ingress.Ingress;
 import io.rialto.node.ingress.IngressOptions;
@@ -157,10 +157,10 @@ public final class NodeMain implements Callable<Integer> {
     QuoteKeys named = quoteKeys(Optional.ofNullable(options.quoteKeys()));
     Transport transport = transport();
     Path directory = options.dataDirectory().toAbsolutePath();
-    Optional<Joined> joined = joined(directory, transport);
+    Optional<JoinRecord> joined = joined(directory, transport);
     Membership membership =
         joined
-            .map(Joined::membership)
+            .map(JoinRecord::membership)
             .orElseGet(
                 () -> new Membership(options.clusterId(), options.nodeId(), options.members()));
     requireFreePorts(membership.self());
@@ -178,11 +178,11 @@ public final class NodeMain implements Callable<Integer> {
     }
     List<String> quoteProxies =
         options.quoteProxies().isEmpty()
-            ? joined.map(Joined::quoteProxies).orElse(List.of())
+            ? joined.map(JoinRecord::quoteProxies).orElse(List.of())
             : options.quoteProxies();
     Optional<Path> quoteKeys =
         Optional.ofNullable(options.quoteKeys())
-            .or(() -> joined.map(told -> Joined.quoteKeys(directory)));
+            .or(() -> joined.map(told -> JoinRecord.quoteKeys(directory)));
     QuoteKeys keys = options.quoteKeys() == null ? quoteKeys(quoteKeys) : named;
     refuseIfDiverged(directory);
     refuseIfRemoved(directory);
@@ -199,12 +199,14 @@ public final class NodeMain implements Callable<Integer> {
             blueprint,
             FailStop.process(),
             UnaryOperator.identity());
-    Birth birth = new Birth(membership, options.without(), transport);
-    Joining joining =
-        new Joining(membership, MemberProtos.of(membership.self()), node::appliedIndex, transport);
-    Supplier<String> waits = () -> birth.reason() == null ? joining.reason() : birth.reason();
+    Bootstrap bootstrap = new Bootstrap(membership, options.without(), transport);
+    JoinRequester joining =
+        new JoinRequester(
+            membership, MemberProtos.of(membership.self()), node::appliedIndex, transport);
+    Supplier<String> waits =
+        () -> bootstrap.reason() == null ? joining.reason() : bootstrap.reason();
     ClusterService status =
-        new ClusterService(node, membership, birth, waits, new HostReader(directory));
+        new ClusterService(node, membership, bootstrap, waits, new HostReader(directory));
     MembershipService members =
         new MembershipService(node, membership, transport, quoteProxies, quoteKeys);
     Ingress ingress =
@@ -226,19 +228,19 @@ public final class NodeMain implements Callable<Integer> {
     ingress.gate(guard::refusal);
     ingress.health().setStatus("", ServingStatus.NOT_SERVING);
     serveHealth(health, NodeMetrics.of(node, ingress, transport, directory, health));
-    CountDownLatch stopped = stopOnSignal(birth, node, ingress);
+    CountDownLatch stopped = stopOnSignal(bootstrap, node, ingress);
     boolean isNew = Identity.isUnused(directory);
     if (isNew) {
       serve(ingress, membership.self());
     }
-    if (!isNew || joined.isPresent() || birth.await()) {
+    if (!isNew || joined.isPresent() || bootstrap.await()) {
       node.start();
       guard.start();
       if (!isNew) {
         serve(ingress, membership.self());
       }
       node.onReadiness(ignored -> ingress.health().setStatus("", health(health.get().ready())));
-      birth.started(() -> hasDataAndNoLeader(node));
+      bootstrap.started(() -> hasDataAndNoLeader(node));
       if (joined.isPresent()) {
         joining.start();
       }
@@ -247,15 +249,15 @@ public final class NodeMain implements Callable<Integer> {
   }
 
   /** What this node was told of the cluster that it joins; empty if it does not join one. */
-  private Optional<Joined> joined(Path directory, Transport transport)
+  private Optional<JoinRecord> joined(Path directory, Transport transport)
       throws IOException, AddressException {
     if (options.join().isEmpty()) {
       return Optional.empty();
     }
-    Optional<Joined> before = Joined.in(directory);
+    Optional<JoinRecord> before = JoinRecord.in(directory);
     if (before.isEmpty()) {
       return Optional.of(
-          Joined.ask(options.join(), options.nodeId(), options.address(), transport));
+          JoinRecord.ask(options.join(), options.nodeId(), options.address(), transport));
     }
     before.get().requireAddress(options.address());
     return before;
@@ -408,13 +410,13 @@ public final class NodeMain implements Callable<Integer> {
         options.recoveryPassword());
   }
 
-  private static CountDownLatch stopOnSignal(Birth birth, RaftNode node, Ingress ingress) {
+  private static CountDownLatch stopOnSignal(Bootstrap bootstrap, RaftNode node, Ingress ingress) {
     CountDownLatch stopped = new CountDownLatch(1);
     Runtime.getRuntime()
         .addShutdownHook(
             new Thread(
                 () -> {
-                  birth.close();
+                  bootstrap.close();
                   ingress.close();
                   try {
                     node.close();

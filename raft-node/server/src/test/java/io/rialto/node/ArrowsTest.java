@@ -128,14 +128,14 @@ class ArrowsTest {
   }
 
   @Test
-  void birthImportsNothingOfTheNodeButOps() {
+  void bootstrapImportsNothingOfTheNodeButOps() {
     noClasses()
         .that()
-        .resideInAPackage("io.rialto.node.birth..")
+        .resideInAPackage("io.rialto.node.bootstrap..")
         .should()
         .dependOnClassesThat(
             resideInAPackage("io.rialto.node..")
-                .and(not(resideInAnyPackage("io.rialto.node.birth..", "io.rialto.node.ops.."))))
+                .and(not(resideInAnyPackage("io.rialto.node.bootstrap..", "io.rialto.node.ops.."))))
         .check(node);
   }
 

@@ -13,7 +13,7 @@ import io.rialto.machine.Context;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.machine.plugin.MachineJar;
 import io.rialto.node.backup.BackupMain;
-import io.rialto.node.birth.Joined;
+import io.rialto.node.bootstrap.JoinRecord;
 import io.rialto.node.ingress.Ingress;
 import io.rialto.node.ingress.IngressOptions;
 import io.rialto.node.machine.chassis.AccessReader;
@@ -89,7 +89,7 @@ class ReleasedDataTest {
     if (isReplayed) {
       forgetLatestState(directory);
     }
-    Joined joined = Joined.in(directory).orElseThrow();
+    JoinRecord joined = JoinRecord.in(directory).orElseThrow();
     Membership membership =
         Membership.ofNewcomer(joined.clusterId(), onFreePort(joined.self().id()), joined.members());
     assertThat(membership.ids()).containsExactly("n1");

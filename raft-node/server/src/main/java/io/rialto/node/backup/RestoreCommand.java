@@ -89,7 +89,7 @@ final class RestoreCommand implements Callable<Integer> {
     }
     Restoration restoration = new Restoration(new BackupFolder(from), machine.blueprint());
     BackupContents latest = restoration.latest();
-    NewLife life = NewLife.of(latest.getClusterId());
+    NewIncarnation life = NewIncarnation.of(latest.getClusterId());
     Files.createDirectories(data);
     Path work = Files.createTempDirectory(data, ".restore-");
     try {
@@ -102,7 +102,7 @@ final class RestoreCommand implements Callable<Integer> {
     }
   }
 
-  private void say(StoredReplica state, NewLife life, List<String> members) {
+  private void say(StoredReplica state, NewIncarnation life, List<String> members) {
     PrintWriter out = spec.commandLine().getOut();
     out.println(
         "restored "

@@ -5,7 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.rialto.node.sequencer.AnswerCounts;
 import io.rialto.node.sequencer.AnswerFigures;
-import io.rialto.node.sequencer.Fate;
+import io.rialto.node.sequencer.ResultCategory;
 import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.ResultCode;
 import java.util.EnumSet;
@@ -22,8 +22,8 @@ final class CommandMetrics implements MeterBinder {
   @Override
   public void bindTo(MeterRegistry registry) {
     for (CommandKind kind : known(CommandKind.class, CommandKind.UNRECOGNIZED)) {
-      for (Fate fate : Fate.values()) {
-        addCommands(registry, kind, fate);
+      for (ResultCategory category : ResultCategory.values()) {
+        addCommands(registry, kind, category);
       }
     }
     for (ResultCode code : known(ResultCode.class, ResultCode.UNRECOGNIZED)) {
@@ -40,12 +40,12 @@ final class CommandMetrics implements MeterBinder {
         .register(registry);
   }
 
-  private void addCommands(MeterRegistry registry, CommandKind kind, Fate fate) {
+  private void addCommands(MeterRegistry registry, CommandKind kind, ResultCategory category) {
     AnswerCounts counts = answered.counts();
-    FunctionCounter.builder("rialto.commands", counts, all -> all.commands(kind, fate))
+    FunctionCounter.builder("rialto.commands", counts, all -> all.commands(kind, category))
         .description("Commands that this node answered: done, rejected, to be retried, unknown.")
         .tag("kind", kind == CommandKind.COMMAND_KIND_UNSPECIFIED ? "CALL" : kind.name())
-        .tag("result", fate.name().toLowerCase(Locale.ROOT))
+        .tag("result", category.name().toLowerCase(Locale.ROOT))
         .register(registry);
   }
 

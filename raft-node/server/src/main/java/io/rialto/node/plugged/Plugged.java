@@ -49,7 +49,7 @@ public record Plugged(Service service, Contract contract) implements Blueprint {
   public Answer query(MachineCall call, Context context, StateReader view) {
     Contract.Method method = contract.query(call.getType());
     Message query = method.parseRequest(call.getBody());
-    return Ruling.of(
+    return ServiceCallGuard.of(
         method,
         PluggedLimits.QUERY_REPLY_BYTES_MAX,
         new PluggedRows(view),

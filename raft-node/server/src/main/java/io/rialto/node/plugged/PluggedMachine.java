@@ -24,7 +24,7 @@ final class PluggedMachine implements Machine {
   private final Rows state;
   private final PluggedRows rows;
   private Step step;
-  private EntryRoom room;
+  private EntryBudget room;
 
   PluggedMachine(Service service, Contract contract, Rows state) {
     this.service = service;
@@ -45,7 +45,7 @@ final class PluggedMachine implements Machine {
   @Override
   public void timePassed(Step now) {
     step = now;
-    room = new EntryRoom();
+    room = new EntryBudget();
     service.timePassed(ownContext(step.version()), rows);
     keep(rows.take());
   }
@@ -107,7 +107,7 @@ final class PluggedMachine implements Machine {
     Context context =
         new Context(
             step.moment().logTimeMillis(), command.user(), caller.isEmpty(), step.version());
-    return Ruling.of(
+    return ServiceCallGuard.of(
         method, PluggedLimits.REPLY_BYTES_MAX, rows, own -> service.execute(request, context, own));
   }
 

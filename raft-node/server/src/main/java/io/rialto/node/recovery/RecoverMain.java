@@ -74,7 +74,7 @@ public final class RecoverMain implements Callable<Integer> {
   @Override
   public Integer call() {
     PrintWriter out = spec.commandLine().getOut();
-    List<LeftDisk> disks = from.stream().map(LeftDisk::look).toList();
+    List<SurvivingDisk> disks = from.stream().map(SurvivingDisk::look).toList();
     disks.forEach(disk -> out.println(disk.name() + ": " + disk.remark()));
     try {
       recover(disks, out);
@@ -87,9 +87,9 @@ public final class RecoverMain implements Callable<Integer> {
     }
   }
 
-  private void recover(List<LeftDisk> disks, PrintWriter out) throws IOException {
-    List<LeftDisk> whole = disks.stream().filter(disk -> disk.replica().isPresent()).toList();
-    LeftDisk best =
+  private void recover(List<SurvivingDisk> disks, PrintWriter out) throws IOException {
+    List<SurvivingDisk> whole = disks.stream().filter(disk -> disk.replica().isPresent()).toList();
+    SurvivingDisk best =
         whole.stream()
             .max(Comparator.comparing(disk -> disk.replica().get(), StoredReplica.BY_LAST_ENTRY))
             .orElseThrow(() -> new IllegalStateException("there is nothing to recover from"));
@@ -117,7 +117,7 @@ public final class RecoverMain implements Callable<Integer> {
     out.println("cluster id " + next + ", data directories in " + to);
   }
 
-  private static void requireOneCluster(List<LeftDisk> disks) {
+  private static void requireOneCluster(List<SurvivingDisk> disks) {
     Set<String> clusters =
         disks.stream()
             .map(disk -> disk.identity().get().clusterId())
@@ -129,11 +129,11 @@ public final class RecoverMain implements Callable<Integer> {
   }
 
   /** A majority that is there needs no new life: its nodes know all that was acknowledged. */
-  private static void requireLoss(List<LeftDisk> disks, Set<String> members) {
+  private static void requireLoss(List<SurvivingDisk> disks, Set<String> members) {
     if (disks.size() > members.size() / 2) {
       throw new IllegalStateException(
           "a majority is here ("
-              + disks.stream().map(LeftDisk::name).sorted().collect(Collectors.joining(", "))
+              + disks.stream().map(SurvivingDisk::name).sorted().collect(Collectors.joining(", "))
               + " of "
               + String.join(", ", members)
               + ") and holds all that was acknowledged: start it, and the others on empty directories"

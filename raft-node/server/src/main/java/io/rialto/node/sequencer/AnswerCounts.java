@@ -11,14 +11,15 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** What this node has answered since its process started. Any thread may add and read. */
 public final class AnswerCounts {
-  private final Map<CommandKind, Map<Fate, LongAdder>> commands = new EnumMap<>(CommandKind.class);
+  private final Map<CommandKind, Map<ResultCategory, LongAdder>> commands =
+      new EnumMap<>(CommandKind.class);
   private final Map<ResultCode, LongAdder> codes = counters(ResultCode.class);
   private final LongAdder priced = new LongAdder();
   private final LongAdder priceAgeMillis = new LongAdder();
 
   AnswerCounts() {
     for (CommandKind kind : CommandKind.values()) {
-      commands.put(kind, counters(Fate.class));
+      commands.put(kind, counters(ResultCategory.class));
     }
   }
 
@@ -33,7 +34,7 @@ public final class AnswerCounts {
   void answered(Waiting operation, ResultCode code) {
     codes.get(code).increment();
     if (operation.command() != null) {
-      commands.get(operation.command().getKind()).get(Fate.of(code)).increment();
+      commands.get(operation.command().getKind()).get(ResultCategory.of(code)).increment();
     }
   }
 
@@ -46,8 +47,8 @@ public final class AnswerCounts {
   }
 
   /** Commands of a kind that ended so. */
-  public long commands(CommandKind kind, Fate fate) {
-    return commands.get(kind).get(fate).sum();
+  public long commands(CommandKind kind, ResultCategory category) {
+    return commands.get(kind).get(category).sum();
   }
 
   /** Operations of all kinds that were answered with the code. */

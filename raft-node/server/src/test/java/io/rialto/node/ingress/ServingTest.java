@@ -17,7 +17,7 @@ import io.grpc.stub.ClientResponseObserver;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.quotes.QuoteKeys;
 import io.rialto.node.sequencer.AnswerCounts;
-import io.rialto.node.sequencer.Fate;
+import io.rialto.node.sequencer.ResultCategory;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandBatch;
 import io.rialto.proto.trading.CommandKind;
@@ -81,9 +81,9 @@ class ServingTest {
     node.execute(Command.newBuilder().setKind(CommandKind.COMMIT_BUY).setUser("alice").build());
 
     AnswerCounts counts = node.ingress.answered().counts();
-    assertThat(counts.commands(CommandKind.ADD, Fate.DONE)).isEqualTo(1);
-    assertThat(counts.commands(CommandKind.ADD, Fate.REJECTED)).isZero();
-    assertThat(counts.commands(CommandKind.COMMIT_BUY, Fate.REJECTED)).isEqualTo(1);
+    assertThat(counts.commands(CommandKind.ADD, ResultCategory.DONE)).isEqualTo(1);
+    assertThat(counts.commands(CommandKind.ADD, ResultCategory.REJECTED)).isZero();
+    assertThat(counts.commands(CommandKind.COMMIT_BUY, ResultCategory.REJECTED)).isEqualTo(1);
     assertThat(counts.operations(ResultCode.OK)).isEqualTo(1);
     assertThat(counts.operations(ResultCode.NO_PENDING_BUY)).isEqualTo(1);
   }

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.rialto.node.birth.Birth;
+import io.rialto.node.bootstrap.Bootstrap;
 import io.rialto.node.host.HostReader;
 import io.rialto.node.ingress.Failures;
 import io.rialto.node.ingress.Ingress;
@@ -54,7 +54,7 @@ import java.util.function.Supplier;
 public final class ClusterService extends ClusterGrpc.ClusterImplBase {
   private final RaftNode node;
   private final Membership membership;
-  private final Birth birth;
+  private final Bootstrap bootstrap;
   private final Supplier<String> waits;
   private final HostReader host;
   private final BackupCalls backups;
@@ -68,10 +68,14 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
    * @param waits whom this node waits for, and what to do; null while there is nothing to do
    */
   public ClusterService(
-      RaftNode node, Membership membership, Birth birth, Supplier<String> waits, HostReader host) {
+      RaftNode node,
+      Membership membership,
+      Bootstrap bootstrap,
+      Supplier<String> waits,
+      HostReader host) {
     this.node = node;
     this.membership = membership;
-    this.birth = birth;
+    this.bootstrap = bootstrap;
     this.waits = waits;
     this.host = host;
     this.backups = new BackupCalls(node.backups(), membership);
@@ -91,7 +95,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
     try {
       status = status(request.getHashAtLogIndex());
     } catch (IOException | IllegalStateException e) {
-      if (birth.isBlank()) {
+      if (bootstrap.isBlank()) {
         // Others wait for this answer: without it each of them would start only after this node.
         replies.onNext(self().setLifeCycle("NEW").setBlank(true).build());
         replies.onCompleted();

@@ -1,7 +1,7 @@
 package io.rialto.node.ingress.auth;
 
+import io.rialto.node.access.LoginThrottle;
 import io.rialto.node.access.Passwords;
-import io.rialto.node.access.WrongTries;
 import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.User;
 import io.rialto.node.raft.ReplicatedMachine;
@@ -22,7 +22,7 @@ public final class CredentialVerifier {
   private final ReplicatedMachine machine;
   private final Passwords passwords;
   private final LoginActivityRecorder notes;
-  private final WrongTries wrongTries = new WrongTries();
+  private final LoginThrottle wrongTries = new LoginThrottle();
 
   public CredentialVerifier(
       ReplicatedMachine machine, Passwords passwords, LoginActivityRecorder notes) {

@@ -1,14 +1,14 @@
-package io.rialto.node.birth;
+package io.rialto.node.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.birth.RollCall.Disk;
+import io.rialto.node.bootstrap.MemberSurvey.Disk;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class RollCallTest {
+class MemberSurveyTest {
 
   @Test
   void aClusterIsBornWhenEveryMemberHoldsNothing() {
@@ -73,16 +73,16 @@ class RollCallTest {
         .endsWith("Waiting until a leader among n2 and n3 answers");
   }
 
-  private static RollCall call(Disk... disks) {
+  private static MemberSurvey call(Disk... disks) {
     return call(Set.of(), disks);
   }
 
   /** Of members n1, n2, … */
-  private static RollCall call(Set<String> neverHeldData, Disk... disks) {
+  private static MemberSurvey call(Set<String> neverHeldData, Disk... disks) {
     Map<String, Disk> members = new HashMap<>();
     for (Disk disk : disks) {
       members.put("n" + (members.size() + 1), disk);
     }
-    return RollCall.of(members, neverHeldData);
+    return MemberSurvey.of(members, neverHeldData);
   }
 }

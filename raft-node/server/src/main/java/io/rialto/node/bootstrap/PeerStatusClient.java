@@ -1,9 +1,9 @@
-package io.rialto.node.birth;
+package io.rialto.node.bootstrap;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
-import io.rialto.node.birth.RollCall.Disk;
+import io.rialto.node.bootstrap.MemberSurvey.Disk;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
  * The other members, asked over their public ports for what every version answers. For one thread,
  * but closed by any.
  */
-final class Neighbours implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Neighbours.class);
+final class PeerStatusClient implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PeerStatusClient.class);
 
   /** Whose account is read does not matter, nor whether there is one. */
   private static final SummaryRequest STRICT_READ =
@@ -37,7 +37,7 @@ final class Neighbours implements AutoCloseable {
   private final Membership membership;
   private final Map<String, ManagedChannel> channels = new HashMap<>();
 
-  Neighbours(Membership membership, Transport transport) {
+  PeerStatusClient(Membership membership, Transport transport) {
     this.membership = membership;
     for (Member other : membership.others()) {
       channels.put(other.id(), transport.to(other.service().toString()).directExecutor().build());

@@ -1,4 +1,4 @@
-package io.rialto.node.birth;
+package io.rialto.node.bootstrap;
 
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
@@ -24,8 +24,8 @@ import org.slf4j.event.Level;
  * Has the cluster take this node in: asks the leader, whoever that is at the moment, until this
  * node is a member.
  */
-public final class Joining implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Joining.class);
+public final class JoinRequester implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(JoinRequester.class);
   private static final String LISTENS =
       "this node is a listener, and gets a vote when it has caught up";
 
@@ -40,7 +40,7 @@ public final class Joining implements AutoCloseable {
    * @param self this node as the contract writes it
    * @param appliedIndex up to which it has applied the log
    */
-  public Joining(
+  public JoinRequester(
       Membership membership,
       io.rialto.proto.cluster.Member self,
       LongSupplier appliedIndex,
@@ -95,7 +95,7 @@ public final class Joining implements AutoCloseable {
     String why = "no member answers";
     for (Member member : membership.others()) {
       Optional<NodeStatus> status = call(member.service().toString(), this::status);
-      Optional<String> leader = status.flatMap(Joining::leader);
+      Optional<String> leader = status.flatMap(JoinRequester::leader);
       if (leader.isPresent()) {
         return call(leader.get(), this::ask).orElse(Optional.of("the leader does not answer"));
       }

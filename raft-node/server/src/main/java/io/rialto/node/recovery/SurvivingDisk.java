@@ -16,23 +16,23 @@ import java.util.Optional;
  * @param replica what it holds; empty if that is nothing, or of no use
  * @param remark for people: what it holds, or why it is of no use
  */
-record LeftDisk(
+record SurvivingDisk(
     Path directory, Optional<Identity> identity, Optional<StoredReplica> replica, String remark) {
 
-  static LeftDisk look(Path directory) {
+  static SurvivingDisk look(Path directory) {
     Optional<Identity> identity = Optional.empty();
     try {
       identity = Identity.in(directory);
       String diverged = DirectoryMark.diverged(directory).reason();
       if (identity.isEmpty() || diverged != null) {
         String remark = diverged == null ? "holds no node's data" : "diverged: " + diverged;
-        return new LeftDisk(directory, identity, Optional.empty(), remark);
+        return new SurvivingDisk(directory, identity, Optional.empty(), remark);
       }
       Optional<StoredReplica> replica = StoredReplica.in(directory, identity.get().clusterId());
-      String remark = replica.map(LeftDisk::end).orElse("holds no data");
-      return new LeftDisk(directory, identity, replica, remark);
+      String remark = replica.map(SurvivingDisk::end).orElse("holds no data");
+      return new SurvivingDisk(directory, identity, replica, remark);
     } catch (IOException | ForeignDirectoryException unusable) {
-      return new LeftDisk(directory, identity, Optional.empty(), unusable.getMessage());
+      return new SurvivingDisk(directory, identity, Optional.empty(), unusable.getMessage());
     }
   }
 

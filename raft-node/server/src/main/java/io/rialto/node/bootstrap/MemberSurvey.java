@@ -1,4 +1,4 @@
-package io.rialto.node.birth;
+package io.rialto.node.bootstrap;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * @param disks of all members, by id, the asking one included
  * @param neverHeldData members of which the operator says so; it counts for those that are silent
  */
-record RollCall(SortedMap<String, Disk> disks, Set<String> neverHeldData) {
+record MemberSurvey(SortedMap<String, Disk> disks, Set<String> neverHeldData) {
 
   /** What a member says of its disk. */
   enum Disk {
@@ -33,13 +33,13 @@ record RollCall(SortedMap<String, Disk> disks, Set<String> neverHeldData) {
     OTHERS_ONLY
   }
 
-  RollCall {
+  MemberSurvey {
     disks = new TreeMap<>(disks);
     neverHeldData = Set.copyOf(neverHeldData);
   }
 
-  static RollCall of(Map<String, Disk> disks, Set<String> neverHeldData) {
-    return new RollCall(new TreeMap<>(disks), neverHeldData);
+  static MemberSurvey of(Map<String, Disk> disks, Set<String> neverHeldData) {
+    return new MemberSurvey(new TreeMap<>(disks), neverHeldData);
   }
 
   /** Nobody holds anything: nothing was ever acknowledged, or all of it is gone. */

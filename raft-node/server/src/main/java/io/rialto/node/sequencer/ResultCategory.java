@@ -3,7 +3,7 @@ package io.rialto.node.sequencer;
 import io.rialto.proto.trading.ResultCode;
 
 /** What an answer says of an operation: the families of result codes that callers tell apart. */
-public enum Fate {
+public enum ResultCategory {
   DONE,
   /** A rule failed; nothing else happened. */
   REJECTED,
@@ -12,7 +12,7 @@ public enum Fate {
   /** It may have happened. */
   UNKNOWN;
 
-  static Fate of(ResultCode code) {
+  static ResultCategory of(ResultCode code) {
     return switch (code.getNumber() / 1000) {
       case 8 -> RETRY;
       case 9 -> UNKNOWN;

@@ -7,4 +7,4 @@
  *
  * <p>Knows neither the engine nor trading: it speaks with other nodes as any client does.
  */
-package io.rialto.node.birth;
+package io.rialto.node.bootstrap;

@@ -1,4 +1,4 @@
-package io.rialto.node.birth;
+package io.rialto.node.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -30,23 +30,23 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** One node on an empty directory, among members that say what a test lets them say. */
-class BirthTest {
+class BootstrapTest {
   private static final NodeStatus BLANK = NodeStatus.newBuilder().setBlank(true).build();
   private static final NodeStatus WITH_DATA = NodeStatus.newBuilder().setTerm(2).build();
 
   private final List<Other> others = new ArrayList<>();
-  private Birth birth;
+  private Bootstrap bootstrap;
 
   @AfterEach
   void stop() {
-    birth.close();
+    bootstrap.close();
     others.forEach(other -> other.server.shutdownNow());
   }
 
   @Test
   void aSingleMemberWaitsForNobody() throws Exception {
     assertThat(start().get(10, TimeUnit.SECONDS)).isTrue();
-    assertThat(birth.reason()).isNull();
+    assertThat(bootstrap.reason()).isNull();
   }
 
   @Test
@@ -54,7 +54,7 @@ class BirthTest {
     Other late = new Other("n2", null);
     CompletableFuture<Boolean> started = start(late, new Other("n3", BLANK));
     awaitReason("waiting for n2");
-    assertThat(birth.isBlank()).isTrue();
+    assertThat(bootstrap.isBlank()).isTrue();
     assertThat(started).isNotDone();
 
     late.status = BLANK;
@@ -129,7 +129,7 @@ class BirthTest {
     CompletableFuture<Boolean> started = start(new Other("n2", null));
     awaitReason("waiting for n2");
 
-    birth.close();
+    bootstrap.close();
 
     assertThat(started.get(10, TimeUnit.SECONDS)).isFalse();
   }
@@ -139,12 +139,12 @@ class BirthTest {
     Other second = new Other("n2", BLANK);
     prepare(second, new Other("n3", BLANK));
 
-    birth.started(() -> true);
+    bootstrap.started(() -> true);
 
     awaitReason("n1 holds data of this cluster, n2 and n3 hold none");
-    assertThat(birth.isBlank()).isFalse();
+    assertThat(bootstrap.isBlank()).isFalse();
     second.status = WITH_DATA;
-    await().until(() -> birth.reason() == null);
+    await().until(() -> bootstrap.reason() == null);
   }
 
   @Test
@@ -152,16 +152,16 @@ class BirthTest {
     Other second = new Other("n2", BLANK);
     prepare(second);
     boolean[] leaderless = {true};
-    birth.started(() -> leaderless[0]);
+    bootstrap.started(() -> leaderless[0]);
     awaitReason("n1 holds data");
 
     leaderless[0] = false;
 
-    await().until(() -> birth.reason() == null);
+    await().until(() -> bootstrap.reason() == null);
   }
 
   private void awaitReason(String part) {
-    await().until(birth::reason, reason -> reason != null && reason.contains(part));
+    await().until(bootstrap::reason, reason -> reason != null && reason.contains(part));
   }
 
   /** Node n1, on an empty directory. */
@@ -172,7 +172,7 @@ class BirthTest {
         new Thread(
             () -> {
               try {
-                started.complete(birth.await());
+                started.complete(bootstrap.await());
               } catch (InterruptedException | RuntimeException e) {
                 started.completeExceptionally(e);
               }
@@ -189,8 +189,8 @@ class BirthTest {
             .map(
                 other -> "," + other.id + "=" + other.id + ":1/127.0.0.1:" + other.server.getPort())
             .reduce("n1=h:1/h:2", String::concat);
-    birth =
-        new Birth(
+    bootstrap =
+        new Bootstrap(
             new Membership("c1", "n1", Member.parseAll(list)), Set.of(), Transport.plainText());
   }
 

@@ -1,4 +1,4 @@
-package io.rialto.node.birth;
+package io.rialto.node.bootstrap;
 
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  * @param quoteProxies host:port of each
  * @param quoteKeys the lines of the file with their public keys
  */
-public record Joined(
+public record JoinRecord(
     String clusterId,
     Member self,
     List<Member> members,
@@ -48,7 +48,7 @@ public record Joined(
   private static final String QUOTE_KEYS = "quote-keys";
 
   /** What was kept; empty for a node that has not joined yet. */
-  public static Optional<Joined> in(Path directory) throws IOException {
+  public static Optional<JoinRecord> in(Path directory) throws IOException {
     Path file = directory.resolve(FILE);
     if (!Files.exists(file)) {
       return Optional.empty();
@@ -59,7 +59,7 @@ public record Joined(
     }
     String proxies = kept.getProperty("quote-proxies");
     return Optional.of(
-        new Joined(
+        new JoinRecord(
             kept.getProperty("cluster"),
             Member.parseAll(kept.getProperty("self")).get(0),
             Member.parseAll(kept.getProperty("members")),
@@ -119,7 +119,8 @@ public record Joined(
    *     member, and the same ports, or the next free ones
    * @throws AddressException if none of them answers
    */
-  public static Joined ask(List<String> endpoints, String id, String address, Transport transport)
+  public static JoinRecord ask(
+      List<String> endpoints, String id, String address, Transport transport)
       throws AddressException {
     List<String> reasons = new ArrayList<>();
     for (String endpoint : endpoints) {
@@ -129,13 +130,14 @@ public record Joined(
             MembershipGrpc.newBlockingStub(channel)
                 .withDeadlineAfter(Limits.WAYS_TRIED_MILLIS_MAX, TimeUnit.MILLISECONDS)
                 .introduce(IntroduceRequest.getDefaultInstance());
-        List<Member> members = introduction.getMembersList().stream().map(Joined::member).toList();
+        List<Member> members =
+            introduction.getMembersList().stream().map(JoinRecord::member).toList();
         List<String> taken =
             Stream.concat(
                     members.stream().map(Member::id), introduction.getFormerIdsList().stream())
                 .toList();
         String own = free(id == null ? NodeIds.next(taken) : id, taken);
-        return new Joined(
+        return new JoinRecord(
             introduction.getClusterId(),
             Member.parseAll(own + "=" + (address == null ? address(endpoint, members) : address))
                 .get(0),

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * address, and never for ever. Meanwhile that address gets no other try for that account; its owner
  * comes in from elsewhere as ever, so nobody can lock somebody out. Thread-safe.
  */
-public final class WrongTries {
+public final class LoginThrottle {
 
   /** People mistype. */
   private static final int FREE_BY_ACCOUNT = 3;

@@ -13,15 +13,15 @@ import org.slf4j.LoggerFactory;
  * request: to halt on it would halt every node, at each start again. If it does not happen on all
  * nodes alike, the hash chain tells.
  */
-final class Ruling {
-  private static final Logger LOG = LoggerFactory.getLogger(Ruling.class);
+final class ServiceCallGuard {
+  private static final Logger LOG = LoggerFactory.getLogger(ServiceCallGuard.class);
 
   /** A service at work on one request. */
   interface Rule {
     Message apply(PluggedRows rows) throws Rejection;
   }
 
-  private Ruling() {}
+  private ServiceCallGuard() {}
 
   /** Throws only what the store has thrown, whatever the service made of that. */
   static Answer of(Contract.Method method, int replyBytesMax, PluggedRows rows, Rule rule) {

@@ -1,6 +1,6 @@
-package io.rialto.node.birth;
+package io.rialto.node.bootstrap;
 
-import io.rialto.node.birth.RollCall.Disk;
+import io.rialto.node.bootstrap.MemberSurvey.Disk;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Transport;
@@ -22,12 +22,12 @@ import org.slf4j.LoggerFactory;
  * <p>The strict read makes the votes harmless, too, that this node may have forgotten: it puts an
  * entry on a majority's disks, and nobody who lacks that entry can be elected any more.
  */
-public final class Birth implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Birth.class);
+public final class Bootstrap implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Bootstrap.class);
 
   private final String nodeId;
   private final Set<String> neverHeldData;
-  private final Neighbours neighbours;
+  private final PeerStatusClient neighbours;
   private final ScheduledExecutorService looks =
       Executors.newSingleThreadScheduledExecutor(
           task -> {
@@ -43,10 +43,10 @@ public final class Birth implements AutoCloseable {
   /**
    * @param neverHeldData members that need not answer, on the operator's word
    */
-  public Birth(Membership membership, Set<String> neverHeldData, Transport transport) {
+  public Bootstrap(Membership membership, Set<String> neverHeldData, Transport transport) {
     this.nodeId = membership.nodeId();
     this.neverHeldData = neverHeldData;
-    neighbours = new Neighbours(membership, transport);
+    neighbours = new PeerStatusClient(membership, transport);
   }
 
   /**
@@ -71,7 +71,7 @@ public final class Birth implements AutoCloseable {
   }
 
   private boolean mayStart() throws InterruptedException {
-    RollCall call = call(Disk.BLANK);
+    MemberSurvey call = call(Disk.BLANK);
     reason = call.advice();
     if (call.isBirth()) {
       LOG.info("no member holds data: a new cluster begins");
@@ -102,7 +102,7 @@ public final class Birth implements AutoCloseable {
 
   private void look(BooleanSupplier hasDataAndNoLeader) {
     try {
-      RollCall call = hasDataAndNoLeader.getAsBoolean() ? call(Disk.HOLDS_DATA) : null;
+      MemberSurvey call = hasDataAndNoLeader.getAsBoolean() ? call(Disk.HOLDS_DATA) : null;
       boolean isMissingOthers =
           call != null && !call.members(Disk.BLANK).isEmpty() && !call.canElectALeader();
       reason = isMissingOthers ? call.advice() : null;
@@ -115,10 +115,10 @@ public final class Birth implements AutoCloseable {
     }
   }
 
-  private RollCall call(Disk own) throws InterruptedException {
+  private MemberSurvey call(Disk own) throws InterruptedException {
     Map<String, Disk> disks = neighbours.disks();
     disks.put(nodeId, own);
-    return RollCall.of(disks, neverHeldData);
+    return MemberSurvey.of(disks, neverHeldData);
   }
 
   private void log() {

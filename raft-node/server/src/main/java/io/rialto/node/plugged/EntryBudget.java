@@ -10,7 +10,7 @@ import java.util.Map;
  * How much the commands of one entry may still change. Without a bound, an entry that is too much
  * for the heap would end every node, at each start again. One thread.
  */
-final class EntryRoom {
+final class EntryBudget {
 
   private final Map<ByteBuffer, Integer> bytesByKey = new HashMap<>();
   private long left = PluggedLimits.ENTRY_ROW_BYTES_MAX;

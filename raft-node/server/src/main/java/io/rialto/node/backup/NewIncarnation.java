@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * follows. So no node of another life is a member, also if the same backup is restored twice; and a
  * node on an empty directory knows from its command line alone which life it belongs to.
  */
-record NewLife(long id, String clusterId) {
+record NewIncarnation(long id, String clusterId) {
   private static final Pattern LATER_LIFE = Pattern.compile("-life-[0-9a-z]+$");
   private static final int RADIX = Character.MAX_RADIX;
 
@@ -25,10 +25,10 @@ record NewLife(long id, String clusterId) {
    *
    * @param former the cluster's id so far
    */
-  static NewLife of(String former) {
+  static NewIncarnation of(String former) {
     long id = new SecureRandom().nextLong(1, ClusterLife.ID_MAX);
     String name = LATER_LIFE.matcher(former).replaceFirst("");
-    return new NewLife(id, name + "-life-" + Long.toString(id, RADIX));
+    return new NewIncarnation(id, name + "-life-" + Long.toString(id, RADIX));
   }
 
   /** Makes a data directory for each member, which begins with the same state. */
