@@ -15,9 +15,9 @@ import io.rialto.client.console.trade.AccountFeed;
 import io.rialto.client.console.trade.AuditLogFile;
 import io.rialto.client.console.trade.TradeCalls;
 import io.rialto.client.console.view.History;
-import io.rialto.client.console.view.Pulse;
-import io.rialto.client.console.web.Doorkeeper;
+import io.rialto.client.console.view.NodePoller;
 import io.rialto.client.console.web.LogInCookie;
+import io.rialto.client.console.web.OriginGuard;
 import io.rialto.client.console.web.PageCalls;
 import io.rialto.client.console.web.PageCalls.Answer;
 import io.rialto.client.console.web.PageCalls.Call;
@@ -64,7 +64,7 @@ public final class ConsoleServer implements AutoCloseable {
   private final Server server;
   private final ServerConnector connector;
   private final RialtoClient nodes;
-  private final Pulse pulse;
+  private final NodePoller poller;
   private final Visitors visitors;
   private final AccessCalls access;
   private final Playground playground;
@@ -89,7 +89,7 @@ public final class ConsoleServer implements AutoCloseable {
     playground = new Playground(visitors, access, options.helper(), this::tell);
     MachineDesk machines = new MachineDesk();
     broadcast = new Broadcast(options, access, playground, machines, viewers, history);
-    pulse = new Pulse(nodes, cluster.endpoints(), broadcast::beat);
+    poller = new NodePoller(nodes, cluster.endpoints(), broadcast::beat);
     cookie = new LogInCookie(() -> broadcast.latest().clusterId(), options.certificate() != null);
     TlsFolder certificate =
         options.certificate() == null ? null : new TlsFolder(options.certificate());
@@ -117,7 +117,7 @@ public final class ConsoleServer implements AutoCloseable {
             reports,
             new PageFiles()));
     context.setHandler(sockets);
-    server.setHandler(new Doorkeeper(options, context));
+    server.setHandler(new OriginGuard(options, context));
     start();
   }
 
@@ -213,7 +213,7 @@ public final class ConsoleServer implements AutoCloseable {
       close();
       throw new IOException("the console's server did not start", failure);
     }
-    pulse.start();
+    poller.start();
   }
 
   /** Where the page is. */
@@ -238,7 +238,7 @@ public final class ConsoleServer implements AutoCloseable {
 
   @Override
   public void close() {
-    pulse.close();
+    poller.close();
     try {
       server.stop();
     } catch (Exception failure) {

@@ -16,7 +16,7 @@ import java.util.function.Function;
 public final class Frames {
 
   private final Events events = new Events();
-  private final Strain strain = new Strain();
+  private final OverloadDetector overload = new OverloadDetector();
   private final History history;
   private final Function<String, String> remedy;
 
@@ -43,7 +43,7 @@ public final class Frames {
     machines.stream()
         .filter(MachineView::answers)
         .forEach(machine -> loads.put(machine.label(), machine.load()));
-    Map<String, Set<String>> over = strain.follow(loads);
+    Map<String, Set<String>> over = overload.follow(loads);
     loads.forEach((whose, load) -> remember(cluster.timeMillis(), whose, load));
 
     ObjectNode beat = JsonNodeFactory.instance.objectNode();

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class StrainTest {
+class OverloadDetectorTest {
 
-  private final Strain strain = new Strain();
+  private final OverloadDetector overload = new OverloadDetector();
 
   private Map<String, Set<String>> follow(double processor) {
-    return strain.follow(Map.of("n1", new HostLoad(processor, 0.5, 0.5, 0.0, null, null)));
+    return overload.follow(Map.of("n1", new HostLoad(processor, 0.5, 0.5, 0.0, null, null)));
   }
 
   @Test

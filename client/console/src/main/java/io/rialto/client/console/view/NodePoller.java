@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
  * Asks each node once a second how it is, one question at a time, and tells what came of the
  * questions of the second before. Nodes learn of each other, and the console from them.
  */
-public final class Pulse implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Pulse.class);
+public final class NodePoller implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(NodePoller.class);
 
   private record Question(long hashLogIndex, CompletableFuture<NodeStatus> answer) {}
 
@@ -50,7 +50,8 @@ public final class Pulse implements AutoCloseable {
    * @param endpoints of one node at least
    * @param listener told each second, on a thread that it may keep for a moment only
    */
-  public Pulse(RialtoClient client, Collection<String> endpoints, Consumer<ClusterView> listener) {
+  public NodePoller(
+      RialtoClient client, Collection<String> endpoints, Consumer<ClusterView> listener) {
     this.client = client;
     this.listener = listener;
     endpoints.forEach(endpoint -> nodes.put(endpoint, NodeView.unheard(endpoint, endpoint)));

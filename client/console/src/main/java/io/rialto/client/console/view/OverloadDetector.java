@@ -11,7 +11,7 @@ import java.util.TreeSet;
  * Which figures of computers have been above their healthy bound for long enough to matter. A peak
  * of a second is no news. One thread.
  */
-final class Strain {
+final class OverloadDetector {
 
   /** By computer and figure: for how many beats it has been too much. */
   private Map<String, Integer> beats = new HashMap<>();

@@ -18,7 +18,7 @@ import org.eclipse.jetty.util.Callback;
  * visitors' browsers call this port under a name of its own that leads here, but not without that
  * name.
  */
-public final class Doorkeeper extends Handler.Wrapper {
+public final class OriginGuard extends Handler.Wrapper {
 
   private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "[::1]");
 
@@ -32,7 +32,7 @@ public final class Doorkeeper extends Handler.Wrapper {
   private final ConsoleOptions options;
   private final String policy;
 
-  public Doorkeeper(ConsoleOptions options, Handler inside) {
+  public OriginGuard(ConsoleOptions options, Handler inside) {
     super(inside);
     this.options = options;
     String others =
