@@ -26,6 +26,9 @@ final class Checkout {
           "client/scripted-node",
           "client/sdk");
 
+  /** Enough to catch each mutant that names the simulation, and quick without a mutant. */
+  private static final int SIMULATION_SEEDS = 100;
+
   private final Path root;
   private final Path work;
 
@@ -90,6 +93,7 @@ final class Checkout {
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx512m",
+                "-Dsimulation.seeds=" + SIMULATION_SEEDS,
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 classPath(broken == null ? builtClasses() : List.of(broken)),
