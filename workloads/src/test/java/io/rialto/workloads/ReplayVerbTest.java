@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rialto.proto.trading.ResultCode;
+import io.rialto.workloads.cli.VirtualReplay;
 import io.rialto.workloads.cli.WorkloadVerbs;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -41,6 +42,7 @@ class ReplayVerbTest {
   private final StringWriter out = new StringWriter();
   private final StringWriter error = new StringWriter();
   private ScriptedTrading server;
+  private boolean onVirtualTime;
 
   @BeforeEach
   void start() throws IOException {
@@ -83,7 +85,8 @@ class ReplayVerbTest {
             command.getCommand().getNumber() == 3
                 ? server.of(ResultCode.QUOTE_UNAVAILABLE)
                 : server.done());
-    assertThat(replay("--json", "--patience", "4")).isEqualTo(1);
+    onVirtualTime = true;
+    assertThat(replay("--json", "--patience", "1")).isEqualTo(1);
     JsonNode json = new ObjectMapper().readTree(out.toString());
     assertThat(json.get("givenUp").asInt()).isEqualTo(1);
     assertThat(json.get("answered").asInt()).isEqualTo(2);
@@ -134,6 +137,7 @@ class ReplayVerbTest {
                 ? server.of(ResultCode.QUOTE_UNAVAILABLE)
                 : server.done());
     String text = "\n\n[1] ADD,a,1\n[2] ADD,a,x\n[9] COMMIT_BUY,a\nADD,a,y\n";
+    onVirtualTime = true;
     assertThat(replayText(text, "--json", "--patience", "1")).isEqualTo(1);
     assertThat(error.toString())
         .contains("malformed line 4 [2]: ", "malformed line 6: ", "line 5 [9] not answered: ");
@@ -180,7 +184,11 @@ class ReplayVerbTest {
 
   private int run(Path file, String... options) {
     CommandLine launcher = new CommandLine(new Launcher());
-    WorkloadVerbs.commands().forEach(launcher::addSubcommand);
+    if (onVirtualTime) {
+      launcher.addSubcommand(VirtualReplay.against(server));
+    } else {
+      WorkloadVerbs.commands().forEach(launcher::addSubcommand);
+    }
     launcher.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(error, true));
     String[] arguments = new String[options.length + 4];
     arguments[0] = "replay";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.client.sdk.VirtualClient;
 import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
@@ -39,7 +40,7 @@ class ReplayerTest {
 
   private static final Duration LONG = Duration.ofSeconds(120);
 
-  /** For commands that are meant to run into it; long enough for all others on a slow machine. */
+  /** For commands that are meant to run into it; it passes on virtual time. */
   private static final Duration SHORT = Duration.ofSeconds(4);
 
   private ScriptedTrading server;
@@ -380,10 +381,19 @@ class ReplayerTest {
   }
 
   private ReplayReport replay(String text, ReplayOptions options) throws Exception {
-    return replay(text, options, LONG);
+    return replay(text, options, RialtoClient.connect(clientOptions(LONG)));
   }
 
-  private ReplayReport replay(String text, ReplayOptions options, Duration deadline)
+  private ReplayReport replay(String text, ReplayOptions options, Duration virtualDeadline)
+      throws Exception {
+    return replay(text, options, VirtualClient.connect(clientOptions(virtualDeadline), server));
+  }
+
+  private ClientOptions clientOptions(Duration deadline) {
+    return new ClientOptions(List.of(server.endpoint()), deadline, 10_000);
+  }
+
+  private ReplayReport replay(String text, ReplayOptions options, RialtoClient client)
       throws Exception {
     ReplayListener listener =
         new ReplayListener() {
@@ -403,8 +413,7 @@ class ReplayerTest {
           }
         };
     byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
-    try (RialtoClient client =
-            RialtoClient.connect(new ClientOptions(List.of(server.endpoint()), deadline, 10_000));
+    try (client;
         WorkloadReader reader = WorkloadReader.of(new ByteArrayInputStream(bytes))) {
       return new Replayer(client, reader, options, listener).run();
     }

@@ -2,8 +2,10 @@ package io.rialto.workloads;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Server;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
+import io.rialto.client.scripted.InMemoryServer;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandBatch;
 import io.rialto.proto.trading.DumpLogChunk;
@@ -36,7 +38,7 @@ import java.util.function.Function;
  * arrives and when, and how many commands of each user were unanswered at once. A sequence sent
  * again gets the answer it had.
  */
-final class ScriptedTrading extends TradingGrpc.TradingImplBase {
+final class ScriptedTrading extends TradingGrpc.TradingImplBase implements InMemoryServer {
 
   private static final int RETRY_AFTER_MILLIS = 1_500;
 
@@ -69,7 +71,13 @@ final class ScriptedTrading extends TradingGrpc.TradingImplBase {
             .start();
   }
 
-  String endpoint() {
+  @Override
+  public List<ServerServiceDefinition> services() {
+    return List.of(bindService());
+  }
+
+  @Override
+  public String endpoint() {
     return "127.0.0.1:" + server.getPort();
   }
 

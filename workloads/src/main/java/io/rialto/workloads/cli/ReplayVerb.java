@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -102,6 +103,16 @@ final class ReplayVerb implements Callable<Integer> {
 
   @Option(names = "--json", description = "Print the report as one JSON object.")
   private boolean json;
+
+  private final Function<ClientOptions, RialtoClient> connector;
+
+  ReplayVerb() {
+    this(RialtoClient::connect);
+  }
+
+  ReplayVerb(Function<ClientOptions, RialtoClient> connector) {
+    this.connector = connector;
+  }
 
   @Override
   public Integer call() throws InterruptedException {
@@ -185,7 +196,7 @@ final class ReplayVerb implements Callable<Integer> {
     // The client's deadline is the patience: so the client itself keeps a user's order meanwhile.
     ClientOptions nodes =
         place.options(user).withDeadline(Duration.ofSeconds(Math.max(1, patienceSeconds)));
-    try (RialtoClient client = RialtoClient.connect(nodes);
+    try (RialtoClient client = connector.apply(nodes);
         ReplayView view = new ReplayView(style(total), error, total)) {
       return print(new Replayer(client, source, options, view).run());
     } catch (IOException fault) {

@@ -42,8 +42,8 @@ final class ClusterOptions {
           "--deadline must be 1 to " + DEADLINE_SECONDS_MAX + " seconds, not " + deadlineSeconds);
     }
     try {
-      return RialtoClient.connect(
-          place.options(user).withDeadline(Duration.ofSeconds(deadlineSeconds)));
+      return Connector.of(spec)
+          .connect(place.options(user).withDeadline(Duration.ofSeconds(deadlineSeconds)));
     } catch (IOException | IllegalArgumentException fault) {
       throw new NoClusterException(fault.getMessage(), fault);
     }

@@ -67,7 +67,7 @@ class DumplogVerbTest {
   void aFailedDumpLeavesTheOldFileAndNothingElse() throws IOException {
     Files.writeString(Path.of(file), "old");
     node.dumpBreaks = true;
-    CommandLineRun run = run("--deadline", "1");
+    CommandLineRun run = CommandLineRun.onVirtualTime(node, "dumplog", file, "--deadline", "1");
     assertThat(run.exitCode()).isEqualTo(3);
     assertThat(run.error()).contains("no dump");
     assertThat(Files.readString(Path.of(file))).isEqualTo("old");

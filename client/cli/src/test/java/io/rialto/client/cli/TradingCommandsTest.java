@@ -161,11 +161,14 @@ class TradingCommandsTest {
   @Test
   void whatNeverHappenedAndWhatMayHaveHappenedHaveTheirOwnExitCodes() {
     node.refusal = () -> ScriptedLog.refusal(ResultCode.OVERLOADED);
-    CommandLineRun retry = run("add", "alice", "5", "--deadline", "3");
+    CommandLineRun retry =
+        CommandLineRun.onVirtualTime(node, "add", "alice", "5", "--deadline", "3");
     assertThat(retry.exitCode()).isEqualTo(3);
     assertThat(retry.error()).contains("nothing happened", "OVERLOADED");
     node.refusal = () -> ScriptedLog.refusal(ResultCode.UNKNOWN_OUTCOME);
-    CommandLineRun unknown = run("add", "alice", "5", "--deadline", "1", "--request-id", "again");
+    CommandLineRun unknown =
+        CommandLineRun.onVirtualTime(
+            node, "add", "alice", "5", "--deadline", "1", "--request-id", "again");
     assertThat(unknown.exitCode()).isEqualTo(4);
     assertThat(unknown.error()).contains("outcome unknown", "--request-id again");
   }

@@ -8,6 +8,7 @@ import io.rialto.proto.trading.Summary;
 import io.rialto.proto.trading.WatchReply;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,16 +38,9 @@ class WatchVerbTest {
   }
 
   private CommandLineRun watch(String... whose) {
-    String[] arguments = new String[whose.length + 5];
-    System.arraycopy(whose, 0, arguments, 1, whose.length);
-    arguments[0] = "watch";
-    System.arraycopy(
-        new String[] {"--deadline", "3", "--endpoints", node.endpoint()},
-        0,
-        arguments,
-        whose.length + 1,
-        4);
-    return CommandLineRun.of(arguments);
+    Stream<String> arguments =
+        Stream.concat(Stream.of("watch", "--deadline", "3"), Stream.of(whose));
+    return CommandLineRun.onVirtualTime(node, arguments.toArray(String[]::new));
   }
 
   @Test

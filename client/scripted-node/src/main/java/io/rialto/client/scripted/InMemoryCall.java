@@ -9,9 +9,12 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.SecurityLevel;
 import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -21,7 +24,7 @@ final class InMemoryCall<Q, R> extends ClientCall<Q, R> {
 
   private final VirtualClock clock;
   private final Executor executor;
-  private final ScriptedNode node;
+  private final InMemoryServer node;
   private final BooleanSupplier paused;
   private final MethodDescriptor<Q, R> method;
   private final CallOptions options;
@@ -41,7 +44,7 @@ final class InMemoryCall<Q, R> extends ClientCall<Q, R> {
   InMemoryCall(
       VirtualClock clock,
       Executor executor,
-      ScriptedNode node,
+      InMemoryServer node,
       BooleanSupplier paused,
       MethodDescriptor<Q, R> method,
       CallOptions options) {
@@ -70,12 +73,23 @@ final class InMemoryCall<Q, R> extends ClientCall<Q, R> {
   private void connect() {
     if (node == null || node.isClosed()) {
       end(Status.UNAVAILABLE.withDescription("connection refused"));
+    } else if (handler().isEmpty()) {
+      end(Status.UNIMPLEMENTED);
     } else if (!ended && !paused.getAsBoolean()) {
       node.whenClosed(() -> end(Status.UNAVAILABLE.withDescription("connection reset")));
-      server = node.handler(method).startCall(new ServerSide(), headers);
+      server = handler().orElseThrow().startCall(new ServerSide(), headers);
       executor.execute(client::onReady);
       unsent.forEach(this::send);
     }
+  }
+
+  @SuppressWarnings("unchecked") // A method's name fixes its types.
+  private Optional<ServerCallHandler<Q, R>> handler() {
+    return node.services().stream()
+        .map(service -> service.getMethod(method.getFullMethodName()))
+        .filter(Objects::nonNull)
+        .findAny()
+        .map(found -> (ServerCallHandler<Q, R>) found.getServerCallHandler());
   }
 
   private void send(Runnable step) {

@@ -19,16 +19,16 @@ import java.util.concurrent.TimeUnit;
 public final class InMemoryNetwork {
 
   private final VirtualClock clock;
-  private final List<ScriptedNode> nodes;
-  private final Set<ScriptedNode> paused = new HashSet<>();
+  private final List<InMemoryServer> nodes;
+  private final Set<InMemoryServer> paused = new HashSet<>();
 
-  public InMemoryNetwork(VirtualClock clock, List<ScriptedNode> nodes) {
+  public InMemoryNetwork(VirtualClock clock, List<? extends InMemoryServer> nodes) {
     this.clock = clock;
     this.nodes = List.copyOf(nodes);
   }
 
   /** The node takes no more connections and no more requests, and closes nothing. */
-  public void pause(ScriptedNode node) {
+  public void pause(InMemoryServer node) {
     paused.add(node);
   }
 
@@ -51,7 +51,7 @@ public final class InMemoryNetwork {
 
     @Override
     public <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, CallOptions options) {
-      ScriptedNode node =
+      InMemoryServer node =
           nodes.stream().filter(each -> each.endpoint().equals(endpoint)).findAny().orElse(null);
       return new InMemoryCall<>(
           clock, executor, node, () -> paused.contains(node), method, options);

@@ -3,7 +3,6 @@ package io.rialto.client.scripted;
 import com.google.protobuf.ByteString;
 import io.grpc.ForwardingServerCall;
 import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -46,14 +45,13 @@ import io.rialto.proto.trading.WatchRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A real gRPC server on a real socket that does with each command what its script says. */
-public final class ScriptedNode implements AutoCloseable {
+public final class ScriptedNode implements InMemoryServer, AutoCloseable {
 
   /** What becomes of one command. */
   public sealed interface Action {
@@ -165,6 +163,7 @@ public final class ScriptedNode implements AutoCloseable {
     return new Action.Answer(reply.build());
   }
 
+  @Override
   public String endpoint() {
     return "127.0.0.1:" + port;
   }
@@ -173,22 +172,18 @@ public final class ScriptedNode implements AutoCloseable {
     return batches.stream().flatMap(batch -> batch.getCommandsList().stream()).toList();
   }
 
-  @SuppressWarnings("unchecked") // A method's name fixes its types.
-  <Q, R> ServerCallHandler<Q, R> handler(MethodDescriptor<Q, R> method) {
-    return (ServerCallHandler<Q, R>)
-        services.stream()
-            .map(service -> service.getMethod(method.getFullMethodName()))
-            .filter(Objects::nonNull)
-            .findAny()
-            .orElseThrow()
-            .getServerCallHandler();
+  @Override
+  public List<ServerServiceDefinition> services() {
+    return services;
   }
 
-  boolean isClosed() {
+  @Override
+  public boolean isClosed() {
     return server.isShutdown();
   }
 
-  void whenClosed(Runnable listener) {
+  @Override
+  public void whenClosed(Runnable listener) {
     closeListeners.add(listener);
   }
 
