@@ -131,6 +131,9 @@ final class RetryingCall<Q, R> {
     }
     underWay = false;
     if (answer.reply() == null) {
+      if (!answer.sent()) {
+        attempts--;
+      }
       failed(endpoint, answer);
       return;
     }

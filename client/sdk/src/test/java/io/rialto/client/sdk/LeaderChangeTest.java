@@ -201,6 +201,14 @@ class LeaderChangeTest {
     }
   }
 
+  @Test
+  void anAttemptThatFoundNoConnectionIsNotCountedAsSent() {
+    virtual.network.pause(nodes.get(0));
+    CommandResult result = client.request("id-1", add("alice", 1)).join();
+    assertThat(result.kind()).isEqualTo(Kind.DONE);
+    assertThat(result.attempts()).isEqualTo(1);
+  }
+
   private void connectThrough(PausableRoute route) {
     client.close();
     client =
