@@ -27,6 +27,8 @@ archives_are_current() {
   [ -z "$installed" ] || return 0
   # The flags are part of an archive.
   for file in rialto $common_flags "$programs"/*.jar "$programs"/lib/*-SNAPSHOT.jar; do
+    # Every sh in use has -nt.
+    # shellcheck disable=SC3013
     if [ "$file" -nt "$made" ]; then
       return 1
     fi

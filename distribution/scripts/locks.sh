@@ -21,6 +21,7 @@ cluster_is_running() {
   directory=
   read -r directory <"$state/current" || true
   [ -r "$directory/cluster.json" ] || return 1
+  # shellcheck disable=SC2013
   for process in $(grep -o '"processId" *: *[0-9]*' "$directory/cluster.json" | grep -o '[0-9]*$'); do
     read_start "$process"
     if [ -n "$started" ]; then

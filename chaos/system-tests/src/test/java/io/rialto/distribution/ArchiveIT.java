@@ -3,14 +3,19 @@ package io.rialto.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The archive, unpacked. */
 class ArchiveIT {
@@ -22,13 +27,7 @@ class ArchiveIT {
 
   @BeforeAll
   static void unpack() throws IOException, InterruptedException {
-    Path archive = Box.built(".tar.gz");
-    folder = archive.resolveSibling(archive.getFileName().toString().replace(".tar.gz", ""));
-    Process tar =
-        new ProcessBuilder("tar", "-xzf", archive.toString(), "-C", folder.getParent().toString())
-            .inheritIO()
-            .start();
-    assertThat(tar.waitFor()).isZero();
+    folder = Box.unpackArchive();
   }
 
   @Test
@@ -48,6 +47,49 @@ class ArchiveIT {
       assertThat(box.ok(SOMEBODY, "cd /tmp && /opt/rialto/rialto demo"))
           .contains("Nothing was lost, nothing was doubled.");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"raft-node", "quote-proxy", "console"})
+  void aServerHasNoTestToolsOnItsClassPath(String program) throws IOException {
+    Path programs = folder.resolve("programs");
+    List<String> libraries;
+    try (JarFile jar = new JarFile(programs.resolve(program + ".jar").toFile())) {
+      libraries = List.of(jar.getManifest().getMainAttributes().getValue("Class-Path").split(" "));
+    }
+
+    assertThat(libraries)
+        .allSatisfy(library -> assertThat(programs.resolve(library)).isRegularFile())
+        .anyMatch(library -> library.matches("lib/guava-.*-jre.jar"))
+        .noneMatch(
+            library ->
+                library.matches(
+                    "lib/(guava-.*-android|testcontainers|docker-java|checker-0|bench|faults|cluster|demo).*"));
+  }
+
+  @Test
+  void rocksDbHasNativeCodeForLinuxAndMacOsOnTwoArchitectures() throws IOException {
+    try (DirectoryStream<Path> jars =
+            Files.newDirectoryStream(folder.resolve("programs/lib"), "rocksdbjni-*");
+        JarFile jar = new JarFile(jars.iterator().next().toFile())) {
+      assertThat(
+              jar.stream().map(JarEntry::getName).filter(name -> name.startsWith("librocksdbjni")))
+          .containsExactlyInAnyOrder(
+              "librocksdbjni-linux64.so",
+              "librocksdbjni-linux64-musl.so",
+              "librocksdbjni-linux-aarch64.so",
+              "librocksdbjni-linux-aarch64-musl.so",
+              "librocksdbjni-osx-x86_64.jnilib",
+              "librocksdbjni-osx-arm64.jnilib");
+    }
+  }
+
+  @Test
+  void helpNeedsNoCheckout() throws IOException, InterruptedException {
+    Box.Ended help = Box.onThisMachine(List.of(folder.resolve("rialto").toString(), "--help"));
+
+    assertThat(help.exitCode()).as(help.words()).isZero();
+    assertThat(help.words()).contains("cluster recover", "quote-simulator");
   }
 
   @Test

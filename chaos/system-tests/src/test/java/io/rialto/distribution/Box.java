@@ -84,6 +84,25 @@ final class Box implements AutoCloseable {
     }
   }
 
+  /** Unpacks the built archive into a new folder, which everybody may read. */
+  static Path unpackArchive() throws IOException, InterruptedException {
+    Path folder =
+        Files.createDirectory(
+            Files.createTempDirectory(Path.of("target").toAbsolutePath(), "archive-")
+                .resolve("rialto"));
+    Ended tar =
+        onThisMachine(
+            List.of(
+                "tar",
+                "-xzf",
+                built(".tar.gz").toString(),
+                "-C",
+                folder.toString(),
+                "--strip-components=1"));
+    assertThat(tar.exitCode()).as(tar.words()).isZero();
+    return folder;
+  }
+
   /** Runs a line of shell as a user, to its end. */
   Ended run(String user, String line) throws IOException, InterruptedException {
     return docker("exec", "--user", user, id, "sh", "-c", line);

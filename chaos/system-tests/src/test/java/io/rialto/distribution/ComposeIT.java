@@ -27,12 +27,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The services of compose.yaml, on free ports. Grafana is not started: the test asks Prometheus
- * what it would ask.
+ * The services of compose.yaml, built and started from the unpacked archive, on free ports. Grafana
+ * is not started: the test asks Prometheus what it would ask.
  */
 @Tag("full")
 class ComposeIT {
-  private static final Path ROOT = Path.of("..");
   private static final String NAME = "rialto-compose-trial";
   private static final List<String> PROGRAMS =
       List.of("n1", "n2", "n3", "quote-proxy", "quote-simulator", "console");
@@ -42,15 +41,17 @@ class ComposeIT {
   /** Queries that rightly find nothing in a cluster without certificates, backups and faults. */
   private static final Pattern EMPTY = Pattern.compile("certificate|backup|faults|code!=");
 
+  private static Path root;
   private static List<String> compose;
   private static String prometheus;
 
   @BeforeAll
   static void up() throws IOException, InterruptedException {
+    root = Box.unpackArchive();
     Box.assumeImage(named("Dockerfile", "FROM (\\S+)"));
     Box.assumeImage(named("compose.yaml", "image: (prom/\\S+)"));
     compose = installedCompose();
-    ok(Box.docker("build", "--tag", NAME, ROOT.toString()));
+    ok(Box.docker("build", "--tag", NAME, root.toString()));
     compose("down --volumes --timeout 0");
     compose("up -d prometheus " + String.join(" ", PROGRAMS));
     prometheus = published("prometheus 9090");
@@ -83,7 +84,7 @@ class ComposeIT {
   @Test
   void theDashboardShowsWhatIsTradedFromOutside() throws IOException {
     List<String> panels =
-        JSON.readTree(ROOT.resolve("monitoring/dashboard.json").toFile()).findValuesAsText("expr");
+        JSON.readTree(root.resolve("monitoring/dashboard.json").toFile()).findValuesAsText("expr");
     assertThat(panels).isNotEmpty();
 
     try (RialtoClient client =
@@ -112,7 +113,7 @@ class ComposeIT {
 
   private static String named(String file, String pattern) throws IOException {
     return Pattern.compile(pattern)
-        .matcher(Files.readString(ROOT.resolve(file)))
+        .matcher(Files.readString(root.resolve(file)))
         .results()
         .findFirst()
         .orElseThrow()
@@ -136,7 +137,7 @@ class ComposeIT {
             List.of("env", "RIALTO_IMAGE=" + NAME, "CONSOLE_PORT=0", "PROMETHEUS_PORT=0"));
     command.addAll(compose);
     command.addAll(
-        List.of("--project-name", NAME, "--file", ROOT.resolve("compose.yaml").toString()));
+        List.of("--project-name", NAME, "--file", root.resolve("compose.yaml").toString()));
     command.addAll(List.of(words.split(" ")));
     return ok(Box.onThisMachine(command));
   }
