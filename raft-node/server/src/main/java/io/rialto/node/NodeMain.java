@@ -26,6 +26,7 @@ import io.rialto.node.ops.Identity;
 import io.rialto.node.ops.Identity.ForeignDirectoryException;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.NodeClock;
 import io.rialto.node.ops.NodeOptions;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.plugged.MachineOption;
@@ -44,7 +45,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -404,7 +404,7 @@ public final class NodeMain implements Callable<Integer> {
         membership.endpoints(),
         quoteProxies,
         keys,
-        InstantSource.system(),
+        NodeClock.SYSTEM,
         identity.life(),
         transport,
         options.recoveryPassword());

@@ -30,6 +30,7 @@ import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.NodeClock;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.plugged.PluggedReply;
 import io.rialto.node.quotes.QuoteKeys;
@@ -49,7 +50,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -234,7 +234,7 @@ class ReleasedDataTest {
             membership.endpoints(),
             List.of(),
             QuoteKeys.none(),
-            InstantSource.system(),
+            NodeClock.SYSTEM,
             life);
     try (Ingress ingress = new Ingress(node, options, node::stepDown, failStop, List.of())) {
       ManagedChannel channel =

@@ -41,6 +41,7 @@ import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.RefusedException;
 import io.rialto.node.sequencer.Responder;
 import io.rialto.node.sequencer.Sequencer;
+import io.rialto.node.sequencer.SequencerThread;
 import io.rialto.node.sequencer.Stamps;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -103,7 +104,16 @@ public final class Ingress implements AutoCloseable {
     clocks = new ClockWatch(leaders, connections, options.clock());
     Stamps stamps = new Stamps(options.clock(), clocks::verdict, stepDown);
     Lives lives = new Lives(new SecureRandom(), options.recoveredFor());
-    sequencer = new Sequencer(machine, desk, responder, leaders, failStop, stamps, lives);
+    sequencer =
+        new Sequencer(
+            machine,
+            desk,
+            responder::deliver,
+            leaders,
+            stamps,
+            lives,
+            options.clock(),
+            new SequencerThread(failStop));
     machine.onApplied(new HashReporter(sequencer, leaders, connections)::applied);
     machine.onLeaderLost(new LossTeller(leaders, connections)::tell);
     MachineAdapter adapter = MachineAdapter.of(machine);

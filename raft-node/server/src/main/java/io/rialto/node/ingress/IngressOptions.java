@@ -1,9 +1,9 @@
 package io.rialto.node.ingress;
 
+import io.rialto.node.ops.NodeClock;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.quotes.QuoteKeys;
 import java.net.InetSocketAddress;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.Optional;
  *     leader hints; looked at anew with each use
  * @param quoteProxies host:port of the quote proxies, the preferred one first
  * @param quoteKeys the keys that quotes are checked with
- * @param clock the node's wall clock
+ * @param clock the node's clocks
  * @param recoveredFor the life of the cluster for which this node's data was recovered; 0 if it
  *     never was
  * @param transport how this node speaks with others
@@ -29,7 +29,7 @@ public record IngressOptions(
     Map<String, String> endpoints,
     List<String> quoteProxies,
     QuoteKeys quoteKeys,
-    InstantSource clock,
+    NodeClock clock,
     long recoveredFor,
     Transport transport,
     Optional<String> recoveryPassword) {
@@ -41,7 +41,7 @@ public record IngressOptions(
       Map<String, String> endpoints,
       List<String> quoteProxies,
       QuoteKeys quoteKeys,
-      InstantSource clock,
+      NodeClock clock,
       long recoveredFor) {
     this(
         nodeId,

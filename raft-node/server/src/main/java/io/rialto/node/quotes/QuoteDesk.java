@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * <p>All its state belongs to one thread, which never blocks. Callers may be on any thread and are
  * never blocked; futures complete on the desk's thread.
  */
-public final class QuoteDesk implements AutoCloseable {
+public final class QuoteDesk implements QuoteSource, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(QuoteDesk.class);
 
   private final List<ProxyLink> proxies;
@@ -107,6 +107,7 @@ public final class QuoteDesk implements AutoCloseable {
    * Asks for a quote. A request for the symbol that is already under way is joined. The future
    * fails with {@link QuoteUnavailableException} if there is no quote by the deadline.
    */
+  @Override
   public CompletableFuture<SignedQuote> fetch(QuoteAsk ask) {
     CompletableFuture<SignedQuote> quote = new CompletableFuture<>();
     try {
@@ -119,6 +120,7 @@ public final class QuoteDesk implements AutoCloseable {
   }
 
   /** A command waits for this symbol now: a refresh of it that waits for its turn goes first. */
+  @Override
   public void hurry(String symbol) {
     onDeskThread(
         () -> {

@@ -6,18 +6,19 @@ import io.rialto.node.ops.Limits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * What is owed to callers: every operation that was accepted is answered once, and "nothing
  * happened" is said only when no other attempt of the same command can still apply.
  */
 final class Answers {
-  private final Responder responder;
+  private final Consumer<List<Runnable>> responder;
   private final Attempts attempts = new Attempts();
   private final AtomicInteger owed = new AtomicInteger();
   private final AnswerFigures figures = new AnswerFigures();
 
-  Answers(Responder responder) {
+  Answers(Consumer<List<Runnable>> responder) {
     this.responder = responder;
   }
 
@@ -99,7 +100,7 @@ final class Answers {
     owed.addAndGet(-answers.size());
     if (!answers.isEmpty()) {
       answers.add(() -> figures.answered(operations));
-      responder.deliver(answers);
+      responder.accept(answers);
     }
   }
 }

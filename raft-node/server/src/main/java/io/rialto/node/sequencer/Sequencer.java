@@ -4,11 +4,10 @@ import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
-import io.rialto.node.ops.ExitCode;
-import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.NodeClock;
 import io.rialto.node.quotes.QuoteAsk;
-import io.rialto.node.quotes.QuoteDesk;
+import io.rialto.node.quotes.QuoteSource;
 import io.rialto.node.raft.Leadership;
 import io.rialto.node.raft.NotReplicatedException;
 import io.rialto.node.raft.ReplicatedMachine;
@@ -22,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,21 +35,21 @@ import org.slf4j.LoggerFactory;
  * another ({@link EntryAssembly#mayFill}), so batches grow with the load. What waits belongs to the
  * term: when leadership is lost it is sent back, never submitted later.
  *
- * <p>Everything private here runs on the sequencer's thread, which waits for its mailbox, for the
- * log to take an entry, and for the store where it looks at an account.
+ * <p>Everything private here runs on the {@link EventLoop}, which blocks only for the log to take
+ * an entry, and for the store where it looks at an account. The class has no thread, clock or
+ * connection of its own, so the simulation runs it unchanged.
  */
 public final class Sequencer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Sequencer.class);
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(Limits.TICK_MILLIS);
 
   private final ReplicatedMachine machine;
-  private final QuoteDesk desk;
+  private final QuoteSource quotes;
   private final Answers answers;
   private final Leaders leaders;
-  private final FailStop failStop;
   private final Stamps stamps;
-  private final Thread thread = new Thread(this::run, "rialto-sequencer");
-  private final Mailbox mailbox = new Mailbox();
+  private final NodeClock clock;
+  private final EventLoop loop;
   private final EntryAssembly assembly;
   private final Pace pace = new Pace();
   private final Lives lives;
@@ -73,20 +73,25 @@ public final class Sequencer implements AutoCloseable {
   private boolean stopping;
   private long stopDeadlineNanos;
 
+  /**
+   * @param responder runs answers in their order, outside the loop
+   */
   public Sequencer(
       ReplicatedMachine machine,
-      QuoteDesk desk,
-      Responder responder,
+      QuoteSource quotes,
+      Consumer<List<Runnable>> responder,
       Leaders leaders,
-      FailStop failStop,
       Stamps stamps,
-      Lives lives) {
+      Lives lives,
+      NodeClock clock,
+      EventLoop loop) {
     this.machine = machine;
-    this.desk = desk;
+    this.quotes = quotes;
     this.answers = new Answers(responder);
     this.leaders = leaders;
-    this.failStop = failStop;
     this.stamps = stamps;
+    this.clock = clock;
+    this.loop = loop;
     this.lives = lives;
     this.assembly = new EntryAssembly(machine, new AroundAssembly());
   }
@@ -98,10 +103,10 @@ public final class Sequencer implements AutoCloseable {
           answers.termApplied(result.term());
           moreIsDue = result.moreIsDue();
         });
-    machine.onLeadershipChange(ignored -> mailbox.post(this::lookAtLeadership));
-    mailbox.post(this::lookAtLeadership);
-    thread.setDaemon(true);
-    thread.start();
+    machine.onLeadershipChange(ignored -> loop.execute(this::lookAtLeadership));
+    loop.execute(this::lookAtLeadership);
+    lastSubmitNanos = clock.nanos();
+    loop.start(this::turn);
   }
 
   /** Takes operations in their order; each is answered through its ReplyTo. Any thread. */
@@ -119,9 +124,9 @@ public final class Sequencer implements AutoCloseable {
     if (!answers.owe(operations, sure)) {
       Refusal refusal =
           Refusal.overloaded(Limits.COMMANDS_UNANSWERED_MAX + " commands wait on this node");
-      mailbox.post(() -> answers.sendBack(operations, refusal, refusal));
+      loop.execute(() -> answers.sendBack(operations, refusal, refusal));
     } else {
-      mailbox.post(() -> enqueue(operations));
+      loop.execute(() -> enqueue(operations));
     }
   }
 
@@ -131,7 +136,7 @@ public final class Sequencer implements AutoCloseable {
    */
   public CompletableFuture<Void> barrier() {
     CompletableFuture<Void> barrier = new CompletableFuture<>();
-    mailbox.post(
+    loop.execute(
         () -> {
           if (takesCommands()) {
             barriers.add(barrier);
@@ -150,7 +155,7 @@ public final class Sequencer implements AutoCloseable {
    */
   public CompletableFuture<Long> upgradeRows() {
     CompletableFuture<Long> upgraded = new CompletableFuture<>();
-    mailbox.post(
+    loop.execute(
         () -> {
           if (takesCommands()) {
             lives.upgrade(upgraded);
@@ -166,7 +171,7 @@ public final class Sequencer implements AutoCloseable {
    * Any thread.
    */
   public void report(HashReport report) {
-    mailbox.post(
+    loop.execute(
         () -> {
           if (leading && hashReports.size() < Limits.ENTRY_HASH_REPORTS_MAX) {
             hashReports.add(report);
@@ -194,8 +199,8 @@ public final class Sequencer implements AutoCloseable {
 
   /** Another node has told the time and how far it is. Any thread. */
   public void clockRead(String node, ClockReading reading) {
-    pace.read(node, reading.getAppliedLogIndex(), System.nanoTime());
-    mailbox.post(this::submitEntries);
+    pace.read(node, reading.getAppliedLogIndex(), clock.nanos());
+    loop.execute(this::submitEntries);
   }
 
   /** Whether much has been applied since this was asked last; to be asked by one thread. */
@@ -208,7 +213,7 @@ public final class Sequencer implements AutoCloseable {
 
   /** Wants fresh quotes for armed symbols whose quote has run out. Any thread. */
   public void refresh(List<ArmedSymbol> armed) {
-    mailbox.post(
+    loop.execute(
         () -> {
           if (takesCommands()) {
             assembly.refresh(armed, assembly.logTimeAt(stamps.millis()));
@@ -219,36 +224,25 @@ public final class Sequencer implements AutoCloseable {
   /** Sends back what waits, and gives what is in flight a while to settle. */
   @Override
   public void close() {
-    mailbox.post(
+    loop.execute(
         () -> {
           stopping = true;
-          stopDeadlineNanos =
-              System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Limits.STOP_MILLIS_MAX);
+          stopDeadlineNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(Limits.STOP_MILLIS_MAX);
           sendBackAllWaiting();
         });
-    try {
-      thread.join(2L * Limits.STOP_MILLIS_MAX);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    loop.join(2L * Limits.STOP_MILLIS_MAX);
   }
 
-  private void run() {
-    try {
-      lastSubmitNanos = System.nanoTime();
-      while (!stopped()) {
-        mailbox.runSome(waitMillis());
-        submitEntries();
-      }
-      List.copyOf(inFlight.values())
-          .forEach(
-              entry ->
-                  settled(entry, null, new NotReplicatedException("the node stopped", true, null)));
-      leading = false;
-      mailbox.ownerGone();
-    } catch (InterruptedException | RuntimeException | Error e) {
-      failStop.halt(ExitCode.UNEXPECTED, "the sequencer failed", e);
+  private long turn() {
+    submitEntries();
+    if (!stopped()) {
+      return waitMillis();
     }
+    for (EntryInFlight entry : List.copyOf(inFlight.values())) {
+      settled(entry, null, new NotReplicatedException("the node stopped", true, null));
+    }
+    leading = false;
+    return EventLoop.STOP;
   }
 
   /** Until the next entry may be due, at most. */
@@ -262,12 +256,12 @@ public final class Sequencer implements AutoCloseable {
     if (!leading || stopping) {
       return 0;
     }
-    long now = System.nanoTime();
+    long now = clock.nanos();
     return Math.max(0, pace.holdNanos(now) - (now - lastSubmitNanos));
   }
 
   private boolean stopped() {
-    return stopping && (inFlight.isEmpty() || System.nanoTime() - stopDeadlineNanos > 0);
+    return stopping && (inFlight.isEmpty() || clock.nanos() - stopDeadlineNanos > 0);
   }
 
   private void enqueue(List<Waiting> operations) {
@@ -355,7 +349,7 @@ public final class Sequencer implements AutoCloseable {
   }
 
   private boolean tickDue() {
-    return inFlight.isEmpty() && (moreIsDue || System.nanoTime() - lastSubmitNanos >= TICK_NANOS);
+    return inFlight.isEmpty() && (moreIsDue || clock.nanos() - lastSubmitNanos >= TICK_NANOS);
   }
 
   private EntryBuilder assemble() {
@@ -371,10 +365,10 @@ public final class Sequencer implements AutoCloseable {
   private void submit(EntryBuilder built) {
     EntryInFlight entry = EntryInFlight.of(++entriesSubmitted, term, built, takeBarriers());
     inFlight.put(entry.number(), entry);
-    lastSubmitNanos = System.nanoTime();
+    lastSubmitNanos = clock.nanos();
     machine
         .submit(built.build())
-        .whenComplete((result, failure) -> mailbox.post(() -> settled(entry, result, failure)));
+        .whenComplete((result, failure) -> loop.execute(() -> settled(entry, result, failure)));
   }
 
   private void settled(EntryInFlight entry, EntryResult result, Throwable failure) {
@@ -434,22 +428,22 @@ public final class Sequencer implements AutoCloseable {
   private final class AroundAssembly implements EntryAssembly.Surroundings {
     @Override
     public long nanos() {
-      return System.nanoTime();
+      return clock.nanos();
     }
 
     @Override
     public void post(Runnable task) {
-      mailbox.post(task);
+      loop.execute(task);
     }
 
     @Override
     public CompletableFuture<SignedQuote> fetch(QuoteAsk ask) {
-      return desk.fetch(ask);
+      return quotes.fetch(ask);
     }
 
     @Override
     public void hurry(String symbol) {
-      desk.hurry(symbol);
+      quotes.hurry(symbol);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.rialto.node.sequencer;
 
 import io.rialto.node.ops.Limits;
-import java.time.InstantSource;
+import io.rialto.node.ops.NodeClock;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import org.slf4j.Logger;
@@ -15,23 +15,23 @@ import org.slf4j.LoggerFactory;
 public final class Stamps {
   private static final Logger LOG = LoggerFactory.getLogger(Stamps.class);
 
-  private final InstantSource wallClock;
+  private final NodeClock clock;
   private final LongFunction<ClockVerdict> clocks;
   private final Runnable stepDown;
 
-  private LeaderClock clock;
+  private long electedMillis;
+  private long electedNanos;
   private boolean doubted;
   private long doubtedSinceNanos;
   private long steppedDownNanos;
   private Refusal refusal;
 
   /**
-   * @param wallClock this node's
    * @param clocks what the other nodes' clocks say of a time, in ms since 1970; quick
    * @param stepDown gives leadership up; returns at once
    */
-  public Stamps(InstantSource wallClock, LongFunction<ClockVerdict> clocks, Runnable stepDown) {
-    this.wallClock = wallClock;
+  public Stamps(NodeClock clock, LongFunction<ClockVerdict> clocks, Runnable stepDown) {
+    this.clock = clock;
     this.clocks = clocks;
     this.stepDown = stepDown;
     elected();
@@ -39,14 +39,19 @@ public final class Stamps {
 
   /** A term of this node begins. */
   void elected() {
-    clock = new LeaderClock(wallClock.millis());
+    electedMillis = clock.millis();
+    electedNanos = clock.nanos();
     doubted = false;
     refusal = null;
-    steppedDownNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(Limits.STEP_DOWN_MILLIS);
+    steppedDownNanos = electedNanos - TimeUnit.MILLISECONDS.toNanos(Limits.STEP_DOWN_MILLIS);
   }
 
+  /**
+   * The wall clock at the election plus monotonic time since, so that a wall clock that is set
+   * during a term moves nothing.
+   */
   long millis() {
-    return clock.millis();
+    return electedMillis + TimeUnit.NANOSECONDS.toMillis(clock.nanos() - electedNanos);
   }
 
   /** Why nothing is taken now; null while commands may wait for their stamp. */
@@ -56,13 +61,13 @@ public final class Stamps {
 
   /** Whether an entry may be stamped now. */
   boolean allowed() {
-    ClockVerdict verdict = clocks.apply(clock.millis());
+    ClockVerdict verdict = clocks.apply(millis());
     if (verdict == ClockVerdict.WITHIN) {
       doubted = false;
       refusal = null;
       return true;
     }
-    long nowNanos = System.nanoTime();
+    long nowNanos = clock.nanos();
     if (!doubted) {
       doubted = true;
       doubtedSinceNanos = nowNanos;

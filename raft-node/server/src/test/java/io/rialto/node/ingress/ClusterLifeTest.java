@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rialto.node.machine.chassis.ClusterLife;
+import io.rialto.node.ops.NodeClock;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.EndSessionRequest;
@@ -14,7 +15,6 @@ import io.rialto.proto.trading.OpenSessionRequest;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummaryReply;
 import io.rialto.proto.trading.SummaryRequest;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -81,7 +81,7 @@ class ClusterLifeTest {
     List<LogEntry> log = node.machine.log();
     node.close();
 
-    node = new TestNode("n1", new ConcurrentHashMap<>(), InstantSource.system(), log, 4711);
+    node = new TestNode("n1", new ConcurrentHashMap<>(), NodeClock.SYSTEM, log, 4711);
 
     assertThat(open().getClusterLife()).isEqualTo(4711);
     TestStream stream = new TestStream(node.channel, before);
@@ -126,7 +126,7 @@ class ClusterLifeTest {
             .setServer("n1")
             .setStampMillis(System.currentTimeMillis())
             .build();
-    return new TestNode("n1", endpoints, InstantSource.system(), List.of(tick));
+    return new TestNode("n1", endpoints, NodeClock.SYSTEM, List.of(tick));
   }
 
   private OpenSessionReply open() {

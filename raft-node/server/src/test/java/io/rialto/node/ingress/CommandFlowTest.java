@@ -19,6 +19,7 @@ import io.rialto.proto.trading.ResolveRequest;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SessionCommand;
 import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -30,11 +31,12 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("P8")
 @Execution(ExecutionMode.CONCURRENT)
 class CommandFlowTest {
+  private final TestClock clock = new TestClock();
   private TestNode node;
 
   @BeforeEach
   void start() {
-    node = new TestNode();
+    node = new TestNode("n1", new ConcurrentHashMap<>(), clock);
   }
 
   @AfterEach
@@ -278,9 +280,13 @@ class CommandFlowTest {
     await()
         .atMost(PATIENCE)
         .until(
-            () ->
-                node.machine.log().stream().filter(entry -> entry.getOperationsCount() == 0).count()
-                    >= 2);
+            () -> {
+              clock.skip(Limits.TICK_MILLIS);
+              return node.machine.log().stream()
+                      .filter(entry -> entry.getOperationsCount() == 0)
+                      .count()
+                  >= 2;
+            });
     List<LogEntry> log = node.machine.log();
     assertThat(log.get(1).getStampMillis()).isGreaterThan(log.get(0).getStampMillis());
     assertThat(log.get(0).getServer()).isEqualTo("n1");

@@ -15,6 +15,7 @@ import io.grpc.reflection.v1.ServiceResponse;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.grpc.stub.StreamObserver;
+import io.rialto.node.ops.NodeClock;
 import io.rialto.node.quotes.QuoteKeys;
 import io.rialto.node.sequencer.AnswerCounts;
 import io.rialto.node.sequencer.ResultCategory;
@@ -27,7 +28,6 @@ import io.rialto.proto.trading.SessionCommand;
 import io.rialto.proto.trading.TradingGrpc;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -136,7 +136,7 @@ class ServingTest {
             Map.of(),
             List.of(),
             QuoteKeys.none(),
-            InstantSource.system(),
+            NodeClock.SYSTEM,
             0);
     try (Ingress second =
         new Ingress(node.machine, options, () -> {}, (code, reason, cause) -> {}, List.of())) {

@@ -3,6 +3,7 @@ package io.rialto.node.ingress;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.ops.NodeClock;
 import io.rialto.node.quotes.QuoteKeys;
 import io.rialto.node.quotes.ScriptedQuoteProxy;
 import io.rialto.node.raft.LocalMachine;
@@ -19,7 +20,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -49,10 +49,10 @@ public final class TestNode implements AutoCloseable {
    * @param endpoints of all nodes; this one's is added
    */
   public TestNode(String nodeId, Map<String, String> endpoints) {
-    this(nodeId, endpoints, InstantSource.system());
+    this(nodeId, endpoints, NodeClock.SYSTEM);
   }
 
-  public TestNode(String nodeId, Map<String, String> endpoints, InstantSource clock) {
+  public TestNode(String nodeId, Map<String, String> endpoints, NodeClock clock) {
     this(nodeId, endpoints, clock, List.of());
   }
 
@@ -62,7 +62,7 @@ public final class TestNode implements AutoCloseable {
   public TestNode(
       String nodeId,
       Map<String, String> endpoints,
-      InstantSource clock,
+      NodeClock clock,
       Collection<LogEntry> restored) {
     this(nodeId, endpoints, clock, restored, 0);
   }
@@ -73,7 +73,7 @@ public final class TestNode implements AutoCloseable {
   public TestNode(
       String nodeId,
       Map<String, String> endpoints,
-      InstantSource clock,
+      NodeClock clock,
       Collection<LogEntry> restored,
       long recoveredFor) {
     this(new LocalMachine(nodeId), nodeId, endpoints, clock, restored, recoveredFor);
@@ -85,7 +85,7 @@ public final class TestNode implements AutoCloseable {
         new LocalMachine("n1", blueprint),
         "n1",
         new ConcurrentHashMap<>(),
-        InstantSource.system(),
+        NodeClock.SYSTEM,
         restored,
         0);
   }
@@ -94,7 +94,7 @@ public final class TestNode implements AutoCloseable {
       LocalMachine machine,
       String nodeId,
       Map<String, String> endpoints,
-      InstantSource clock,
+      NodeClock clock,
       Collection<LogEntry> restored,
       long recoveredFor) {
     this.machine = machine;

@@ -9,6 +9,7 @@ import io.rialto.node.ingress.TestNode;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
 import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.NodeClock;
 import io.rialto.node.quotes.QuoteAsk;
 import io.rialto.node.quotes.QuoteUnavailableException;
 import io.rialto.node.raft.LocalMachine;
@@ -18,7 +19,6 @@ import io.rialto.proto.quotes.SignedQuote;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.ResultCode;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -53,7 +53,7 @@ class EntryAssemblyTest {
       written = former.machine.log();
     }
     try (TestNode restarted =
-        new TestNode("n1", new ConcurrentHashMap<>(), InstantSource.system(), written)) {
+        new TestNode("n1", new ConcurrentHashMap<>(), NodeClock.SYSTEM, written)) {
       assertThat(restarted.execute(quote("alice", "ABC")).getCode()).isEqualTo(ResultCode.OK);
       assertThat(restarted.proxy.requestsFor("ABC")).as("it is known and valid").isZero();
       assertThat(restarted.execute(quote("alice", "XYZ")).getCode()).isEqualTo(ResultCode.OK);

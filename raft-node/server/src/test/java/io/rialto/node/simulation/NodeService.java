@@ -44,14 +44,14 @@ final class NodeService {
   boolean serve(Metadata headers, Message request, Consumer<Message> answer) {
     if (request instanceof CommandBatch batch) {
       for (SessionCommand command : batch.getCommandsList()) {
-        node.sequencer().command(command, reply -> answer.accept(replied(command, reply)));
+        node.ingress().command(command, reply -> answer.accept(replied(command, reply)));
       }
     } else if (request instanceof OpenSessionRequest) {
-      node.sequencer().openSession(reply -> answer.accept(opened(reply)));
+      node.ingress().openSession(reply -> answer.accept(opened(reply)));
     } else if (request instanceof ExecuteRequest execute) {
-      node.sequencer().request(execute, answer::accept);
+      node.ingress().request(execute, answer::accept);
     } else if (request instanceof ResolveRequest resolve) {
-      node.sequencer()
+      node.ingress()
           .resolve(
               resolve, reply -> answer.accept(ResolveReply.newBuilder().setReply(reply).build()));
     } else if (request instanceof SummaryRequest read) {
@@ -92,7 +92,7 @@ final class NodeService {
       answer.accept(sessionRead(request.getMinLogIndex()));
       return;
     }
-    node.sequencer()
+    node.ingress()
         .strictRead(
             request.getUser(),
             reply -> {

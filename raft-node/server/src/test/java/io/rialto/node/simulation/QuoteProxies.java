@@ -3,11 +3,13 @@ package io.rialto.node.simulation;
 import com.google.protobuf.ByteString;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.quotes.QuoteAsk;
+import io.rialto.node.quotes.QuoteSource;
+import io.rialto.node.quotes.QuoteUnavailableException;
 import io.rialto.proto.quotes.SignedQuote;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Two quote proxies, each with a cache and a clock of its own, in front of a price source that is
@@ -39,21 +41,42 @@ final class QuoteProxies {
             new Proxy("proxy2", chance.between(-300, 300)));
   }
 
-  /** Gives a quote, or null at the desk's deadline. */
-  void fetch(NodeProcess asker, QuoteAsk ask, Consumer<SignedQuote> settled) {
+  /** The proxies as one node's process reaches them. */
+  QuoteSource of(NodeProcess asker) {
+    return new QuoteSource() {
+      @Override
+      public CompletableFuture<SignedQuote> fetch(QuoteAsk ask) {
+        CompletableFuture<SignedQuote> fetched = new CompletableFuture<>();
+        answer(asker, ask, fetched);
+        return fetched;
+      }
+
+      @Override
+      public void hurry(String symbol) {
+        // No request waits for its turn here.
+      }
+    };
+  }
+
+  private void answer(NodeProcess asker, QuoteAsk ask, CompletableFuture<SignedQuote> settled) {
     Chance chance = world.chance();
     boolean lost = world.weather().quotesDown();
     if (!lost && !world.weather().faultsOver()) {
       lost = chance.percent(4);
     }
     if (lost) {
-      asker.after(Limits.QUOTE_DEADLINE_MILLIS * VirtualTime.MILLIS, () -> settled.accept(null));
+      Exception late =
+          new QuoteUnavailableException(
+              "none by the deadline", QuoteUnavailableException.Reason.NOT_IN_TIME);
+      asker.after(
+          Limits.QUOTE_DEADLINE_MILLIS * VirtualTime.MILLIS,
+          () -> settled.completeExceptionally(late));
       return;
     }
     Proxy proxy = chance.of(proxies);
     SignedQuote cached = proxy.cache.get(ask.symbol());
     if (cached != null && isOfUse(cached, proxy, ask)) {
-      asker.after(chance.between(1_000, 8_000), () -> settled.accept(cached));
+      asker.after(chance.between(1_000, 8_000), () -> settled.complete(cached));
       return;
     }
     long delayMillis = 9 + (chance.percent(66) ? 0 : chance.between(1, 4) * 1_000);
@@ -63,7 +86,7 @@ final class QuoteProxies {
             delayMillis * VirtualTime.MILLIS,
             () -> {
               SignedQuote quote = hit(proxy, ask);
-              asker.after(chance.between(1_000, 8_000), () -> settled.accept(quote));
+              asker.after(chance.between(1_000, 8_000), () -> settled.complete(quote));
             });
   }
 

@@ -48,6 +48,7 @@ final class SimulateMain implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    SequencerLog.mute();
     SeedRuns runs = new SeedRuns(Path.of(System.getProperty("java.io.tmpdir")), planted);
     try {
       if (seed != null) {

@@ -7,7 +7,7 @@ import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.ops.Limits;
-import io.rialto.node.quotes.QuoteAsk;
+import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.LeaderLoss;
 import io.rialto.node.raft.Leadership;
 import io.rialto.node.raft.LoggedEntries;
@@ -15,9 +15,13 @@ import io.rialto.node.raft.NotReplicatedException;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.ClockVerdict;
-import io.rialto.node.sequencer.SimulatedSequencer;
+import io.rialto.node.sequencer.Leaders;
+import io.rialto.node.sequencer.Lives;
+import io.rialto.node.sequencer.PeerClocks;
+import io.rialto.node.sequencer.Sequencer;
+import io.rialto.node.sequencer.Stamps;
+import io.rialto.proto.cluster.ClockReading;
 import io.rialto.proto.log.LogEntry;
-import io.rialto.proto.quotes.SignedQuote;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,11 +32,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * One node: a member of the Raft group, the machine and its state, and the sequencer. What the
+ * One node: a member of the Raft group, the machine and its state, and the real sequencer. What the
  * engine's state machine does with entries, snapshots and restarts is stated here once more.
  */
-final class SimulatedNode
-    implements ReplicatedMachine, RaftMember.Host, SimulatedSequencer.Surroundings {
+final class SimulatedNode implements ReplicatedMachine, RaftMember.Host, NodeClock {
   final RaftMember member;
   final NodeProcess process;
   private final World world;
@@ -45,12 +48,12 @@ final class SimulatedNode
   private final Map<Logged, CompletableFuture<EntryResult>> unanswered = new LinkedHashMap<>();
   private final List<Consumer<EntryResult>> appliedListeners = new ArrayList<>();
   private final List<Consumer<Leadership>> leadershipListeners = new ArrayList<>();
-  private SimulatedSequencer sequencer;
-  private ClockReadings clocks;
+  private Sequencer sequencer;
+  private SimulatedIngress ingress;
+  private PeerClocks clocks;
   private long appliedIndex;
   private boolean ready;
   private boolean applying;
-  private boolean awake;
   private long clockErrorMillis;
   private boolean cutOffFromClients;
   private long connectionAge;
@@ -82,8 +85,8 @@ final class SimulatedNode
     return state;
   }
 
-  SimulatedSequencer sequencer() {
-    return sequencer;
+  SimulatedIngress ingress() {
+    return ingress;
   }
 
   boolean isCutOffFromClients() {
@@ -116,7 +119,6 @@ final class SimulatedNode
     unanswered.clear();
     ready = false;
     applying = false;
-    awake = false;
     ReplicaState.Snapshot newest = newestSnapshot();
     long held = state.machine().applied().index();
     if (newest == null && held > 0) {
@@ -128,29 +130,40 @@ final class SimulatedNode
       member.log.startAfter(appliedIndex, newest.term());
     }
     member.commitIndex = Math.max(member.commitIndex, appliedIndex);
-    clocks = new ClockReadings(this);
-    boolean skipsBarrier = world.planted() == PlantedFault.BARRIER_SKIPPED;
-    boolean submitsLater = world.planted() == PlantedFault.PARKED_SUBMITTED_LATER;
-    sequencer =
-        new SimulatedSequencer(
-            this,
-            id(),
-            endpoints,
-            this,
-            new SplittableRandom(world.chance().between(0, Long.MAX_VALUE - 1)),
-            world.upgradeIndex(),
-            new SimulatedSequencer.Faults(skipsBarrier, submitsLater));
+    startSequencer();
     group.start(member);
-    tick();
     refreshPrices();
     takeSnapshots();
     readClocks();
   }
 
+  private void startSequencer() {
+    Leaders leaders = new Leaders(this, id(), endpoints);
+    SimulatedLoop loop = new SimulatedLoop(world, process);
+    clocks = new PeerClocks(leaders, this);
+    sequencer =
+        new Sequencer(
+            this,
+            quotes.of(process),
+            answers -> answers.forEach(Runnable::run),
+            leaders,
+            new Stamps(this, clocks::verdict, this::stepDown),
+            new Lives(new SplittableRandom(world.chance().between(0, Long.MAX_VALUE - 1)), 0),
+            this,
+            loop);
+    sequencer.start();
+    ingress = new SimulatedIngress(world, this, sequencer, loop);
+  }
+
   private void readClocks() {
-    clocks.read(nodes);
-    sequencer.turn();
-    boolean known = clocks.verdict(wallMillis(), nodes.size()) != ClockVerdict.UNKNOWN;
+    for (SimulatedNode other : nodes) {
+      if (other != this && member.hears(other.member)) {
+        clocks.read(other.id(), other.millis(), nanos());
+        sequencer.clockRead(
+            other.id(), ClockReading.newBuilder().setAppliedLogIndex(other.appliedIndex).build());
+      }
+    }
+    boolean known = clocks.verdict(millis()) != ClockVerdict.UNKNOWN;
     long pause = known ? Limits.CLOCK_READ_MILLIS : Limits.CLOCK_READ_AGAIN_MILLIS;
     process.after(pause * VirtualTime.MILLIS, this::readClocks);
   }
@@ -210,20 +223,13 @@ final class SimulatedNode
     world.event(id(), "snapshot " + appliedIndex + ", log from " + member.log.firstIndex());
   }
 
-  private void tick() {
-    process.after(
-        250 * VirtualTime.MILLIS,
-        () -> {
-          sequencer.turn();
-          tick();
-        });
-  }
-
   private void refreshPrices() {
     process.after(
         500 * VirtualTime.MILLIS,
         () -> {
-          sequencer.refresh(Trading.armedSymbols(state.machine()));
+          if (sequencer.leading()) {
+            sequencer.refresh(Trading.armedSymbols(state.machine()));
+          }
           refreshPrices();
         });
   }
@@ -255,10 +261,7 @@ final class SimulatedNode
     appliedIndex = logged.index();
     if (logged.entry() == null) {
       world.examiner().applied(id(), logged, null, null);
-      if (member.leading && logged.term() == member.term) {
-        ready = true;
-        tellLeadership();
-      }
+      becomeReady(logged);
       return;
     }
     if (logged.index() <= state.machine().applied().index()) {
@@ -275,6 +278,27 @@ final class SimulatedNode
     appliedListeners.forEach(listener -> listener.accept(result));
     if (own != null) {
       own.complete(result);
+    }
+    becomeReady(logged);
+    if (sequencer.leading() && result.clusterLife() == 0 && appliedIndex >= world.upgradeIndex()) {
+      var unused = sequencer.upgradeRows();
+    }
+  }
+
+  /**
+   * A leader is ready once it has applied an entry of its own term. The sequencer would give an
+   * empty log the newest format, so a cluster of an earlier version gets its first entry from here.
+   */
+  private void becomeReady(Logged applied) {
+    if (ready || !member.leading || applied.term() != member.term) {
+      return;
+    }
+    if (world.upgradeIndex() > 0 && state.machine().applied().index() == 0) {
+      LogEntry.Builder tick = LogEntry.newBuilder().setFormatVersion(1).setServer(id());
+      group.append(member, tick.setStampMillis(world.trueMillis()).build());
+    } else {
+      ready = true;
+      tellLeadership();
     }
   }
 
@@ -403,7 +427,7 @@ final class SimulatedNode
   // What the sequencer has around it.
 
   @Override
-  public long wallMillis() {
+  public long millis() {
     return world.trueMillis() + clockErrorMillis;
   }
 
@@ -413,40 +437,8 @@ final class SimulatedNode
         + 1;
   }
 
-  @Override
-  public ClockVerdict clockVerdict(long millis) {
-    return clocks.verdict(millis, nodes.size());
-  }
-
-  @Override
-  public void stepDown() {
+  private void stepDown() {
     world.met(Happening.LEADER_WITH_WRONG_CLOCK);
     group.stepDownWithWrongClock(member);
-  }
-
-  @Override
-  public void wake() {
-    if (!awake) {
-      awake = true;
-      process.after(
-          world.chance().between(20, 400),
-          () -> {
-            awake = false;
-            sequencer.turn();
-          });
-    }
-  }
-
-  @Override
-  public void fetch(QuoteAsk ask, Consumer<SignedQuote> settled) {
-    quotes.fetch(process, ask, settled);
-  }
-
-  @Override
-  public void sentBackParked(int commands) {
-    if (commands > 0) {
-      world.met(Happening.SENT_BACK_AT_LOSS_OF_LEADERSHIP);
-      world.event(id(), "sends " + commands + " waiting commands back");
-    }
   }
 }

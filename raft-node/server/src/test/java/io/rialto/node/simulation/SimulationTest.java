@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +29,16 @@ final class SimulationTest {
   private static final Long ONE_SEED = Long.getLong("simulation.seed");
 
   @TempDir Path directory;
+
+  @BeforeAll
+  static void mute() {
+    SequencerLog.mute();
+  }
+
+  @AfterAll
+  static void unmute() {
+    SequencerLog.unmute();
+  }
 
   @Test
   void noPromiseIsBrokenAndOnceFaultsAreOverEverythingCompletes() throws IOException {

@@ -3,12 +3,13 @@ package io.rialto.node.ingress.peers;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.NodeClock;
 import io.rialto.node.sequencer.ClockVerdict;
 import io.rialto.node.sequencer.Leaders;
+import io.rialto.node.sequencer.PeerClocks;
 import io.rialto.proto.cluster.ClockReading;
 import io.rialto.proto.cluster.ClockRequest;
 import io.rialto.proto.cluster.PeersGrpc;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,57 +27,27 @@ import org.slf4j.LoggerFactory;
  * log time run ahead for ever, one far behind would freeze it.
  *
  * <p>Every node reads every other's clock, at its start and regularly, whether it leads or not: so
- * one that is elected knows already, and a failover waits for nothing. A reading is kept as the
- * other clock's lead over this node's monotonic time; so it says nothing of this node's own wall
- * clock, which may be set at any moment. Thread-safe.
+ * one that is elected knows already, and a failover waits for nothing. Thread-safe.
  */
 public final class ClockWatch {
   private static final Logger LOG = LoggerFactory.getLogger(ClockWatch.class);
 
-  private record Reading(
-      long leadMillis,
-      long uncertaintyMillis,
-      long takenNanos,
-      int newestRowForm,
-      int newestMachineVersion) {
-    static Reading of(ClockReading reading, long sentNanos, long receivedNanos) {
-      long halfNanos = (receivedNanos - sentNanos) / 2;
-      return new Reading(
-          reading.getTimeMillis() - TimeUnit.NANOSECONDS.toMillis(sentNanos + halfNanos),
-          TimeUnit.NANOSECONDS.toMillis(halfNanos) + 1,
-          receivedNanos,
-          reading.getNewestRowForm(),
-          Math.max(1, reading.getNewestMachineVersion()));
-    }
-
-    boolean counts(long nowNanos) {
-      return nowNanos - takenNanos
-          <= TimeUnit.MILLISECONDS.toNanos(Limits.CLOCK_READING_MILLIS_MAX);
-    }
-
-    boolean isClose(long millis, long nowNanos) {
-      long theirs = TimeUnit.NANOSECONDS.toMillis(nowNanos) + leadMillis;
-      return Math.abs(millis - theirs) - uncertaintyMillis <= Limits.CLOCK_SKEW_MILLIS_MAX;
-    }
-  }
-
   private final Leaders leaders;
   private final NodeConnections connections;
-  private final InstantSource clock;
-  private final Map<String, Reading> readings = new ConcurrentHashMap<>();
+  private final NodeClock clock;
+  private final PeerClocks peers;
+  private final Map<String, ClockReading> readings = new ConcurrentHashMap<>();
   private final Set<String> underWay = ConcurrentHashMap.newKeySet();
   private volatile BooleanSupplier isBusy = () -> false;
   private volatile BiConsumer<String, ClockReading> onReading = (node, reading) -> {};
   private volatile ClockVerdict announced = ClockVerdict.UNKNOWN;
   private long lastRoundNanos;
 
-  /**
-   * @param clock this node's wall clock
-   */
-  public ClockWatch(Leaders leaders, NodeConnections connections, InstantSource clock) {
+  public ClockWatch(Leaders leaders, NodeConnections connections, NodeClock clock) {
     this.leaders = leaders;
     this.connections = connections;
     this.clock = clock;
+    this.peers = new PeerClocks(leaders, clock);
   }
 
   /**
@@ -90,33 +61,14 @@ public final class ClockWatch {
       BiConsumer<String, ClockReading> listener) {
     isBusy = busy;
     onReading = listener;
-    lastRoundNanos = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(Limits.CLOCK_READ_MILLIS);
+    lastRoundNanos = clock.nanos() - TimeUnit.MILLISECONDS.toNanos(Limits.CLOCK_READ_MILLIS);
     thread.scheduleWithFixedDelay(
         this::readIfDue, 0, Limits.CLOCK_READ_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /** What this node knows of the time. Any thread; quick. */
   public ClockVerdict verdict(long millis) {
-    long nowNanos = System.nanoTime();
-    Set<String> others = leaders.others();
-    int close = 1;
-    int far = 0;
-    for (String other : others) {
-      Reading reading = readings.get(other);
-      if (reading != null && reading.counts(nowNanos)) {
-        if (reading.isClose(millis, nowNanos)) {
-          close++;
-        } else {
-          far++;
-        }
-      }
-    }
-    int members = others.size() + 1;
-    int majority = members / 2 + 1;
-    if (close >= majority) {
-      return ClockVerdict.WITHIN;
-    }
-    return members - far < majority ? ClockVerdict.OUTSIDE : ClockVerdict.UNKNOWN;
+    return peers.verdict(millis);
   }
 
   /**
@@ -129,34 +81,31 @@ public final class ClockWatch {
     for (String other : leaders.others()) {
       if (unheard.contains(other)) {
         lacking.add(other + " does not answer");
-      } else if (readings.get(other).newestRowForm() < rowForm) {
+      } else if (readings.get(other).getNewestRowForm() < rowForm) {
         lacking.add(other + " has a version that does not know rows of form " + rowForm);
-      } else if (readings.get(other).newestMachineVersion() < machine.version()) {
+      } else if (machineVersion(other) < machine.version()) {
         lacking.add(other + " has a jar from before " + machine);
-      } else if (readings.get(other).newestMachineVersion() > machine.version()) {
+      } else if (machineVersion(other) > machine.version()) {
         lacking.add(other + " has a later jar than the leader's " + machine);
       }
     }
     return lacking;
   }
 
+  private int machineVersion(String other) {
+    return Math.max(1, readings.get(other).getNewestMachineVersion());
+  }
+
   /** The other nodes that were not heard of lately. Any thread. */
   public List<String> unheard() {
-    long nowNanos = System.nanoTime();
     return leaders.others().stream()
-        .filter(
-            other -> {
-              Reading reading = readings.get(other);
-              return reading == null
-                  || nowNanos - reading.takenNanos()
-                      > TimeUnit.MILLISECONDS.toNanos(2 * Limits.CLOCK_READ_MILLIS);
-            })
+        .filter(other -> !peers.wasReadWithin(other, 2L * Limits.CLOCK_READ_MILLIS))
         .sorted()
         .toList();
   }
 
   private void readIfDue() {
-    long nowNanos = System.nanoTime();
+    long nowNanos = clock.nanos();
     boolean due =
         nowNanos - lastRoundNanos >= TimeUnit.MILLISECONDS.toNanos(Limits.CLOCK_READ_MILLIS);
     if (due || isBusy.getAsBoolean() || verdict(clock.millis()) == ClockVerdict.UNKNOWN) {
@@ -183,7 +132,7 @@ public final class ClockWatch {
 
   private final class Reader implements StreamObserver<ClockReading> {
     private final String other;
-    private final long sentNanos = System.nanoTime();
+    private final long sentNanos = clock.nanos();
 
     Reader(String other) {
       this.other = other;
@@ -191,7 +140,8 @@ public final class ClockWatch {
 
     @Override
     public void onNext(ClockReading reading) {
-      readings.put(other, Reading.of(reading, sentNanos, System.nanoTime()));
+      readings.put(other, reading);
+      peers.read(other, reading.getTimeMillis(), sentNanos);
       announce();
       onReading.accept(other, reading);
     }

@@ -6,6 +6,7 @@ import io.grpc.stub.StreamObserver;
 import io.rialto.node.access.Hashing;
 import io.rialto.node.ingress.Failures;
 import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.LeaderLoss;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.sequencer.Leaders;
@@ -20,7 +21,6 @@ import io.rialto.proto.cluster.PasswordHash;
 import io.rialto.proto.cluster.PasswordRequest;
 import io.rialto.proto.cluster.PeersGrpc;
 import io.rialto.proto.log.HashReport;
-import java.time.InstantSource;
 
 /**
  * Takes what other nodes report and say of the leader, tells them the time and its progress, and
@@ -32,7 +32,7 @@ public final class PeerService extends PeersGrpc.PeersImplBase {
   private final ReplicatedMachine machine;
   private final Sequencer sequencer;
   private final Leaders leaders;
-  private final InstantSource clock;
+  private final NodeClock clock;
   private final Hashing hashing;
   private volatile long appliedIndex;
 
@@ -40,7 +40,7 @@ public final class PeerService extends PeersGrpc.PeersImplBase {
       ReplicatedMachine machine,
       Sequencer sequencer,
       Leaders leaders,
-      InstantSource clock,
+      NodeClock clock,
       Hashing hashing) {
     this.machine = machine;
     this.sequencer = sequencer;

@@ -5,15 +5,17 @@ import static io.rialto.node.ingress.TestNode.add;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.rialto.node.ingress.TestClock;
 import io.rialto.node.ingress.TestNode;
+import io.rialto.node.ops.Limits;
+import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummaryReply;
 import io.rialto.proto.trading.SummaryRequest;
-import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -25,13 +27,13 @@ class ClockSkewTest {
   private final PeerClock third = new PeerClock();
   private final Map<String, String> endpoints =
       new ConcurrentHashMap<>(Map.of("n2", second.endpoint(), "n3", third.endpoint()));
-  private final AtomicLong errorMillis = new AtomicLong();
+  private final TestClock clock = new TestClock();
   private TestNode node;
 
   private void start() {
     // Known from the start, so that the node never counts as a cluster of two.
     endpoints.put("n1", "127.0.0.1:1");
-    node = new TestNode("n1", endpoints, () -> Instant.now().plusMillis(errorMillis.get()));
+    node = new TestNode("n1", endpoints, clock);
   }
 
   @AfterEach
@@ -61,7 +63,7 @@ class ClockSkewTest {
 
   @Test
   void aLeaderWhoseClockIsFarAheadStampsNothingAndStepsDown() {
-    errorMillis.set(HOUR_MILLIS);
+    clock.wrongBy(HOUR_MILLIS);
     start();
 
     isRefusedForItsClock(added());
@@ -74,7 +76,7 @@ class ClockSkewTest {
 
   @Test
   void aLeaderWhoseClockIsFarBehindStampsNothing() {
-    errorMillis.set(-HOUR_MILLIS);
+    clock.wrongBy(-HOUR_MILLIS);
     start();
     isRefusedForItsClock(added());
     assertThat(node.machine.log()).isEmpty();
@@ -96,13 +98,22 @@ class ClockSkewTest {
   }
 
   @Test
-  void withoutAMajoritysClocksCommandsWaitALittleAndAreSentBack() {
+  void withoutAMajoritysClocksCommandsWaitALittleAndAreSentBack() throws Exception {
     second.close();
     third.close();
     start();
 
-    Reply reply = added();
+    Future<Reply> answer =
+        node.futures().execute(ExecuteRequest.newBuilder().setCommand(add("alice", 1_00)).build());
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () -> {
+              clock.skip(Limits.CLOCK_WAIT_MILLIS_MAX);
+              return answer.isDone();
+            });
 
+    Reply reply = answer.get();
     assertThat(reply.getCode()).isEqualTo(ResultCode.UNAVAILABLE);
     assertThat(reply.getMessage()).contains("does not know the clocks of a majority");
     assertThat(node.machine.log()).isEmpty();
@@ -116,6 +127,7 @@ class ClockSkewTest {
 
     second.wrongBy(-HOUR_MILLIS);
     third.wrongBy(-HOUR_MILLIS);
+    clock.skip(Limits.CLOCK_READ_MILLIS);
 
     await().atMost(PATIENCE).until(() -> node.stepDowns.get() > 0);
     isRefusedForItsClock(added());
@@ -123,12 +135,12 @@ class ClockSkewTest {
 
   @Test
   void aClockThatWasSetRightLeadsInTheNextTerm() {
-    errorMillis.set(HOUR_MILLIS);
+    clock.wrongBy(HOUR_MILLIS);
     start();
     isRefusedForItsClock(added());
 
     node.machine.elect("n2", false);
-    errorMillis.set(0);
+    clock.wrongBy(0);
     node.machine.elect("n1", true);
 
     await().atMost(PATIENCE).until(() -> added().getCode() == ResultCode.OK);
@@ -139,7 +151,7 @@ class ClockSkewTest {
     start();
     assertThat(added().getCode()).isEqualTo(ResultCode.OK);
 
-    errorMillis.set(HOUR_MILLIS);
+    clock.wrongBy(HOUR_MILLIS);
 
     Reply reply = added();
     assertThat(reply.getCode()).isEqualTo(ResultCode.OK);

@@ -1,0 +1,31 @@
+package io.rialto.node.ingress;
+
+import io.rialto.node.ops.NodeClock;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The system's clocks, which a test moves on instead of waiting for a timeout. */
+public final class TestClock implements NodeClock {
+  private final AtomicLong skippedMillis = new AtomicLong();
+  private volatile long errorMillis;
+
+  /** So much time passes at once. */
+  public void skip(long millis) {
+    skippedMillis.addAndGet(millis);
+  }
+
+  /** Sets the wall clock alone. */
+  public void wrongBy(long millis) {
+    errorMillis = millis;
+  }
+
+  @Override
+  public long millis() {
+    return SYSTEM.millis() + skippedMillis.get() + errorMillis;
+  }
+
+  @Override
+  public long nanos() {
+    return SYSTEM.nanos() + TimeUnit.MILLISECONDS.toNanos(skippedMillis.get());
+  }
+}
