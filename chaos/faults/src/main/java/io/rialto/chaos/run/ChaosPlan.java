@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param directory where history, audit logs, logs and report are written; must not exist yet
  * @param keep whether the nodes' data are kept too
  * @param machine whose model says what is sent and what is right; empty for trading
+ * @param quota with one, the run ends as soon as it is met, and {@code seconds} is only its limit
  */
 public record ChaosPlan(
     Scenario scenario,
@@ -23,7 +24,21 @@ public record ChaosPlan(
     int nodes,
     Path directory,
     boolean keep,
-    Optional<MachineJar> machine) {
+    Optional<MachineJar> machine,
+    Optional<Quota> quota) {
+
+  /** Of a run that ends on the clock. */
+  public ChaosPlan(
+      Scenario scenario,
+      int seconds,
+      long seed,
+      ClusterKind cluster,
+      int nodes,
+      Path directory,
+      boolean keep,
+      Optional<MachineJar> machine) {
+    this(scenario, seconds, seed, cluster, nodes, directory, keep, machine, Optional.empty());
+  }
 
   /** Of trading. */
   public ChaosPlan(
@@ -48,6 +63,11 @@ public record ChaosPlan(
     if (value < least || value > most) {
       throw new IllegalArgumentException(name + " " + value + " is not " + least + " to " + most);
     }
+  }
+
+  /** The work without which the run does not pass. */
+  Quota required() {
+    return quota.orElseGet(() -> Quota.ofSeconds(seconds));
   }
 
   /** The command that does it again. */

@@ -56,7 +56,7 @@ final class Conclusion {
     claims.add(inTime());
     claims.addAll(
         EnoughWork.claims(
-            plan.seconds(),
+            plan.required(),
             kindsOffered,
             checked.operations(),
             figures.runFaults(),

@@ -28,25 +28,16 @@ final class EnoughWork {
    * @param kindsOffered how many kinds the scenario has here
    */
   static List<Claim> claims(
-      int seconds, int kindsOffered, long operations, List<RunFault> runFaults, int leaderChanges) {
-    long operationsMin = operationsMin(seconds);
-    long faultsMin = Math.max(1, (long) (seconds * RunLimits.FAULTS_PER_SECOND_MIN));
+      Quota quota, int kindsOffered, long operations, List<RunFault> runFaults, int leaderChanges) {
     long kinds = runFaults.stream().map(runFault -> runFault.fault().kind()).distinct().count();
-    long kindsMin =
-        Math.min(
-            Math.min(kindsOffered, RunLimits.KINDS_NEEDED_MAX),
-            Math.max(1, (long) (seconds * RunLimits.KINDS_PER_SECOND_MIN)));
+    long kindsMin = Math.min(kindsOffered, quota.kinds());
     long dethroning = runFaults.stream().filter(EnoughWork::dethrones).count();
     int changesMin = dethroning > 0 ? 1 : 0;
     return List.of(
-        enough("enough was asked of it", operations, operationsMin, "operations"),
-        enough("enough was broken", runFaults.size(), faultsMin, "faults"),
+        enough("enough was asked of it", operations, quota.operations(), "operations"),
+        enough("enough was broken", runFaults.size(), quota.faults(), "faults"),
         enough("in enough ways", kinds, kindsMin, kinds == 1 ? "kind of fault" : "kinds of faults"),
         enough("leaders lost their place", leaderChanges, changesMin, "changes of leader"));
-  }
-
-  static long operationsMin(int seconds) {
-    return (long) seconds * RunLimits.OPERATIONS_PER_SECOND_MIN;
   }
 
   private static boolean dethrones(RunFault runFault) {

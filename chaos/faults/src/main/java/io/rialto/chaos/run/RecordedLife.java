@@ -1,6 +1,7 @@
 package io.rialto.chaos.run;
 
 import io.rialto.admin.cluster.Cluster;
+import io.rialto.chaos.audit.Claim;
 import io.rialto.chaos.check.HistoryCheck;
 import io.rialto.chaos.fault.FaultCatalogue;
 import io.rialto.chaos.fault.Offer;
@@ -93,7 +94,7 @@ final class RecordedLife {
               plan.seed(),
               cluster.nodes(),
               true,
-              EnoughWork.operationsMin(plan.seconds())));
+              plan.required().operations()));
       RunFigures figures = load(history);
       screen.event("reading all balances, hashes and audit logs");
       Optional<FinalLook.Seen> seen = look(history, directory);
@@ -102,12 +103,16 @@ final class RecordedLife {
       screen.event("checking the history");
       CheckedHistory checked =
           new CheckedHistory(HistoryCheck.check(file, plan.machine()), plan.machine().isEmpty());
-      long kinds = offers.stream().map(Offer::kind).distinct().count();
+
       RunReport report =
           new Conclusion(plan, figures, problems.all(), seen, checked)
-              .report(settings(startedAt), (int) kinds, lacking);
+              .report(settings(startedAt), kindsOffered(), lacking);
       return new Outcome(report, clients);
     }
+  }
+
+  private int kindsOffered() {
+    return (int) offers.stream().map(Offer::kind).distinct().count();
   }
 
   private Settings settings(Instant startedAt) throws InterruptedException {
@@ -126,7 +131,7 @@ final class RecordedLife {
         plan.command());
   }
 
-  /** Runs the workload and breaks things until the time is over; then waits until all is whole. */
+  /** Runs the workload and injects faults until the quota is met or the time is over. */
   private RunFigures load(HistoryWriter history) throws IOException, InterruptedException {
     long start = System.nanoTime();
     LoadRecorder recorder = new LoadRecorder(start, plan.seconds());
@@ -151,7 +156,7 @@ final class RecordedLife {
       showing.scheduleAtFixedRate(
           () -> show(recorder, runFaults, start), every, every, TimeUnit.MILLISECONDS);
       Schedule schedule = new Schedule(offers, plan.scenario().atOnceMax(), plan.seed());
-      breakThings(schedule, intervals, health, runFaults, workload);
+      breakThings(schedule, intervals, health, runFaults, workload, recorder);
       long stop = System.nanoTime();
       workload.stopSending();
       boolean settled = workload.settle();
@@ -177,11 +182,12 @@ final class RecordedLife {
       FaultIntervals intervals,
       Health health,
       RunFaults runFaults,
-      Workload workload)
+      Workload workload,
+      LoadRecorder recorder)
       throws IOException, InterruptedException {
     long over = System.nanoTime() + TimeUnit.SECONDS.toNanos(plan.seconds());
     boolean whole = health.await("at the beginning");
-    while (whole && !end.isAsked()) {
+    while (whole && !end.isAsked() && !isQuotaMet(recorder, runFaults, workload)) {
       FaultInterval interval = schedule.next().within(millisUntil(over));
       if (interval.millis() < RunLimits.INTERVAL_MILLIS_WORTH) {
         end.ending().await(Math.max(0, millisUntil(over)), TimeUnit.MILLISECONDS);
@@ -194,6 +200,20 @@ final class RecordedLife {
       }
       workload.check();
     }
+  }
+
+  /** Never in a run that ends on the clock. The death of a client is part of every quota. */
+  private boolean isQuotaMet(LoadRecorder recorder, RunFaults runFaults, Workload workload) {
+    return plan.quota().isPresent()
+        && workload.clientsLost() > 0
+        && EnoughWork.claims(
+                plan.required(),
+                kindsOffered(),
+                recorder.answers(),
+                runFaults.all(),
+                leaderTerms.changes())
+            .stream()
+            .allMatch(Claim::holds);
   }
 
   private static long millisUntil(long nanos) {

@@ -8,8 +8,15 @@ import org.junit.jupiter.api.Test;
 
 class EnoughWorkTest {
 
-  private static final int SECONDS = 120;
+  private static final Quota QUOTA = Quota.ofSeconds(120);
   private static final int KINDS = 20;
+
+  @Test
+  void aRunOnTheClockNeedsWorkInProportionToItsLength() {
+    assertThat(Quota.ofSeconds(10)).isEqualTo(new Quota(100, 1, 1));
+    assertThat(Quota.ofSeconds(120)).isEqualTo(new Quota(1_200, 3, 3));
+    assertThat(Quota.ofSeconds(3_600)).isEqualTo(new Quota(36_000, 90, 10));
+  }
 
   @Test
   void aRunThatBrokeNothingProvesNothing() {
@@ -18,10 +25,8 @@ class EnoughWorkTest {
 
   @Test
   void aRunThatAskedForLittleProvesNothing() {
-    assertThat(failing(EnoughWork.operationsMin(SECONDS) - 1, List.of(), 1))
-        .contains("enough was asked of it");
-    assertThat(failing(EnoughWork.operationsMin(SECONDS), List.of(), 1))
-        .doesNotContain("enough was asked of it");
+    assertThat(failing(QUOTA.operations() - 1, List.of(), 1)).contains("enough was asked of it");
+    assertThat(failing(QUOTA.operations(), List.of(), 1)).doesNotContain("enough was asked of it");
   }
 
   @Test
@@ -30,7 +35,7 @@ class EnoughWorkTest {
   }
 
   private static List<String> failing(long operations, List<RunFault> runFaults, int changes) {
-    return EnoughWork.claims(SECONDS, KINDS, operations, runFaults, changes).stream()
+    return EnoughWork.claims(QUOTA, KINDS, operations, runFaults, changes).stream()
         .filter(claim -> !claim.holds())
         .map(Claim::claim)
         .toList();
