@@ -47,7 +47,9 @@ class DivergedReplicaIT {
     nodes.awaitAdded("n1", "meets-the-change");
 
     Process halted = nodes.process(CHANGED);
-    assertThat(halted.waitFor(60, TimeUnit.SECONDS)).as("halts").isTrue();
+    assertThat(halted.waitFor(NodeProcesses.PATIENCE.toSeconds(), TimeUnit.SECONDS))
+        .as("halts")
+        .isTrue();
     assertThat(halted.exitValue())
         .as(Files.readString(nodes.log(CHANGED)))
         .isEqualTo(ExitCode.DIVERGED.number());
@@ -55,7 +57,9 @@ class DivergedReplicaIT {
 
     nodes.start(CHANGED);
     Process again = nodes.process(CHANGED);
-    assertThat(again.waitFor(60, TimeUnit.SECONDS)).as("stays out").isTrue();
+    assertThat(again.waitFor(NodeProcesses.PATIENCE.toSeconds(), TimeUnit.SECONDS))
+        .as("stays out")
+        .isTrue();
     assertThat(again.exitValue()).isEqualTo(ExitCode.DIVERGED.number());
 
     Files.move(directory.resolve(CHANGED), directory.resolve("kept"));
@@ -66,7 +70,9 @@ class DivergedReplicaIT {
 
   private static void endBySignal(Process process) throws InterruptedException {
     process.destroy();
-    assertThat(process.waitFor(60, TimeUnit.SECONDS)).as("ends by SIGTERM").isTrue();
+    assertThat(process.waitFor(NodeProcesses.PATIENCE.toSeconds(), TimeUnit.SECONDS))
+        .as("ends by SIGTERM")
+        .isTrue();
   }
 
   /** What no entry of the log has done: the account's row gets another byte. */

@@ -69,7 +69,9 @@ class FailingSyncIT {
     disk.fail(BROKEN);
 
     Process process = nodes.process(BROKEN);
-    assertThat(process.waitFor(60, TimeUnit.SECONDS)).as("halts").isTrue();
+    assertThat(process.waitFor(NodeProcesses.PATIENCE.toSeconds(), TimeUnit.SECONDS))
+        .as("halts")
+        .isTrue();
     String log = Files.readString(nodes.log(BROKEN));
     assertThat(process.exitValue()).as(log).isEqualTo(broken.exitCode.number());
     assertThat(log).contains("halting with exit code " + broken.exitCode.number());

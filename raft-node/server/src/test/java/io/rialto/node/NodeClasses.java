@@ -2,50 +2,38 @@ package io.rialto.node;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Where the nodes of tests have their classes from. The first cluster of a build leaves a class
- * data archive, and later ones start from it, as a user's nodes do from the launcher's.
- */
+/** Where the nodes of tests load their classes from, as the end of a JVM's command line. */
 final class NodeClasses {
+  static final Path JAR = Path.of("target", "raft-node.jar").toAbsolutePath();
 
   private static final List<String> PATH =
       Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
           .filter(entry -> !entry.endsWith("test-classes"))
           .toList();
 
-  /** A JVM archives classes out of jars only. */
-  private static final boolean ARE_JARS = PATH.stream().allMatch(entry -> entry.endsWith(".jar"));
-
-  private static final Path ARCHIVE =
-      Path.of("target", "node-" + build() + ".jsa").toAbsolutePath();
-  private static final String RECORDING = "-XX:+RecordDynamicDumpInfo";
-  private static final int DUMP_SECONDS_MAX = 60;
+  /** So under Failsafe; an IDE runs the classes that it has just compiled. */
+  private static final boolean IS_PACKAGED = PATH.contains(JAR.toString());
 
   private NodeClasses() {}
 
-  /** Options of a JVM for the classes under test. */
-  static List<String> underTest() {
-    List<String> options = new ArrayList<>();
-    if (ARE_JARS) {
-      options.add("-Xlog:disable");
-      options.add(Files.exists(ARCHIVE) ? "-XX:SharedArchiveFile=" + ARCHIVE : RECORDING);
-    }
-    options.addAll(classPath(PATH.stream()));
-    return options;
+  /** The classes under test. */
+  static List<String> underTest() throws IOException {
+    return IS_PACKAGED
+        ? packaged("-XX:SharedArchiveFile=" + NodeArchive.file())
+        : classPath(PATH.stream());
   }
 
-  /** The same for those of the first release, with today's libraries. */
+  /** The packaged node, with an option for class data sharing. */
+  static List<String> packaged(String sharing) {
+    return List.of("-Xlog:disable", sharing, "-jar", JAR.toString());
+  }
+
+  /** The classes of the first release, with today's libraries. */
   static List<String> released() {
     Path released = Path.of("src", "test", "resources", "released").toAbsolutePath();
     return classPath(
@@ -58,31 +46,7 @@ final class NodeClasses {
   }
 
   private static List<String> classPath(Stream<String> entries) {
-    return List.of("-cp", entries.collect(Collectors.joining(File.pathSeparator)));
-  }
-
-  /** Archives what a node has loaded, if it still runs and no other has. */
-  static void keepThoseOf(Process node) {
-    if (Files.exists(ARCHIVE) || !node.info().commandLine().orElse("").contains(RECORDING)) {
-      return;
-    }
-    Path unfinished = Path.of(ARCHIVE + "." + node.pid());
-    String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-    try {
-      new ProcessBuilder(
-              jcmd, Long.toString(node.pid()), "VM.cds", "dynamic_dump", unfinished.toString())
-          .start()
-          .onExit()
-          .orTimeout(DUMP_SECONDS_MAX, TimeUnit.SECONDS)
-          .join();
-      Files.move(unfinished, ARCHIVE, StandardCopyOption.ATOMIC_MOVE);
-    } catch (IOException | CompletionException e) {
-      System.out.println("later nodes start without an archive: " + e);
-    }
-  }
-
-  private static String build() {
-    List<Long> times = PATH.stream().map(entry -> new File(entry).lastModified()).toList();
-    return Integer.toHexString(Objects.hash(Runtime.version(), PATH, times));
+    return List.of(
+        "-cp", entries.collect(Collectors.joining(File.pathSeparator)), NodeMain.class.getName());
   }
 }

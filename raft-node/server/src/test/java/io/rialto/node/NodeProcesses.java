@@ -12,6 +12,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.StatusRequest;
+import io.rialto.proto.cluster.TransferLeadershipRequest;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.ExecuteRequest;
@@ -34,6 +35,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Three nodes as processes of their own, started from the classes under test. */
@@ -47,7 +50,15 @@ final class NodeProcesses implements AutoCloseable {
 
   static final Function<String, Map<String, String>> NO_ENVIRONMENT = node -> Map.of();
 
-  private static final Duration CALL_MAX = Duration.ofSeconds(10);
+  private static final Duration CALL_MAX = Duration.ofSeconds(30);
+
+  /** What makes a start cheap; the root pom sets it. */
+  private static final List<String> JVM_OPTIONS =
+      Pattern.compile("\\S+")
+          .matcher(System.getenv().getOrDefault("RIALTO_CLUSTER_JVM_OPTIONS", ""))
+          .results()
+          .map(MatchResult::group)
+          .toList();
 
   private final Path directory;
   private final Function<String, Map<String, String>> environment;
@@ -96,7 +107,7 @@ final class NodeProcesses implements AutoCloseable {
     startFrom(NodeClasses.released(), node);
   }
 
-  private void startFrom(List<String> classes, String node, String... further) throws IOException {
+  void startFrom(List<String> classes, String node, String... further) throws IOException {
     String members =
         IDS.stream()
             .map(
@@ -111,13 +122,11 @@ final class NodeProcesses implements AutoCloseable {
                 "-Xmx256m",
                 "-XX:+UseSerialGC",
                 "@../../distribution/jvm/common.flags",
-                "@../../distribution/jvm/server.flags",
-                "@../../distribution/jvm/compilers.flags",
-                "-XX:CompilerDirectivesFile=../../distribution/jvm/compilers.json"));
+                "@../../distribution/jvm/server.flags"));
+    command.addAll(JVM_OPTIONS);
     command.addAll(classes);
     command.addAll(
         List.of(
-            NodeMain.class.getName(),
             "--id=" + node,
             "--data=" + directory.resolve(node),
             "--members=" + members,
@@ -193,6 +202,21 @@ final class NodeProcesses implements AutoCloseable {
         .until(() -> status("n1").getLeaderId(), id -> !id.isEmpty());
   }
 
+  /** Ends a node's leadership. The successor is named: an election may pick the same node again. */
+  void handOver(String from, String to) {
+    TransferLeadershipRequest order = TransferLeadershipRequest.newBuilder().setNodeId(to).build();
+    await()
+        .atMost(PATIENCE)
+        .ignoreException(StatusRuntimeException.class)
+        .until(
+            () -> {
+              if (leader().equals(from)) {
+                ask(from, calls -> calls.transferLeadership(order));
+              }
+              return !leader().equals(from);
+            });
+  }
+
   NodeStatus status(String node) {
     return ask(node, calls -> calls.status(StatusRequest.getDefaultInstance()));
   }
@@ -240,6 +264,7 @@ final class NodeProcesses implements AutoCloseable {
     try {
       await()
           .atMost(PATIENCE)
+          .pollDelay(Duration.ofMillis(20))
           .pollInterval(Duration.ofMillis(200))
           .ignoreException(StatusRuntimeException.class)
           .until(() -> add(channel, requestId).getCode() == ResultCode.OK);
@@ -254,6 +279,7 @@ final class NodeProcesses implements AutoCloseable {
     try {
       return await()
           .atMost(PATIENCE)
+          .pollDelay(Duration.ofMillis(20))
           .pollInterval(Duration.ofMillis(200))
           .ignoreException(StatusRuntimeException.class)
           .until(
@@ -279,7 +305,7 @@ final class NodeProcesses implements AutoCloseable {
 
   @Override
   public void close() {
-    processes.values().forEach(NodeClasses::keepThoseOf);
+
     processes.values().forEach(process -> process.destroyForcibly().onExit().join());
   }
 }

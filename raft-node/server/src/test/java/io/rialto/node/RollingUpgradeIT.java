@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.grpc.StatusRuntimeException;
 import io.rialto.proto.cluster.NodeStatus;
-import io.rialto.proto.cluster.TransferLeadershipRequest;
 import io.rialto.proto.cluster.UpgradeRowsReply;
 import io.rialto.proto.cluster.UpgradeRowsRequest;
 import java.io.IOException;
@@ -65,7 +64,7 @@ class RollingUpgradeIT {
     replace("n2", true);
     replace("n2", false);
     replace("n2", true);
-    handOver("n3", "n1");
+    nodes.handOver("n3", "n1");
     assertThatThrownBy(() -> upgrade()).hasMessageContaining("n3 has a version that does not know");
     replace("n3", true);
     nodes.awaitSameHash();
@@ -92,21 +91,6 @@ class RollingUpgradeIT {
   private UpgradeRowsReply upgrade() {
     return nodes.ask(
         nodes.leader(), calls -> calls.upgradeRows(UpgradeRowsRequest.getDefaultInstance()));
-  }
-
-  /** Named, since whom the others elect may be the same node again. */
-  private void handOver(String from, String to) {
-    TransferLeadershipRequest order = TransferLeadershipRequest.newBuilder().setNodeId(to).build();
-    await()
-        .atMost(NodeProcesses.PATIENCE)
-        .ignoreException(StatusRuntimeException.class)
-        .until(
-            () -> {
-              if (nodes.leader().equals(from)) {
-                nodes.ask(from, calls -> calls.transferLeadership(order));
-              }
-              return !nodes.leader().equals(from);
-            });
   }
 
   private void replace(String node, boolean byThisVersion) throws Exception {

@@ -10,6 +10,7 @@ import io.rialto.node.machine.chassis.RowEncoder;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.Table;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
@@ -94,10 +95,19 @@ class LatestTransactionsTest {
     row = saved(latest);
     List<Rows.Row> changed = rows.take();
     assertThat(saved(twin)).isEqualTo(row);
-    assertThat(twinRows.take()).usingRecursiveComparison().isEqualTo(changed);
+    assertThat(contents(twinRows.take())).isEqualTo(contents(changed));
     state.write(new RowChanges(changed));
     chunksWritten = changed.size();
     twin = new LatestTransactions(twinAlice, new RowDecoder(row));
+  }
+
+  /**
+   * Comparable by {@code equals}; a comparison by reflection would take most of the test's time.
+   */
+  private static List<String> contents(List<Rows.Row> rows) {
+    return rows.stream()
+        .map(row -> row.table() + Arrays.toString(row.key()) + Arrays.toString(row.value()))
+        .toList();
   }
 
   private static byte[] saved(LatestTransactions transactions) {
