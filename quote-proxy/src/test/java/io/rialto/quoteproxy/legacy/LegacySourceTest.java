@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rialto.quoteproxy.Endpoint;
 import io.rialto.quoteproxy.ScriptedSource;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.channels.AsynchronousChannelGroup;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,12 +118,12 @@ class LegacySourceTest {
 
   @Test
   void nobodyAtTheAddressIsASourceThatIsGone() throws IOException {
-    int free;
-    try (ServerSocket closedAgain = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      free = closedAgain.getLocalPort();
+    // Bound and not listening: nobody else can get the port.
+    try (Socket deaf = new Socket()) {
+      deaf.bind(new InetSocketAddress("127.0.0.1", 0));
+      assertThat(failureOf(new Endpoint("127.0.0.1", deaf.getLocalPort()), 60_000).kind())
+          .isEqualTo(SourceException.Kind.GONE);
     }
-    assertThat(failureOf(new Endpoint("127.0.0.1", free), 60_000).kind())
-        .isEqualTo(SourceException.Kind.GONE);
     assertThat(failureOf(new Endpoint("no-such-host.invalid", 1), 60_000))
         .hasMessageContaining("unknown host");
   }

@@ -14,8 +14,8 @@ import io.rialto.quoteproxy.simulator.Fault;
 import io.rialto.quoteproxy.simulator.QuoteSimulator;
 import io.rialto.quoteproxy.simulator.SimulatorOptions;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -96,16 +96,16 @@ class QuoteFailureTest {
 
   @Test
   void aDeadSourceIsUnavailableAndFoundAgainWhenItIsBack() throws Exception {
-    int port;
-    try (ServerSocket closedAgain = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = closedAgain.getLocalPort();
-    }
-    Endpoint endpoint = new Endpoint("127.0.0.1", port);
+    // Bound and not listening: nobody else gets the port before the simulator does.
+    Socket deaf = new Socket();
+    deaf.bind(new InetSocketAddress("127.0.0.1", 0));
+    Endpoint endpoint = new Endpoint("127.0.0.1", deaf.getLocalPort());
     try (ProxyUnderTest proxy = new ProxyUnderTest(directory, endpoint)) {
       Status status = statusOf(proxy);
       assertThat(status.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
       assertThat(status.getDescription()).contains(endpoint.toString()).contains("connecting");
       assertThat(proxy.status().getFaultsMap()).containsExactly(entry("NO_CONNECTION", 4L));
+      deaf.close();
       try (QuoteSimulator simulator =
           QuoteSimulator.start(SimulatorOptions.standard(endpoint, 1).withDelayScale(0))) {
         assertThat(proxy.quote("ABC", "joe").getPriceCents()).isEqualTo(1_984);

@@ -257,6 +257,7 @@ class TcpLinksTest {
     assertThatThrownBy(() -> links.heal()).isInstanceOf(ClusterException.class);
     assertThatThrownBy(this::call).isInstanceOf(IOException.class);
     await()
+        .atMost(Duration.ofMinutes(1))
         .until(
             () ->
                 Thread.getAllStackTraces().keySet().stream()

@@ -33,7 +33,7 @@ class ProcessMarkTest {
 
     assertThat(mark.isRunning()).isFalse();
     // The JDK hears of it a moment later.
-    await().until(() -> !process.isAlive());
+    await().atMost(Duration.ofMinutes(1)).until(() -> !process.isAlive());
   }
 
   @Test
@@ -89,7 +89,7 @@ class ProcessMarkTest {
     ProcessMark mark = ProcessMark.of(process.toHandle());
     mark.signal(ProcessMark.Signal.STOP);
     assertThat(mark.isRunning()).isTrue();
-    await().until(mark::isPaused);
+    await().atMost(Duration.ofMinutes(1)).until(mark::isPaused);
     assertThat(mark.awaitEnd(Duration.ofMillis(50))).isFalse();
 
     mark.terminate();

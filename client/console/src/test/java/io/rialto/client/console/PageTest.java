@@ -16,7 +16,7 @@ import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Role;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -87,12 +87,6 @@ class PageTest {
             Path.of("target", "machine-keys")));
   }
 
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0)) {
-      return socket.getLocalPort();
-    }
-  }
-
   private static NodeStatus.Builder leading(String id) {
     return Nodes.status(id, 1_204_511, Role.LEADER, "");
   }
@@ -138,10 +132,13 @@ class PageTest {
 
   @Test
   void whenItsConsoleDiesItGoesOnAtAnother() throws IOException {
-    int first = freePort();
-    int second = freePort();
-    try (ConsoleServer other = serve(second, "http://127.0.0.1:" + first)) {
-      ConsoleServer own = serve(first, "http://127.0.0.1:" + second);
+    // Each console must know the other's port, so one port is held until its console takes it.
+    Socket held = new Socket();
+    held.bind(new InetSocketAddress("127.0.0.1", 0));
+    int first = held.getLocalPort();
+    try (ConsoleServer other = serve(0, "http://127.0.0.1:" + first)) {
+      held.close();
+      ConsoleServer own = serve(first, trimmed(other.address()));
       page.navigate(own.address());
       assertThat(page.locator("#link")).hasText("live");
       own.close();

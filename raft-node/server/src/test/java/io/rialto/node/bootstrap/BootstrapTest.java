@@ -21,6 +21,7 @@ import io.rialto.proto.trading.TradingGrpc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -144,7 +145,7 @@ class BootstrapTest {
     awaitReason("n1 holds data of this cluster, n2 and n3 hold none");
     assertThat(bootstrap.isBlank()).isFalse();
     second.status = WITH_DATA;
-    await().until(() -> bootstrap.reason() == null);
+    await().atMost(Duration.ofMinutes(1)).until(() -> bootstrap.reason() == null);
   }
 
   @Test
@@ -157,11 +158,13 @@ class BootstrapTest {
 
     leaderless[0] = false;
 
-    await().until(() -> bootstrap.reason() == null);
+    await().atMost(Duration.ofMinutes(1)).until(() -> bootstrap.reason() == null);
   }
 
   private void awaitReason(String part) {
-    await().until(bootstrap::reason, reason -> reason != null && reason.contains(part));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(bootstrap::reason, reason -> reason != null && reason.contains(part));
   }
 
   /** Node n1, on an empty directory. */

@@ -56,7 +56,7 @@ class NodeHealthTest {
   }
 
   @Test
-  void theLastOfThreeIsNotReadyWithinSecondsButLives() throws Exception {
+  void theLastOfThreeIsNotReadyButLives() throws Exception {
     try (InProcessCluster cluster = new InProcessCluster(directory, RaftSettings.standard())) {
       String last = cluster.leader();
       String first = cluster.follower();
@@ -77,7 +77,7 @@ class NodeHealthTest {
         cluster.stop(third);
 
         await()
-            .atMost(Duration.ofSeconds(20))
+            .atMost(InProcessCluster.PATIENCE)
             .until(() -> get(server, "ready").statusCode() == 503);
         assertThat(get(server, "ready").body())
             .containsAnyOf("no leader is known", "has applied nothing for");

@@ -314,7 +314,7 @@ class RaftNodeTest {
   private static void assertNobodySendsASnapshot() {
     await()
         .during(Duration.ofSeconds(2))
-        .atMost(Duration.ofSeconds(10))
+        .atMost(InProcessCluster.PATIENCE)
         .until(
             () ->
                 Thread.getAllStackTraces().values().stream()

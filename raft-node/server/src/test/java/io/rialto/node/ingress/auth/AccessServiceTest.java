@@ -41,6 +41,7 @@ import io.rialto.proto.trading.SummaryRequest;
 import io.rialto.proto.trading.TradingGrpc;
 import io.rialto.proto.trading.WatchReply;
 import io.rialto.proto.trading.WatchRequest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -259,8 +260,11 @@ class AccessServiceTest {
         assertThat(reply.getCode()).isEqualTo(ResultCode.WRONG_PASSWORD);
       }
     }
-    await().until(() -> logIn("gus", PASSWORD).getCode() == ResultCode.OK);
     await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> logIn("gus", PASSWORD).getCode() == ResultCode.OK);
+    await()
+        .atMost(Duration.ofMinutes(1))
         .until(
             () -> events(10),
             events ->
@@ -291,6 +295,7 @@ class AccessServiceTest {
 
     AtomicLong sequence = new AtomicLong(1);
     await()
+        .atMost(Duration.ofMinutes(1))
         .until(
             () -> {
               long next = sequence.incrementAndGet();

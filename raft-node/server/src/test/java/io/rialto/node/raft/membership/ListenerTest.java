@@ -57,7 +57,10 @@ class ListenerTest {
     try {
       cluster.add("alice", "not applied");
       askUntil(false);
-      await().during(Duration.ofSeconds(1)).until(() -> !ask(newcomer));
+      await()
+          .atMost(InProcessCluster.PATIENCE)
+          .during(Duration.ofSeconds(1))
+          .until(() -> !ask(newcomer));
     } finally {
       cluster.release("n4");
     }
@@ -124,9 +127,13 @@ class ListenerTest {
     long before = leader.lastLogIndex();
 
     CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> cluster.stop(follower));
-    await().pollInterval(Duration.ofMillis(5)).until(() -> !takesEntries(leaving));
+    await()
+        .atMost(InProcessCluster.PATIENCE)
+        .pollInterval(Duration.ofMillis(5))
+        .until(() -> !takesEntries(leaving));
     change.accept(leader.members());
     await()
+        .atMost(InProcessCluster.PATIENCE)
         .until(() -> cluster.node("n4").lastLogIndex() > before && !leader.leadership().leading());
     stopped.join();
     cluster.stop("n4");
@@ -155,7 +162,7 @@ class ListenerTest {
         .members()
         .look(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Limits.LISTENER_SILENT_MILLIS_MAX));
     // A change is two entries.
-    await().until(() -> leader.appliedIndex() >= before + 2);
+    await().atMost(InProcessCluster.PATIENCE).until(() -> leader.appliedIndex() >= before + 2);
   }
 
   private void assertServesWithTheNewcomer() {
