@@ -1,26 +1,39 @@
 package io.rialto.admin.cluster;
 
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Ports of the loopback interface. */
+/**
+ * Ports of the loopback interface.
+ *
+ * <p>Seconds pass between the choice of a port and the moment when a program binds it, and a killed
+ * node must find its port free again. So a port is leased until this process ends: the lease is a
+ * UDP socket with the same number, which keeps every other Rialto process from choosing it.
+ */
 public final class Ports {
+
+  /** Kept, since a socket that is collected is closed. */
+  private static final Queue<DatagramSocket> LEASES = new ConcurrentLinkedQueue<>();
 
   private Ports() {}
 
-  /** Ports that are free now and different from each other, from a place chosen at random. */
+  /** Leases ports that are free now, from a place chosen at random. */
   public static List<Integer> free(int count) throws ClusterException {
     int range = ClusterLimits.PORT_LAST - ClusterLimits.PORT_FIRST + 1;
     int start = ThreadLocalRandom.current().nextInt(range);
     List<Integer> ports = new ArrayList<>();
     for (int i = 0; i < range && ports.size() < count; i++) {
       int port = ClusterLimits.PORT_FIRST + (start + i) % range;
-      if (isFree(Programs.loopback(port))) {
+      if (lease(port)) {
         ports.add(port);
       }
     }
@@ -36,12 +49,12 @@ public final class Ports {
     return ports;
   }
 
-  /** Where people look for a console first, or the next one that is free. */
+  /** Leases the port where people look for a console first, or the next one that is free. */
   public static int forConsole() throws ClusterException {
     for (int port = ClusterLimits.CONSOLE_PORT_FIRST;
         port <= ClusterLimits.CONSOLE_PORT_LAST;
         port++) {
-      if (isFree(Programs.loopback(port))) {
+      if (lease(port)) {
         return port;
       }
     }
@@ -50,6 +63,23 @@ public final class Ports {
             + ClusterLimits.CONSOLE_PORT_FIRST
             + " to "
             + ClusterLimits.CONSOLE_PORT_LAST);
+  }
+
+  /** False if somebody listens on the port or has leased it. */
+  static boolean lease(int port) {
+    String endpoint = Programs.loopback(port);
+    DatagramSocket lease;
+    try {
+      lease = new DatagramSocket(address(endpoint));
+    } catch (SocketException leased) {
+      return false;
+    }
+    if (!isFree(endpoint)) {
+      lease.close();
+      return false;
+    }
+    LEASES.add(lease);
+    return true;
   }
 
   /** Whether nobody listens on host:port of this machine. */

@@ -17,6 +17,15 @@ class PortsTest {
   }
 
   @Test
+  void aPortIsGivenOutOnceAlthoughNobodyListensOnItYet() throws ClusterException {
+    int port = Ports.free(1).get(0);
+
+    assertThat(Ports.isFree(Programs.loopback(port))).isTrue();
+    assertThat(Ports.lease(port)).isFalse();
+    assertThat(Ports.forConsole()).isNotEqualTo(Ports.forConsole());
+  }
+
+  @Test
   void aPortOnWhichSomebodyListensIsNotFree() throws IOException {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       assertThat(Ports.isFree(Programs.loopback(socket.getLocalPort()))).isFalse();
