@@ -77,8 +77,12 @@
          their own need more of it. -->
     <unitTestProcesses>4</unitTestProcesses>
     <clusterTestProcesses>2</clusterTestProcesses>
-    <!-- Tests end before an optimising compiler pays. -->
-    <testJvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</testJvm>
+    <!-- Tests end before C2 pays, and load thousands of classes that javac has just checked. -->
+    <quickJvm>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</quickJvm>
+    <testJvm>${quickJvm} -XX:+UseSerialGC</testJvm>
+    <!-- For the nodes and other programs that tests start: C1 leaves start-up code alone, the heap and the class data
+         archive are not read in advance, and Netty does not load the flight recorder. -->
+    <testProgramJvm>${quickJvm} -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=5000 -XX:-AlwaysPreTouch -XX:-VerifySharedSpaces -Dio.netty.jfr.enabled=false -Dorg.apache.ratis.thirdparty.io.netty.jfr.enabled=false</testProgramJvm>
     <argLine>${testJvm}</argLine>
     <!-- A test that hangs fails, and its output says what each thread was at. -->
     <testPatience>
@@ -512,6 +516,10 @@
           <version>3.5.4</version>
           <configuration>
             <forkCount>${clusterTestProcesses}</forkCount>
+            <environmentVariables>
+              <RIALTO_JVM_OPTIONS>${testProgramJvm}</RIALTO_JVM_OPTIONS>
+              <RIALTO_CLUSTER_JVM_OPTIONS>${testProgramJvm}</RIALTO_CLUSTER_JVM_OPTIONS>
+            </environmentVariables>
             <properties>
               <configurationParameters>${testPatience}</configurationParameters>
             </properties>

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /** The Java that runs the programs, with flags for several of them on one small machine. */
 public final class JavaRuntime {
@@ -33,18 +35,31 @@ public final class JavaRuntime {
   /** Says no where nothing is to begin with what a training has left. */
   private static final String TRAIN = "RIALTO_TRAIN";
 
+  /** Options that take the place of the compiler settings, and come after all others. */
+  private static final String OPTIONS = "RIALTO_CLUSTER_JVM_OPTIONS";
+
   private final String java;
   private final Path root;
+  private final List<String> options;
 
-  private JavaRuntime(String java, Path root) {
+  JavaRuntime(String java, Path root, List<String> options) {
     this.java = java;
     this.root = root;
+    this.options = options;
   }
 
   static JavaRuntime chosen(Path root) {
     String running = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     String chosen = System.getenv(CHOICE);
-    return new JavaRuntime(isSet(chosen) ? chosen : running, root);
+    return new JavaRuntime(isSet(chosen) ? chosen : running, root, options());
+  }
+
+  private static List<String> options() {
+    return Pattern.compile("\\S+")
+        .matcher(System.getenv().getOrDefault(OPTIONS, ""))
+        .results()
+        .map(MatchResult::group)
+        .toList();
   }
 
   /** Whether programs are to leave what they learned, for which they need an orderly end. */
@@ -55,6 +70,9 @@ public final class JavaRuntime {
   /** The command line of a node up to and with the jar; to be added to. */
   List<String> nodeCommand(NodeRuntime runtime, Path jar) {
     List<String> command = command(memory(Optional.of(runtime)), jar);
+    if (!options.isEmpty()) {
+      return command;
+    }
     command.addAll(
         command.indexOf("-jar"),
         List.of(
@@ -102,6 +120,7 @@ public final class JavaRuntime {
   public static List<String> flags(Optional<NodeRuntime> runtime) {
     List<String> flags = memory(runtime);
     flags.add(ONE_COLLECTOR);
+    flags.addAll(options());
     return flags;
   }
 
@@ -127,6 +146,7 @@ public final class JavaRuntime {
     command.add("-Drialto.root=" + root);
     command.add("-Drialto.state=" + Checkout.state(root));
     command.addAll(learned(jar));
+    command.addAll(options);
     command.add("-jar");
     command.add(jar.toString());
     return command;

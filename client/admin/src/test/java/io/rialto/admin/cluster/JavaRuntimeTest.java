@@ -1,0 +1,30 @@
+package io.rialto.admin.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class JavaRuntimeTest {
+
+  @Test
+  void aNodeRunsWithTheShippedCompilerSettings() {
+    assertThat(nodeCommand(List.of()))
+        .anyMatch(word -> word.endsWith("compilers.flags"))
+        .anyMatch(word -> word.endsWith("compilers.json"));
+  }
+
+  @Test
+  void givenOptionsReplaceTheCompilerSettingsAndComeLast() {
+    assertThat(nodeCommand(List.of("-XX:TieredStopAtLevel=1")))
+        .noneMatch(word -> word.contains("compilers."))
+        .anyMatch(word -> word.endsWith("server.flags"))
+        .endsWith("-XX:TieredStopAtLevel=1", "-jar", "node.jar");
+  }
+
+  private static List<String> nodeCommand(List<String> options) {
+    return new JavaRuntime("java", Path.of("root"), options)
+        .nodeCommand(NodeRuntime.ofMinutes(List.of()), Path.of("node.jar"));
+  }
+}
