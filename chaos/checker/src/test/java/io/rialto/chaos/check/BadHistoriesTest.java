@@ -6,7 +6,9 @@ import io.rialto.chaos.audit.Discrepancy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,11 +23,15 @@ class BadHistoriesTest {
   private static final int SEEDS = 2;
   private static final int USERS = 4;
 
+  /** By seed; each test damages a copy. */
+  private static final Map<Long, WrittenRun> RUNS = new ConcurrentHashMap<>();
+
   @ParameterizedTest(name = "{0}, seed {1}")
   @MethodSource
   void whatIsWrongIsFoundAndNamed(Damage damage, long seed, @TempDir Path folder)
       throws IOException {
-    WrittenRun run = WrittenRun.generate(seed, USERS, OPERATIONS);
+    WrittenRun run =
+        RUNS.computeIfAbsent(seed, unused -> WrittenRun.generate(seed, USERS, OPERATIONS)).copy();
     long number = damage.deed().make(run, new Random(seed));
 
     CheckOutcome outcome = run.check(folder);

@@ -48,6 +48,14 @@ final class WrittenRun {
     return run;
   }
 
+  /** Of a run that has not been damaged. */
+  WrittenRun copy() {
+    WrittenRun copy = new WrittenRun(settledPerEntryMax);
+    copy.records.addAll(records);
+    copy.events.addAll(events);
+    return copy;
+  }
+
   private GeneratedRun generated(long seed, int users) {
     return new GeneratedRun(seed, users, settledPerEntryMax, records::add, events::add);
   }

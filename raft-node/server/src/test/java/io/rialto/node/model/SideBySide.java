@@ -104,7 +104,12 @@ public final class SideBySide {
           throw new AssertionError("the session id " + session + " is 0 or given twice");
         }
       }
-      check("result of " + operation, normal(expected.get(i)), normal(actual.get(i)));
+      Result modelled = normal(expected.get(i));
+      Result computed = normal(actual.get(i));
+      // Printing every operation would take longer than applying it.
+      if (!modelled.equals(computed)) {
+        check("result of " + operation, modelled, computed);
+      }
     }
   }
 
