@@ -24,7 +24,8 @@ class BookstoreChaosIT {
 
   @Test
   void theBookstorePassesARunOfEverything() throws IOException, InterruptedException {
-    RunReport report = run(BuiltPrograms.find().machine("bookstore"), Scenario.EVERYTHING, 25);
+    RunReport report =
+        run(BuiltPrograms.find().machine("bookstore"), Scenario.EVERYTHING, ShortRun.USUAL);
 
     assertThat(report.judgement())
         .as(new RunText(false, true).text(report, Path.of("target")))
@@ -38,7 +39,7 @@ class BookstoreChaosIT {
       throws IOException, InterruptedException {
     MachineJar mutant = mutant(folder, "book.getStock() > 0", "book.getStock() >= 0");
 
-    RunReport report = run(mutant, Scenario.LEADER_KILLED, RunLimits.SECONDS_MIN);
+    RunReport report = run(mutant, Scenario.LEADER_KILLED, new Quota(2_000, 1, 1));
 
     assertThat(report.judgement()).isEqualTo(Judgement.FAIL);
     assertThat(report.violations())
@@ -73,15 +74,10 @@ class BookstoreChaosIT {
         .isZero();
   }
 
-  private static RunReport run(MachineJar machine, Scenario scenario, int seconds)
+  private static RunReport run(MachineJar machine, Scenario scenario, Quota quota)
       throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory(Path.of("target"), "bookstore-").resolve("run");
-    ChaosPlan plan =
-        new ChaosPlan(
-            scenario, seconds, 2, ClusterKind.PROCESSES, 3, directory, false, Optional.of(machine));
-    try (ChaosRun run =
-        new ChaosRun(plan, BuiltPrograms.find(), new ShortRun(ClusterKind.PROCESSES, seconds))) {
-      return run.run();
-    }
+    return new ShortRun(ClusterKind.PROCESSES, quota)
+        .run(scenario, 2, directory, Optional.of(machine));
   }
 }

@@ -2,15 +2,12 @@ package io.rialto.chaos.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.chaos.BuiltPrograms;
-import io.rialto.chaos.check.Judgement;
 import io.rialto.chaos.cluster.ClusterKind;
-import io.rialto.chaos.report.RunReport;
-import io.rialto.chaos.report.RunText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -20,13 +17,11 @@ import org.junit.jupiter.api.Test;
 class ChaosIT {
 
   private static final Pattern PROCESS = Pattern.compile("started .*process (\\d+)");
-  private static final int SECONDS = 35;
-  private static final int LIFE_SECONDS = 20;
 
   @Test
   void aShortRunOfEverythingPassesAndLeavesNothingBehind()
       throws IOException, InterruptedException {
-    ShortRun run = new ShortRun(ClusterKind.PROCESSES, SECONDS);
+    ShortRun run = new ShortRun(ClusterKind.PROCESSES, ShortRun.USUAL);
 
     run.requirePass(5);
 
@@ -36,20 +31,10 @@ class ChaosIT {
   @Tag("full")
   @Test
   void clientsOfAClusterThatIsMadeAnewGoOnInItsNextLife() throws IOException, InterruptedException {
-    ShortRun screen = new ShortRun(ClusterKind.PROCESSES, SECONDS);
+    ShortRun run = new ShortRun(ClusterKind.PROCESSES, new Quota(1_000, 1, 1));
     Path directory = Files.createTempDirectory(Path.of("target"), "made-anew-").resolve("run");
-    ChaosPlan plan =
-        new ChaosPlan(
-            Scenario.MADE_ANEW, LIFE_SECONDS, 7, ClusterKind.PROCESSES, 3, directory, false);
 
-    RunReport report;
-    try (ChaosRun run = new ChaosRun(plan, BuiltPrograms.find(), screen)) {
-      report = run.run();
-    }
-
-    assertThat(report.judgement())
-        .as(new RunText(false, true).text(report, directory) + String.join("\n", screen.events()))
-        .isEqualTo(Judgement.PASS);
+    run.requirePass(run.run(Scenario.MADE_ANEW, 7, directory, Optional.empty()), directory);
   }
 
   private static List<Long> started(List<String> events) {

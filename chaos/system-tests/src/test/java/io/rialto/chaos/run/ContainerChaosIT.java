@@ -15,14 +15,12 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class ContainerChaosIT {
 
-  private static final int SECONDS = 35;
-
   @Test
   void aShortRunOfEverythingPasses() throws IOException, InterruptedException {
     Optional<String> lacking = ClusterKind.CONTAINERS.lacking(BuiltPrograms.find());
     assumeTrue(lacking.isEmpty(), () -> lacking.orElse(""));
 
-    RunReport report = new ShortRun(ClusterKind.CONTAINERS, SECONDS).requirePass(2);
+    RunReport report = new ShortRun(ClusterKind.CONTAINERS, ShortRun.USUAL).requirePass(2);
 
     assertThat(report.settings().cluster()).isEqualTo("containers");
   }

@@ -15,14 +15,12 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class NamespaceChaosIT {
 
-  private static final int SECONDS = 35;
-
   @Test
   void aShortRunOfEverythingPasses() throws IOException, InterruptedException {
     Optional<String> lacking = ClusterKind.NAMESPACES.lacking(BuiltPrograms.find());
     assumeTrue(lacking.isEmpty(), () -> lacking.orElse(""));
 
-    RunReport report = new ShortRun(ClusterKind.NAMESPACES, SECONDS).requirePass(3);
+    RunReport report = new ShortRun(ClusterKind.NAMESPACES, ShortRun.USUAL).requirePass(3);
 
     assertThat(report.settings().cluster()).isEqualTo("namespaces");
     if (BuiltPrograms.everythingIsInstalled()) {

@@ -1,6 +1,7 @@
 package io.rialto.chaos.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.rialto.chaos.BuiltPrograms;
 import io.rialto.chaos.check.CheckOutcome;
@@ -22,11 +23,13 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -47,13 +50,32 @@ class RestoredMomentsIT {
 
   private static final Pattern BACKED_UP = Pattern.compile("\"logIndex\":(\\d+)");
   private static final Pattern CHECKPOINT = Pattern.compile("\"checkpointLogIndex\":(\\d+)");
-  private static final int SECONDS = 100;
+  private static final Quota QUOTA = new Quota(5_000, 7, 7);
   private static final int MOMENTS = 100;
   private static final long SEED = 6;
   private static final long PAUSE_MILLIS = 2_000;
 
   private final CountDownLatch over = new CountDownLatch(1);
-  private final List<String> said = new ArrayList<>();
+  private final List<String> said = new CopyOnWriteArrayList<>();
+
+  /** Keeps its cluster until a backup has begun after the last fault, and has ended well. */
+  private final class BackedUpRun extends ShortRun {
+    BackedUpRun() {
+      super(ClusterKind.PROCESSES, QUOTA);
+    }
+
+    @Override
+    public void ends() {
+      int before = backups();
+      await().atMost(Duration.ofMinutes(2)).until(() -> backups() >= before + 2);
+      // A later one would hold moments that the run's audit logs do not reach.
+      over.countDown();
+    }
+
+    private int backups() {
+      return indexes(BACKED_UP, String.join("\n", said)).length;
+    }
+  }
 
   @Test
   void aHundredMomentsOfARunOfEverythingAreWhatTheCheckerSaysOfThem() throws Exception {
@@ -63,7 +85,7 @@ class RestoredMomentsIT {
     Thread backups = new Thread(() -> keepBackingUp(directory.resolve("cluster"), folder));
     backups.start();
     try {
-      new ShortRun(ClusterKind.PROCESSES, SECONDS).requirePass(SEED, directory);
+      new BackedUpRun().requirePass(SEED, directory);
     } finally {
       over.countDown();
       backups.join();

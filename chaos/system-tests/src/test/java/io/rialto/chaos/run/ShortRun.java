@@ -10,22 +10,31 @@ import io.rialto.chaos.cluster.ClusterKind;
 import io.rialto.chaos.report.ReportPage;
 import io.rialto.chaos.report.RunReport;
 import io.rialto.chaos.report.RunText;
+import io.rialto.machine.plugin.MachineJar;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A chaos run of everything, and what must be true of each. What it leaves is below target. */
-final class ShortRun implements ChaosScreen {
+class ShortRun implements ChaosScreen {
+
+  /** What most runs of everything do before they end. */
+  static final Quota USUAL = new Quota(2_000, 3, 3);
+
+  /** Only a run that is stuck gets there. */
+  private static final int SECONDS_MAX = 300;
 
   private final List<String> events = new CopyOnWriteArrayList<>();
   private final ClusterKind kind;
-  private final int seconds;
+  private final Quota quota;
 
-  ShortRun(ClusterKind kind, int seconds) {
+  ShortRun(ClusterKind kind, Quota quota) {
     this.kind = kind;
-    this.seconds = seconds;
+    this.quota = quota;
   }
 
   /** Runs it. */
@@ -35,10 +44,11 @@ final class ShortRun implements ChaosScreen {
 
     assertThat(report.violations()).isEmpty();
     assertThat(report.claims()).allMatch(Claim::holds);
-    assertThat(report.faults()).isNotEmpty();
+    assertThat(report.faults()).hasSizeGreaterThanOrEqualTo(quota.faults());
     assertThat(report.totals().clientsLost()).isPositive();
-    assertThat(report.totals().operations()).isGreaterThan(EnoughWork.operationsMin(seconds));
-    assertThat(report.intervals()).hasSizeGreaterThanOrEqualTo(seconds);
+    assertThat(report.totals().operations()).isGreaterThanOrEqualTo(quota.operations());
+    assertThat(report.intervals())
+        .hasSizeGreaterThanOrEqualTo((int) (report.elapsedMillis() / 1_000));
     assertThat(report.leaderTerms()).isNotEmpty();
     assertThat(HistoryCheck.check(directory.resolve("history.jsonl.gz")).judgement())
         .isEqualTo(Judgement.PASS);
@@ -48,15 +58,26 @@ final class ShortRun implements ChaosScreen {
 
   /** Runs it in that directory, and says all that is known of a run that has not passed. */
   RunReport requirePass(long seed, Path directory) throws IOException, InterruptedException {
-    ChaosPlan plan = new ChaosPlan(Scenario.EVERYTHING, seconds, seed, kind, 3, directory, false);
-    RunReport report;
-    try (ChaosRun run = new ChaosRun(plan, BuiltPrograms.find(), this)) {
-      report = run.run();
-    }
+    RunReport report = run(Scenario.EVERYTHING, seed, directory, Optional.empty());
     Files.writeString(directory.resolve("report.html"), ReportPage.html(report));
+    requirePass(report, directory);
+    return report;
+  }
+
+  void requirePass(RunReport report, Path directory) {
     String text = new RunText(false, true).text(report, directory) + String.join("\n", events);
     assertThat(report.judgement()).as(text).isEqualTo(Judgement.PASS);
-    return report;
+  }
+
+  /** Runs a scenario until the quota is met, whatever the verdict. */
+  RunReport run(Scenario scenario, long seed, Path directory, Optional<MachineJar> machine)
+      throws IOException, InterruptedException {
+    ChaosPlan plan =
+        new ChaosPlan(
+            scenario, SECONDS_MAX, seed, kind, 3, directory, false, machine, Optional.of(quota));
+    try (ChaosRun run = new ChaosRun(plan, BuiltPrograms.find(), this)) {
+      return run.run();
+    }
   }
 
   List<String> events() {
@@ -66,6 +87,7 @@ final class ShortRun implements ChaosScreen {
   @Override
   public void event(String text) {
     events.add(text);
+    System.out.println(Instant.now() + " " + text);
   }
 
   @Override
