@@ -1,7 +1,5 @@
 package io.rialto.chaos.cluster;
 
-import java.time.Duration;
-
 /** Links in this program, on any machine and for any user. */
 class LinkedNetworkIT extends NetworkTrial {
 
@@ -10,9 +8,8 @@ class LinkedNetworkIT extends NetworkTrial {
     return ClusterKind.PROCESSES;
   }
 
-  /** Longer than nodes wait before they give up a connection that is silent. */
   @Override
-  Duration longCut() {
-    return Duration.ofSeconds(8);
+  int renewalsDuringACut() {
+    return 1;
   }
 }

@@ -1,7 +1,5 @@
 package io.rialto.chaos.cluster;
 
-import java.time.Duration;
-
 /** Namespaces and a switch for packets, where this machine and this user can have them. */
 class NamespacesNetworkIT extends NetworkTrial {
 
@@ -10,9 +8,9 @@ class NamespacesNetworkIT extends NetworkTrial {
     return ClusterKind.NAMESPACES;
   }
 
-  /** TCP waits twice as long each time before it sends again: by then, about half a minute. */
+  /** Here the attempt to connect hangs too, and is given up by the second one. */
   @Override
-  Duration longCut() {
-    return Duration.ofSeconds(27);
+  int renewalsDuringACut() {
+    return 2;
   }
 }
