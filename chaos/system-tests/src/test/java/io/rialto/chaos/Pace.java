@@ -1,30 +1,45 @@
 package io.rialto.chaos;
 
 import com.google.common.util.concurrent.RateLimiter;
-import java.time.Duration;
+import io.rialto.admin.cluster.Ports;
+import io.rialto.admin.cluster.ProcessCluster;
+import io.rialto.client.cli.ClusterFile;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
- * How fast a load beside a test goes: as fast as it is answered around what the test does, and at a
- * trickle while the test only waits. Without a pause a load takes all processors, and a node beside
- * it needs several times as long to start. Thread-safe.
+ * How fast a load beside a test goes: as fast as it is answered, except while a node's JVM starts.
+ * No traffic reaches that node yet, and a full load would only take the CPU from it. Used by one
+ * thread.
  */
 public final class Pace {
+  private static final double RESTING_PER_SECOND = 15;
 
-  private static final Duration HURRY = Duration.ofMillis(1_500);
-  private static final double TRICKLE_PER_SECOND = 15;
+  private final ProcessCluster cluster;
+  private final RateLimiter resting = RateLimiter.create(RESTING_PER_SECOND);
 
-  private final RateLimiter trickle = RateLimiter.create(TRICKLE_PER_SECOND);
-  private volatile long hurriedNanos = System.nanoTime();
+  /** Ids of the processes that have finished starting, or have died before. */
+  private final Set<Long> started = new HashSet<>();
 
-  /** No pauses for a moment: a fault that comes now meets commands that are under way. */
-  public void hurry() {
-    hurriedNanos = System.nanoTime();
+  public Pace(ProcessCluster cluster) {
+    this.cluster = cluster;
   }
 
   /** Returns when the next command is due. */
   public void awaitTurn() {
-    if (System.nanoTime() - hurriedNanos > HURRY.toNanos()) {
-      trickle.acquire();
+    if (cluster.file().nodes().stream().anyMatch(this::isStarting)) {
+      resting.acquire();
     }
+  }
+
+  private boolean isStarting(ClusterFile.Node node) {
+    if (started.contains(node.processId())) {
+      return false;
+    }
+    if (cluster.isRunning(node.id()) && !Ports.answers(node.raftEndpoint())) {
+      return true;
+    }
+    started.add(node.processId());
+    return false;
   }
 }

@@ -1,5 +1,6 @@
 package io.rialto.chaos.fault;
 
+import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.chaos.Pace;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.CommandResult;
@@ -8,7 +9,6 @@ import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.Consistency;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -24,7 +24,7 @@ final class ConstantLoad implements AutoCloseable {
   private static final String ASKER = "asker";
 
   private final RialtoClient client;
-  private final Pace pace = new Pace();
+  private final Pace pace;
   private final Thread sender = new Thread(this::send, "constant-load");
   // Held while a command is under way.
   private final ReentrantLock turn = new ReentrantLock(true);
@@ -35,8 +35,10 @@ final class ConstantLoad implements AutoCloseable {
   private long quickestNanos;
   private long slowestNanos;
 
-  ConstantLoad(List<String> endpoints) {
-    client = RialtoClient.connect(ClientOptions.of(endpoints).withDeadline(DEADLINE));
+  ConstantLoad(ProcessCluster cluster) {
+    pace = new Pace(cluster);
+    client =
+        RialtoClient.connect(ClientOptions.of(cluster.file().endpoints()).withDeadline(DEADLINE));
     client.execute(add(ASKER));
     sender.start();
   }
@@ -71,7 +73,7 @@ final class ConstantLoad implements AutoCloseable {
       answersSinceMark = 0;
       quickestNanos = Long.MAX_VALUE;
       slowestNanos = 0;
-      pace.hurry();
+
     } finally {
       turn.unlock();
     }

@@ -76,7 +76,7 @@ class FaultsIT {
     }
     cluster.start();
     statuses = new NodeStatuses(cluster.file());
-    load = new ConstantLoad(cluster.file().endpoints());
+    load = new ConstantLoad(cluster);
   }
 
   @AfterAll
@@ -129,7 +129,7 @@ class FaultsIT {
   }
 
   private static ConditionFactory soon() {
-    return await().atMost(PATIENCE).pollInterval(Duration.ofMillis(100));
+    return await().atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(100));
   }
 
   /** While it is broken. */

@@ -3,12 +3,12 @@ package io.rialto.chaos.monitoring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.rialto.admin.cluster.Installation;
+import io.rialto.admin.cluster.ClusterPlan;
+import io.rialto.admin.cluster.HealthPorts;
+import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.chaos.BuiltPrograms;
 import io.rialto.chaos.monitoring.Promtool.Verdict;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -16,10 +16,8 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +27,6 @@ class MetricsIT {
   /** Cold programs on a slow and busy machine. */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-  private static final List<Process> PROCESSES = new ArrayList<>();
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
   @TempDir private static Path directory;
@@ -38,43 +35,23 @@ class MetricsIT {
   private static String simulator;
 
   @BeforeAll
-  static void scrapeALeaderAProxyAndASimulator() throws IOException {
-    List<Integer> ports = freePorts(9);
-    String members =
-        "n1=127.0.0.1:%d/127.0.0.1:%d,n2=127.0.0.1:%d/127.0.0.1:%d"
-            .formatted(ports.get(0), ports.get(1), ports.get(2), ports.get(3));
-    List<Integer> health = ports.subList(4, 6);
-    for (int i = 0; i < health.size(); i++) {
-      String id = "n" + (i + 1);
-      start(
-          "raft-node",
-          "--id=" + id,
-          "--data=" + directory.resolve(id),
-          "--members=" + members,
-          "--health=127.0.0.1:" + health.get(i),
-          "--bootstrap");
+  static void scrapeALeaderAProxyAndASimulator() throws IOException, InterruptedException {
+    Path folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "metrics-");
+    ProcessCluster cluster =
+        ProcessCluster.create(
+            new ClusterPlan(folder, folder, 2, 0, 1, true), BuiltPrograms.find(), line -> {});
+    try {
+      HealthPorts ports = new HealthPorts(folder);
+      ports.open();
+      cluster.start();
+      leader = awaitScraped(ports, cluster.nodes(), "rialto_follower_lag_entries{");
+      proxy = awaitScraped(ports, List.of(ProcessCluster.QUOTE_PROXY), "rialto_proxy_hits_total");
+      simulator =
+          awaitScraped(
+              ports, List.of(ProcessCluster.QUOTE_SIMULATOR), "rialto_simulator_hits_total");
+    } finally {
+      cluster.stopByForce();
     }
-    start(
-        "quote-proxy",
-        "quote-proxy",
-        "--listen=127.0.0.1:0",
-        "--health=127.0.0.1:" + ports.get(6),
-        "--source=127.0.0.1:" + ports.get(7),
-        "--data=" + directory.resolve("proxy"));
-
-    start(
-        "quote-proxy",
-        "quote-simulator",
-        "--listen=127.0.0.1:" + ports.get(7),
-        "--health=127.0.0.1:" + ports.get(8));
-    leader = awaitScraped(health, "rialto_follower_lag_entries{");
-    proxy = awaitScraped(ports.subList(6, 7), "rialto_proxy_hits_total");
-    simulator = awaitScraped(ports.subList(8, 9), "rialto_simulator_hits_total");
-  }
-
-  @AfterAll
-  static void stop() {
-    PROCESSES.forEach(process -> process.destroyForcibly().onExit().join());
   }
 
   @Test
@@ -112,49 +89,15 @@ class MetricsIT {
     }
   }
 
-  private static void start(String module, String... arguments) throws IOException {
-    Path jar = new Installation(BuiltPrograms.root()).jar(module);
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "@../../distribution/jvm/common.flags",
-                "@../../distribution/jvm/server.flags",
-                "@../../distribution/jvm/compilers.flags",
-                "-XX:CompilerDirectivesFile=../../distribution/jvm/compilers.json",
-                "-jar",
-                jar.toString()));
-    command.addAll(List.of(arguments));
-    Path log = directory.resolve(module + PROCESSES.size() + ".log");
-    PROCESSES.add(
-        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start());
-  }
-
-  private static List<Integer> freePorts(int count) throws IOException {
-    List<ServerSocket> sockets = new ArrayList<>();
-    try {
-      for (int i = 0; i < count; i++) {
-        sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-      }
-      return sockets.stream().map(ServerSocket::getLocalPort).toList();
-    } finally {
-      for (ServerSocket socket : sockets) {
-        socket.close();
-      }
-    }
-  }
-
   /** The metrics of the first program there that has the wanted one. */
-  private static String awaitScraped(List<Integer> ports, String wanted) {
+  private static String awaitScraped(HealthPorts ports, List<String> programs, String wanted) {
     return await()
         .atMost(PATIENCE)
         .ignoreExceptionsInstanceOf(IOException.class)
         .until(
             () -> {
-              for (int port : ports) {
-                String scraped = scrape(port);
+              for (String program : programs) {
+                String scraped = scrape(ports.of(program).orElseThrow());
                 if (scraped.contains(wanted)) {
                   return scraped;
                 }
@@ -164,8 +107,8 @@ class MetricsIT {
             scraped -> !scraped.isEmpty());
   }
 
-  private static String scrape(int port) throws IOException, InterruptedException {
-    URI uri = URI.create("http://127.0.0.1:" + port + "/metrics");
+  private static String scrape(String endpoint) throws IOException, InterruptedException {
+    URI uri = URI.create("http://" + endpoint + "/metrics");
     HttpRequest request = HttpRequest.newBuilder(uri).timeout(PATIENCE).build();
     return HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body();
   }

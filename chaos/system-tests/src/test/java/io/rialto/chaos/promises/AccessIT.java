@@ -63,7 +63,7 @@ class AccessIT {
         ProcessCluster.create(
             new ClusterPlan(folder, folder, 3, 0, 1, true), BuiltPrograms.find(), words -> {});
     cleanup = Cleanup.of(cluster, folder, false);
-    cluster.start();
+    cluster.startNodes();
   }
 
   @AfterEach

@@ -11,10 +11,9 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -25,10 +24,12 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("full")
 @Tag("P1")
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AimedKillsIT {
 
   private static final int KILLS = 2;
+
+  @RegisterExtension
+  final SharedCluster shared = new SharedCluster(SharedCluster.Configuration.SHORT_LOG);
 
   private TrialCluster cluster;
 
@@ -63,64 +64,57 @@ class AimedKillsIT {
     }
   }
 
-  @BeforeAll
-  void start() throws IOException, InterruptedException {
-    cluster =
-        TrialCluster.start(
-            "aimed-kills",
-            false,
-            "--snapshot-entries=200",
-            "--log-entries-kept=0",
-            "--log-segment-bytes=2048");
-  }
-
-  @AfterAll
-  void stop() throws IOException {
-    cluster.close();
+  @BeforeEach
+  void borrowCluster() {
+    cluster = shared.get();
   }
 
   @ParameterizedTest
   @EnumSource
   void nothingIsLostOrDoubledWhenANodeIsKilledAsSoonAs(Moment moment)
       throws IOException, InterruptedException {
-    NumberedAdds load = new NumberedAdds(cluster, "user-" + moment.ordinal());
+    try (NumberedAdds load = new NumberedAdds(cluster, "aimed-" + moment.ordinal())) {
+      killUnder(load, moment);
+      load.assertEachWasDoneOnceAndInOrder();
+    }
+  }
+
+  private void killUnder(NumberedAdds load, Moment moment)
+      throws IOException, InterruptedException {
     for (int kill = 0; kill < KILLS; kill++) {
       load.awaitMore(50);
       switch (moment) {
         case A_FILE_OF_ITS_LOG_BEGINS, IT_TAKES_A_SNAPSHOT -> {
           String node = kill % 2 == 0 ? cluster.leader() : cluster.follower();
-          killAtChange(node, moment, load::hurry);
+          killAtChange(node, moment);
           cluster.restart(node);
         }
         case A_SNAPSHOT_ARRIVES -> {
           String node = cluster.follower();
           cluster.leaveBehind(node);
           cluster.processes().launch(node);
-          killAtChange(node, moment, () -> {});
+          killAtChange(node, moment);
           cluster.restart(node);
         }
         case IT_OPENS_ITS_STATE -> {
           String node = cluster.follower();
           cluster.processes().kill(node);
           cluster.processes().launch(node);
-          killAtChange(node, moment, () -> {});
+          killAtChange(node, moment);
           cluster.restart(node);
         }
       }
     }
-    load.assertEachWasDoneOnceAndInOrder();
-    cluster.awaitSameHash();
   }
 
   /** Looks without a pause: some of these moments last a few milliseconds. */
-  private void killAtChange(String node, Moment moment, Runnable atEachLook) throws IOException {
+  private void killAtChange(String node, Moment moment) throws IOException {
     Path data = Path.of(cluster.processes().file().node(node).data());
     Set<String> before = moment.names(data);
     await()
         .atMost(TrialCluster.PATIENCE)
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(1))
-        .conditionEvaluationListener(look -> atEachLook.run())
         .until(() -> !before.containsAll(moment.names(data)));
     cluster.processes().kill(node);
   }

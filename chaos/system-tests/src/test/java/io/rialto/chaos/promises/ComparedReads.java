@@ -28,7 +28,7 @@ final class ComparedReads {
   void send() {
     sent.incrementAndGet();
     Acknowledged before = balance.acknowledged();
-    node.reading(balance.user(), Consistency.STRICT)
+    node.reading(balance.user(), Consistency.STRICT, 0)
         .thenAccept(
             reply -> {
               if (reply.getCode() == ResultCode.OK) {

@@ -22,11 +22,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -36,7 +35,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("P1")
 @Tag("P2")
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ExactlyOnceIT {
 
   /** A cluster keeps 10,000. */
@@ -46,22 +44,14 @@ class ExactlyOnceIT {
 
   private static final int REQUESTS = 60;
 
+  @RegisterExtension
+  final SharedCluster shared = new SharedCluster(SharedCluster.Configuration.SHORT_LOG);
+
   private TrialCluster cluster;
 
-  @BeforeAll
-  void start() throws IOException, InterruptedException {
-    cluster =
-        TrialCluster.start(
-            "exactly-once",
-            false,
-            "--snapshot-entries=200",
-            "--log-entries-kept=0",
-            "--log-segment-bytes=2048");
-  }
-
-  @AfterAll
-  void stop() throws IOException {
-    cluster.close();
+  @BeforeEach
+  void borrowCluster() {
+    cluster = shared.get();
   }
 
   private enum Change {
@@ -243,12 +233,13 @@ class ExactlyOnceIT {
   @Test
   void eachUsersCommandsKeepTheirOrderAndNoneIsLostOrDoubledWhileLeadersDie()
       throws IOException, InterruptedException {
-    NumberedAdds load = new NumberedAdds(cluster, "order");
+    try (NumberedAdds load = new NumberedAdds(cluster, "order")) {
 
-    for (int kill = 0; kill < 2; kill++) {
-      load.awaitMore(REQUESTS);
-      cluster.killAndRestart(cluster.leader());
+      for (int kill = 0; kill < 2; kill++) {
+        load.awaitMore(REQUESTS);
+        cluster.killAndRestart(cluster.leader());
+      }
+      load.assertEachWasDoneOnceAndInOrder();
     }
-    load.assertEachWasDoneOnceAndInOrder();
   }
 }

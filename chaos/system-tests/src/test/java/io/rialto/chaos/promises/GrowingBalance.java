@@ -19,7 +19,7 @@ final class GrowingBalance implements AutoCloseable {
 
   private final String user;
   private final RialtoClient client;
-  private final Pace pace = new Pace();
+  private final Pace pace;
   private final Thread thread = new Thread(this::run, "growing-balance");
   private volatile Acknowledged acknowledged = new Acknowledged(0, 0);
   private volatile long term;
@@ -27,6 +27,7 @@ final class GrowingBalance implements AutoCloseable {
 
   GrowingBalance(TrialCluster cluster, String user) {
     this.user = user;
+    this.pace = new Pace(cluster.processes());
     this.client = cluster.client(TrialCluster.PATIENCE);
     thread.start();
   }
@@ -35,9 +36,8 @@ final class GrowingBalance implements AutoCloseable {
     return user;
   }
 
-  /** While somebody asks for this, the balance grows as fast as it can. */
   Acknowledged acknowledged() {
-    pace.hurry();
+
     return acknowledged;
   }
 

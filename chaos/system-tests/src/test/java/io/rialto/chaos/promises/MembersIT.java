@@ -42,13 +42,7 @@ class MembersIT {
   @BeforeAll
   void start() throws IOException, InterruptedException {
     // Newcomers need a snapshot: the log does not reach back to the beginning.
-    cluster =
-        TrialCluster.start(
-            "members",
-            false,
-            "--snapshot-entries=200",
-            "--log-entries-kept=0",
-            "--log-segment-bytes=2048");
+    cluster = TrialCluster.start("members", false, TrialCluster.SHORT_LOG);
   }
 
   @AfterAll
@@ -75,9 +69,10 @@ class MembersIT {
     assertThatThrownBy(this::joinFromNowhere)
         .hasMessageContainingAll(
             "n1 cannot connect to 127.0.0.1:", "n2 cannot", "n3 cannot", "n8 does not answer");
-    NumberedAdds load = new NumberedAdds(cluster, "wrong-address");
-    load.awaitMore(SOME);
-    load.assertEachWasDoneOnceAndInOrder();
+    try (NumberedAdds load = new NumberedAdds(cluster, "wrong-address")) {
+      load.awaitMore(SOME);
+      load.assertEachWasDoneOnceAndInOrder();
+    }
   }
 
   @Test
@@ -85,39 +80,40 @@ class MembersIT {
   void everyNodeIsReplacedUnderLoadWithKillsInTheMiddle() throws IOException, InterruptedException {
     List<String> before = List.copyOf(cluster.nodes());
     // Its client is told of the first three, and of no other.
-    NumberedAdds load = new NumberedAdds(cluster, "replaced");
-    load.awaitMore(SOME);
+    try (NumberedAdds load = new NumberedAdds(cluster, "replaced")) {
+      load.awaitMore(SOME);
 
-    members().replace("n1", Optional.empty());
-    load.awaitMore(SOME);
+      members().replace("n1", Optional.empty());
+      load.awaitMore(SOME);
 
-    cluster.meetMembers();
-    cluster.processes().kill("n2");
-    members().replace("n2", Optional.empty());
-    load.awaitMore(SOME);
+      cluster.meetMembers();
+      cluster.processes().kill("n2");
+      members().replace("n2", Optional.empty());
+      load.awaitMore(SOME);
 
-    cluster.meetMembers();
-    try (NodeOrders orders = new NodeOrders(cluster.processes().file())) {
-      orders.lead("n1.2");
+      cluster.meetMembers();
+      try (NodeOrders orders = new NodeOrders(cluster.processes().file())) {
+        orders.lead("n1.2");
+      }
+      CompletableFuture<String> last = CompletableFuture.supplyAsync(() -> uncheckedReplace("n3"));
+      await().atMost(TrialCluster.PATIENCE).until(() -> cluster.processes().isRunning("n3.2"));
+      cluster.meetMembers();
+      // A leader has begun to bring it up.
+      String leader =
+          await()
+              .atMost(TrialCluster.PATIENCE)
+              .until(() -> cluster.status("n3.2").getLeaderId(), id -> !id.isEmpty());
+      cluster.processes().kill(leader);
+      if (!leader.equals("n3")) {
+        cluster.processes().launch(leader);
+      }
+      last.join();
+      load.awaitMore(SOME);
+
+      cluster.meetMembers();
+      assertThat(cluster.nodes()).hasSize(3).doesNotContainAnyElementsOf(before);
+      load.assertEachWasDoneOnceAndInOrder();
     }
-    CompletableFuture<String> last = CompletableFuture.supplyAsync(() -> uncheckedReplace("n3"));
-    await().atMost(TrialCluster.PATIENCE).until(() -> cluster.processes().isRunning("n3.2"));
-    cluster.meetMembers();
-    // A leader has begun to bring it up.
-    String leader =
-        await()
-            .atMost(TrialCluster.PATIENCE)
-            .until(() -> cluster.status("n3.2").getLeaderId(), id -> !id.isEmpty());
-    cluster.processes().kill(leader);
-    if (!leader.equals("n3")) {
-      cluster.processes().launch(leader);
-    }
-    last.join();
-    load.awaitMore(SOME);
-
-    cluster.meetMembers();
-    assertThat(cluster.nodes()).hasSize(3).doesNotContainAnyElementsOf(before);
-    load.assertEachWasDoneOnceAndInOrder();
     cluster.awaitSameHash();
   }
 

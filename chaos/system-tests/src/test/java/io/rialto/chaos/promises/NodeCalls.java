@@ -70,9 +70,9 @@ final class NodeCalls implements AutoCloseable {
   }
 
   /** The same, without waiting; the future fails without an answer. */
-  CompletableFuture<SummaryReply> reading(String user, Consistency consistency) {
+  CompletableFuture<SummaryReply> reading(String user, Consistency consistency, long minLogIndex) {
     Answer<SummaryReply> answer = new Answer<>();
-    stub().summary(request(user, consistency, 0), answer);
+    stub().summary(request(user, consistency, minLogIndex), answer);
     return answer.future();
   }
 

@@ -13,11 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** A few users' commands without end, each a cent, numbered in the order of their submission. */
-final class NumberedAdds {
+final class NumberedAdds implements AutoCloseable {
 
   private static final int USERS = 4;
   private static final int IN_FLIGHT_MAX = 8;
@@ -25,8 +26,9 @@ final class NumberedAdds {
   private final TrialCluster cluster;
   private final List<String> users;
   private final Map<Long, CompletableFuture<CommandResult>> results = new ConcurrentSkipListMap<>();
-  private final Pace pace = new Pace();
+
   private final Thread sender = new Thread(this::send, "numbered-adds");
+  private final AtomicLong answered = new AtomicLong();
   private volatile boolean over;
 
   NumberedAdds(TrialCluster cluster, String name) {
@@ -36,6 +38,7 @@ final class NumberedAdds {
   }
 
   private void send() {
+    Pace pace = new Pace(cluster.processes());
     ClientOptions options =
         ClientOptions.of(cluster.processes().file().endpoints())
             .withDeadline(TrialCluster.PATIENCE)
@@ -44,26 +47,25 @@ final class NumberedAdds {
       for (long number = 1; !over; number++) {
         pace.awaitTurn();
         String user = users.get((int) (number % USERS));
-        results.put(number, client.submit(Orders.numbered(Orders.add(user, 1), number)));
+        CompletableFuture<CommandResult> result =
+            client.submit(Orders.numbered(Orders.add(user, 1), number));
+        results.put(number, result);
+        result.thenRun(answered::incrementAndGet);
       }
       results.values().forEach(CompletableFuture::join);
     }
   }
 
-  /** Waits until this many more are acknowledged; what follows at once meets the full load. */
+  /** Waits until this many more are acknowledged. */
   void awaitMore(long count) {
-    long enough = acknowledged() + count;
-    await().atMost(TrialCluster.PATIENCE).until(() -> acknowledged() >= enough);
+    long enough = answered.get() + count;
+    await().atMost(TrialCluster.PATIENCE).until(() -> answered.get() >= enough);
   }
 
-  /** Keeps the load full for another moment. */
-  void hurry() {
-    pace.hurry();
-  }
-
-  private long acknowledged() {
-    hurry();
-    return results.values().stream().filter(CompletableFuture::isDone).count();
+  /** Sends no more: after a failure the load must not go on beside the next test. */
+  @Override
+  public void close() {
+    over = true;
   }
 
   /** Ends them, and compares what was answered with what each user has and the audit log says. */

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /** Clients that want more than a cluster can do: some are turned away, nobody starves. */
 @Tag("full")
+@Tag("alone")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OverloadIT {
 
@@ -56,7 +57,7 @@ class OverloadIT {
 
   @BeforeAll
   void start() throws IOException, InterruptedException {
-    cluster = TrialCluster.start("overload", false);
+    cluster = TrialCluster.start("overload", false, List.of());
   }
 
   @AfterAll

@@ -9,35 +9,30 @@ import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummaryReply;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** P4, and what the weaker reads promise, on nodes whose engines can be cut off from each other. */
 @Tag("P4")
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StrictReadsIT {
 
   private static final int READS = 300;
   private static final Duration BETWEEN_READS = Duration.ofMillis(20);
 
+  @RegisterExtension
+  final SharedCluster shared = new SharedCluster(SharedCluster.Configuration.LINKED);
+
   private TrialCluster cluster;
 
-  @BeforeAll
-  void start() throws IOException, InterruptedException {
-    cluster = TrialCluster.start("strict-reads", true);
-  }
-
-  @AfterAll
-  void stop() throws IOException {
-    cluster.close();
+  @BeforeEach
+  void borrowCluster() {
+    cluster = shared.get();
   }
 
   @Tag("full")
@@ -119,7 +114,7 @@ class StrictReadsIT {
 
     List<CompletableFuture<SummaryReply>> reads = new ArrayList<>();
     for (int i = 0; i < READS; i++) {
-      reads.add(cluster.node(leader).reading(user, Consistency.STRICT));
+      reads.add(cluster.node(leader).reading(user, Consistency.STRICT, 0));
     }
     reads.forEach(read -> assertThat(read.join().getCode()).isEqualTo(ResultCode.OK));
 
@@ -134,9 +129,15 @@ class StrictReadsIT {
     try (RialtoClient client = cluster.client(TrialCluster.PATIENCE)) {
       for (int cash = 1; cash <= 50; cash++) {
         CommandResult done = client.execute(add(user, 1));
-        for (String node : cluster.nodes()) {
-          SummaryReply read =
-              cluster.node(node).read(user, Consistency.SESSION, done.reply().getLogIndex());
+        List<CompletableFuture<SummaryReply>> reads =
+            cluster.nodes().stream()
+                .map(cluster::node)
+                .map(node -> node.reading(user, Consistency.SESSION, done.reply().getLogIndex()))
+                .toList();
+        // Followers learn of a commit with the next entry; else they would wait for a heartbeat.
+        client.execute(add("somebody", 1));
+        for (CompletableFuture<SummaryReply> reading : reads) {
+          SummaryReply read = reading.join();
           assertThat(read.getLogIndex()).isGreaterThanOrEqualTo(done.reply().getLogIndex());
           assertThat(read.getSummary().getCashCents()).isEqualTo(cash);
         }

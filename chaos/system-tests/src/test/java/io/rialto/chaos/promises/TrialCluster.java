@@ -6,8 +6,10 @@ import static org.awaitility.Awaitility.await;
 import io.grpc.StatusRuntimeException;
 import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.ClusterPlan;
+import io.rialto.admin.cluster.NodeOrders;
 import io.rialto.admin.cluster.NodeRuntime;
 import io.rialto.admin.cluster.NodeStatuses;
+import io.rialto.admin.cluster.Ports;
 import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.chaos.BuiltPrograms;
 import io.rialto.chaos.audit.AuditEvent;
@@ -43,11 +45,24 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 
-/** A cluster of three processes for one class of tests, with what they do to it and ask of it. */
+/**
+ * Three node processes, with what tests do to them and ask of them. The quote proxy and simulator
+ * run only once a test asks for them.
+ */
 final class TrialCluster implements AutoCloseable {
 
   /** Cold programs on a slow and busy machine. */
   static final Duration PATIENCE = Duration.ofSeconds(120);
+
+  /** So that a node that was away needs a snapshot. */
+  static final List<String> SHORT_LOG =
+      List.of("--snapshot-entries=200", "--log-entries-kept=0", "--log-segment-bytes=2048");
+
+  /**
+   * These tests call nodes without retries and choose when the leader changes, so a busy host must
+   * not cause an election. A killed leader is still succeeded at once.
+   */
+  private static final List<String> STEADY_LEADER = List.of("--election-timeout-min", "1500");
 
   private static final int HEAP_MEGABYTES = 256;
   private static final int ENTRIES_AT_A_TIME = 100;
@@ -84,20 +99,34 @@ final class TrialCluster implements AutoCloseable {
    * @param linked whether the nodes' engines reach each other over links that can be cut
    * @param options further options of each node
    */
-  static TrialCluster start(String name, boolean linked, String... options)
+  static TrialCluster start(String name, boolean linked, List<String> options)
       throws IOException, InterruptedException {
     Files.createDirectories(Path.of("target"));
     Path folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), name + "-");
+    List<String> all = Stream.concat(STEADY_LEADER.stream(), options.stream()).toList();
     ClusterPlan plan =
-        new ClusterPlan(
-            folder, folder, 3, 0, 1, true, new NodeRuntime(HEAP_MEGABYTES, true, List.of(options)));
+        new ClusterPlan(folder, folder, 3, 0, 1, true, new NodeRuntime(HEAP_MEGABYTES, true, all));
     TrialCluster cluster =
         new TrialCluster(
             linked
                 ? LinkedSite.cluster(plan, BuiltPrograms.find(), line -> {})
                 : ProcessCluster.create(plan, BuiltPrograms.find(), line -> {}));
-    cluster.processes.start();
+    try {
+      cluster.processes.startNodes();
+      cluster.awaitConnections();
+    } catch (IOException | InterruptedException | RuntimeException failure) {
+      cluster.close();
+      throw failure;
+    }
     return cluster;
+  }
+
+  /** Starts the quote proxy and the simulator, unless they run. */
+  void startQuotes() throws ClusterException, InterruptedException {
+    processes.start();
+    ClusterFile file = processes.file();
+    soon().until(() -> Ports.answers(file.quoteSimulator().endpoint()));
+    soon().until(() -> Ports.answers(file.quoteProxy().endpoint()));
   }
 
   ProcessCluster processes() {
@@ -126,8 +155,7 @@ final class TrialCluster implements AutoCloseable {
 
   /** The same, of all but one. */
   String leaderOtherThan(String node) {
-    return await()
-        .atMost(PATIENCE)
+    return soon()
         .until(statuses::readyLeader, now -> now.filter(id -> !id.equals(node)).isPresent())
         .get();
   }
@@ -139,7 +167,7 @@ final class TrialCluster implements AutoCloseable {
   }
 
   NodeStatus status(String node) throws InterruptedException {
-    return await().atMost(PATIENCE).until(() -> statuses.all().get(node), status -> status != null);
+    return soon().until(() -> statuses.all().get(node), status -> status != null);
   }
 
   void killAndRestart(String node) throws ClusterException, InterruptedException {
@@ -158,10 +186,7 @@ final class TrialCluster implements AutoCloseable {
     for (String node : nodes()) {
       processes.kill(node);
     }
-    processes.start();
-    for (String node : nodes()) {
-      processes.awaitReady(node);
-    }
+    processes.startNodes();
     awaitConnections();
   }
 
@@ -196,22 +221,12 @@ final class TrialCluster implements AutoCloseable {
     }
   }
 
-  /** Sees to it that this node leads: the only other one with all of the log is killed. */
+  /** Has the leader hand over to this node. */
   void makeLead(String node) throws IOException, InterruptedException {
-    String before = leader();
-    if (before.equals(node)) {
-      return;
+    try (NodeOrders orders = new NodeOrders(processes.file())) {
+      orders.lead(node);
     }
-    String third =
-        nodes().stream().filter(id -> !id.equals(node) && !id.equals(before)).findAny().get();
-    processes.kill(third);
-    try (RialtoClient client = client(PATIENCE)) {
-      assertThat(client.execute(Orders.add("somebody", 1)).kind())
-          .isEqualTo(CommandResult.Kind.DONE);
-    }
-    processes.kill(before);
-    restart(third);
-    restart(before);
+    awaitConnections();
     assertThat(leader()).isEqualTo(node);
   }
 
@@ -226,6 +241,16 @@ final class TrialCluster implements AutoCloseable {
 
   // What is asked of it.
 
+  /** Waits until every node is ready and answers linearizable reads, and compares their states. */
+  void awaitHealthy() throws ClusterException, InterruptedException {
+    soon()
+        .until(
+            statuses::all,
+            all -> all.values().stream().filter(NodeStatus::getReady).count() == nodes().size());
+    awaitConnections();
+    awaitSameHash();
+  }
+
   /** Waits until all nodes have applied what is in the log now, and compares what they hold. */
   void awaitSameHash() throws ClusterException, InterruptedException {
     long index = status(leader()).getAppliedLogIndex();
@@ -234,8 +259,7 @@ final class TrialCluster implements AutoCloseable {
 
   long openSession() {
     OpenSessionReply reply =
-        await()
-            .atMost(PATIENCE)
+        soon()
             .ignoreException(StatusRuntimeException.class)
             .until(() -> node(leader()).openSession(), opened -> opened.getCode() == ResultCode.OK);
     return reply.getSession();

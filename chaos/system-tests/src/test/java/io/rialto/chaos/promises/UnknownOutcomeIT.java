@@ -27,31 +27,27 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** P6: a command ends as done, rejected, retry or unknown, and each of them is the truth. */
 @Tag("P6")
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UnknownOutcomeIT {
 
   private static final int COMMANDS = 20;
   private static final int MOMENT_MILLIS = 20;
   private static final Duration SHORT = Duration.ofSeconds(4);
 
+  @RegisterExtension
+  final SharedCluster shared = new SharedCluster(SharedCluster.Configuration.LINKED);
+
   private TrialCluster cluster;
 
-  @BeforeAll
-  void start() throws IOException, InterruptedException {
-    cluster = TrialCluster.start("unknown-outcome", false);
-  }
-
-  @AfterAll
-  void stop() throws IOException {
-    cluster.close();
+  @BeforeEach
+  void borrowCluster() {
+    cluster = shared.get();
   }
 
   @Test
@@ -178,6 +174,7 @@ class UnknownOutcomeIT {
   @Test
   void commandsParkedForAPriceAreSentBackAtALeaderChangeAndNeverSubmittedLater()
       throws IOException, InterruptedException {
+    cluster.startQuotes();
     String user = "patient";
     String old = cluster.leader();
     long session = cluster.openSession();

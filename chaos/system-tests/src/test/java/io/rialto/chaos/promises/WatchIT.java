@@ -15,27 +15,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Whoever watches knows the state, also when the node that told them dies. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("full")
 class WatchIT {
 
+  @RegisterExtension
+  final SharedCluster shared = new SharedCluster(SharedCluster.Configuration.LINKED);
+
   private TrialCluster cluster;
 
-  @BeforeAll
-  void start() throws IOException, InterruptedException {
-    cluster = TrialCluster.start("watch", false);
-  }
-
-  @AfterAll
-  void stop() throws IOException {
-    cluster.close();
+  @BeforeEach
+  void borrowCluster() {
+    cluster = shared.get();
   }
 
   /** Starts at one node, and keeps what it is told. */
@@ -52,7 +48,7 @@ class WatchIT {
       Collections.rotate(endpoints, -firstNode);
       client =
           RialtoClient.connect(ClientOptions.of(endpoints).withDeadline(TrialCluster.PATIENCE));
-      watching = CompletableFuture.runAsync(this::watch);
+      watching = CompletableFuture.runAsync(this::watch, task -> new Thread(task, "watch").start());
     }
 
     private void watch() {
@@ -67,6 +63,9 @@ class WatchIT {
       beginnings += reply.getBeginsAnew() ? 1 : 0;
       assertThat(reply.getLogIndex()).as("never back").isGreaterThanOrEqualTo(logIndex);
       for (Summary account : reply.getAccountsList()) {
+        if (!account.getUser().startsWith("watched-")) {
+          continue; // Left by another test on this cluster.
+        }
         Long before = cash.put(account.getUser(), account.getCashCents());
         assertThat(account.getCashCents())
             .as("each change is told once")
@@ -85,8 +84,8 @@ class WatchIT {
 
   @Test
   void nothingIsMissedOrToldTwiceWhenNodesAreKilled() throws Exception {
-    GrowingBalance one = new GrowingBalance(cluster, "one");
-    GrowingBalance two = new GrowingBalance(cluster, "two");
+    GrowingBalance one = new GrowingBalance(cluster, "watched-one");
+    GrowingBalance two = new GrowingBalance(cluster, "watched-two");
     try (Cache first = new Cache(0);
         Cache second = new Cache(1);
         Cache third = new Cache(2)) {
@@ -105,8 +104,8 @@ class WatchIT {
       }
       Map<String, Long> cash =
           Map.of(
-              "one", one.acknowledged().cashCents(),
-              "two", two.acknowledged().cashCents());
+              "watched-one", one.acknowledged().cashCents(),
+              "watched-two", two.acknowledged().cashCents());
       await()
           .atMost(TrialCluster.PATIENCE)
           .until(() -> caches.stream().allMatch(cache -> cache.cash.equals(cash)));

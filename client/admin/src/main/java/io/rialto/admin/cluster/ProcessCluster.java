@@ -207,8 +207,12 @@ public final class ProcessCluster implements Cluster {
     launchIfDown(QUOTE_PROXY);
     Path keys = Programs.quoteKeys(file());
     watch.await("the quote proxy's key", List.of(QUOTE_PROXY), () -> Files.exists(keys));
-    List<String> nodes = nodes();
-    for (String node : nodes) {
+    startNodes();
+  }
+
+  /** Starts the nodes alone and waits until all are ready; commands that need a price wait. */
+  public void startNodes() throws ClusterException, InterruptedException {
+    for (String node : nodes()) {
       launchIfDown(node);
     }
     watch.awaitService(progress);
