@@ -50,7 +50,7 @@ class RestoredMomentsIT {
 
   private static final Pattern BACKED_UP = Pattern.compile("\"logIndex\":(\\d+)");
   private static final Pattern CHECKPOINT = Pattern.compile("\"checkpointLogIndex\":(\\d+)");
-  private static final Quota QUOTA = new Quota(5_000, 7, 7);
+  private static final Quota QUOTA = new Quota(5_000, 9, 9);
   private static final int MOMENTS = 100;
   private static final long SEED = 6;
   private static final long PAUSE_MILLIS = 2_000;

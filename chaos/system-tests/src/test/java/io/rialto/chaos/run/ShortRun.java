@@ -23,7 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 class ShortRun implements ChaosScreen {
 
   /** What most runs of everything do before they end. */
-  static final Quota USUAL = new Quota(2_000, 3, 3);
+  static final Quota USUAL = new Quota(2_000, 5, 5);
 
   /** Only a run that is stuck gets there. */
   private static final int SECONDS_MAX = 300;
