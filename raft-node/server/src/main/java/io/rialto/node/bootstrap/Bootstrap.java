@@ -27,7 +27,7 @@ public final class Bootstrap implements AutoCloseable {
 
   private final String nodeId;
   private final Set<String> neverHeldData;
-  private final PeerStatusClient neighbours;
+  private final PeerStatusClient peers;
   private final ScheduledExecutorService looks =
       Executors.newSingleThreadScheduledExecutor(
           task -> {
@@ -46,7 +46,7 @@ public final class Bootstrap implements AutoCloseable {
   public Bootstrap(Membership membership, Set<String> neverHeldData, Transport transport) {
     this.nodeId = membership.nodeId();
     this.neverHeldData = neverHeldData;
-    neighbours = new PeerStatusClient(membership, transport);
+    peers = new PeerStatusClient(membership, transport);
   }
 
   /**
@@ -71,14 +71,14 @@ public final class Bootstrap implements AutoCloseable {
   }
 
   private boolean mayStart() throws InterruptedException {
-    MemberSurvey call = call(Disk.BLANK);
-    reason = call.advice();
-    if (call.isBirth()) {
+    MemberSurvey survey = survey(Disk.BLANK);
+    reason = survey.advice();
+    if (survey.isNewCluster()) {
       LOG.info("no member holds data: a new cluster begins");
       return true;
     }
-    List<String> holders = call.members(Disk.HOLDS_DATA);
-    if (call.isReturnToTheOnlyOther() || neighbours.answerStrictRead(holders)) {
+    List<String> holders = survey.members(Disk.HOLDS_DATA);
+    if (survey.isReturnToTheOnlyOther() || peers.answerStrictRead(holders)) {
       LOG.info("{} hold all that was acknowledged: this node joins them", holders);
       return true;
     }
@@ -102,10 +102,10 @@ public final class Bootstrap implements AutoCloseable {
 
   private void look(BooleanSupplier hasDataAndNoLeader) {
     try {
-      MemberSurvey call = hasDataAndNoLeader.getAsBoolean() ? call(Disk.HOLDS_DATA) : null;
+      MemberSurvey survey = hasDataAndNoLeader.getAsBoolean() ? survey(Disk.HOLDS_DATA) : null;
       boolean isMissingOthers =
-          call != null && !call.members(Disk.BLANK).isEmpty() && !call.canElectALeader();
-      reason = isMissingOthers ? call.advice() : null;
+          survey != null && !survey.members(Disk.BLANK).isEmpty() && !survey.canElectALeader();
+      reason = isMissingOthers ? survey.advice() : null;
       log();
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();
@@ -115,8 +115,8 @@ public final class Bootstrap implements AutoCloseable {
     }
   }
 
-  private MemberSurvey call(Disk own) throws InterruptedException {
-    Map<String, Disk> disks = neighbours.disks();
+  private MemberSurvey survey(Disk own) throws InterruptedException {
+    Map<String, Disk> disks = peers.disks();
     disks.put(nodeId, own);
     return MemberSurvey.of(disks, neverHeldData);
   }
@@ -142,6 +142,6 @@ public final class Bootstrap implements AutoCloseable {
   public void close() {
     closed = true;
     looks.shutdownNow();
-    neighbours.close();
+    peers.close();
   }
 }

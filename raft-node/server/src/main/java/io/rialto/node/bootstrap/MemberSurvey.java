@@ -13,7 +13,7 @@ import java.util.TreeMap;
  *
  * <p>What was acknowledged lies on a majority's disks. As long as fewer have forgotten, those that
  * have not elect a leader that knows all of it, and that leader shows it by answering a strict
- * read. A roll call decides where there is nobody to lead.
+ * read. A survey decides where there is nobody to lead.
  *
  * @param disks of all members, by id, the asking one included
  * @param neverHeldData members of which the operator says so; it counts for those that are silent
@@ -43,7 +43,7 @@ record MemberSurvey(SortedMap<String, Disk> disks, Set<String> neverHeldData) {
   }
 
   /** Nobody holds anything: nothing was ever acknowledged, or all of it is gone. */
-  boolean isBirth() {
+  boolean isNewCluster() {
     return disks.entrySet().stream()
         .allMatch(
             member ->

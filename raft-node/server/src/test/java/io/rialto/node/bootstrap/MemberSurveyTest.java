@@ -12,22 +12,22 @@ class MemberSurveyTest {
 
   @Test
   void aClusterIsBornWhenEveryMemberHoldsNothing() {
-    assertThat(call(Disk.BLANK).isBirth()).isTrue();
-    assertThat(call(Disk.BLANK, Disk.BLANK, Disk.BLANK).isBirth()).isTrue();
+    assertThat(call(Disk.BLANK).isNewCluster()).isTrue();
+    assertThat(call(Disk.BLANK, Disk.BLANK, Disk.BLANK).isNewCluster()).isTrue();
 
-    assertThat(call(Disk.BLANK, Disk.BLANK, Disk.SILENT).isBirth()).isFalse();
-    assertThat(call(Disk.BLANK, Disk.BLANK, Disk.HOLDS_DATA).isBirth()).isFalse();
-    assertThat(call(Disk.BLANK, Disk.BLANK, Disk.STRANGE).isBirth()).isFalse();
+    assertThat(call(Disk.BLANK, Disk.BLANK, Disk.SILENT).isNewCluster()).isFalse();
+    assertThat(call(Disk.BLANK, Disk.BLANK, Disk.HOLDS_DATA).isNewCluster()).isFalse();
+    assertThat(call(Disk.BLANK, Disk.BLANK, Disk.STRANGE).isNewCluster()).isFalse();
   }
 
   @Test
   void theOperatorsWordStandsInForASilentMemberAndForNoOther() {
     Set<String> n3 = Set.of("n3");
-    assertThat(call(n3, Disk.BLANK, Disk.BLANK, Disk.SILENT).isBirth()).isTrue();
+    assertThat(call(n3, Disk.BLANK, Disk.BLANK, Disk.SILENT).isNewCluster()).isTrue();
 
-    assertThat(call(n3, Disk.BLANK, Disk.SILENT, Disk.SILENT).isBirth()).isFalse();
-    assertThat(call(n3, Disk.BLANK, Disk.BLANK, Disk.HOLDS_DATA).isBirth()).isFalse();
-    assertThat(call(n3, Disk.BLANK, Disk.BLANK, Disk.STRANGE).isBirth()).isFalse();
+    assertThat(call(n3, Disk.BLANK, Disk.SILENT, Disk.SILENT).isNewCluster()).isFalse();
+    assertThat(call(n3, Disk.BLANK, Disk.BLANK, Disk.HOLDS_DATA).isNewCluster()).isFalse();
+    assertThat(call(n3, Disk.BLANK, Disk.BLANK, Disk.STRANGE).isNewCluster()).isFalse();
   }
 
   @Test

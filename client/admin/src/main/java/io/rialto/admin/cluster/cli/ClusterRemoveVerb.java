@@ -34,7 +34,9 @@ final class ClusterRemoveVerb implements Callable<Integer> {
       description = "1 or n1, leader, follower; with --endpoints an id.")
   private String node;
 
-  @Option(names = "--force", description = "Also if no further node could fail then.")
+  @Option(
+      names = "--force",
+      description = "Also if no further node could fail then; never if the quorum would be lost.")
   private boolean isForced;
 
   @Mixin private NodesByHand byHand;

@@ -31,6 +31,8 @@ public final class LeaderStallDetector {
   private long standstillMillis;
 
   /**
+   * Watches one node.
+   *
    * @param others the ids of the other members that have a vote, as they are at the moment
    * @param handOver hands leadership to one of them; returns at once
    */
@@ -41,6 +43,8 @@ public final class LeaderStallDetector {
   }
 
   /**
+   * Hands leadership over if this node has led for too long without applying an entry.
+   *
    * @param last the index of the latest entry in the log, committed or not
    * @param applied the index of the latest applied one
    */
