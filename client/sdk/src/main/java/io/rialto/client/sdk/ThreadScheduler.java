@@ -65,7 +65,6 @@ final class ThreadScheduler implements Scheduler {
   }
 
   @Override
-  @SuppressWarnings("FutureReturnValueIgnored") // Loop reports what a task throws.
   public void schedule(long millis, Runnable task) {
     if (!loop.isShutdown()) {
       loop.schedule(task, millis, TimeUnit.MILLISECONDS);

@@ -40,7 +40,6 @@ final class ClientProcess extends SdkHost {
   }
 
   /** Hands a result on in an event of its own, because a future would swallow a violation. */
-  @SuppressWarnings("FutureReturnValueIgnored") // The SDK's futures never fail.
   <T> void when(CompletableFuture<T> future, Consumer<T> action) {
     future.thenAccept(result -> world.time().after(0, () -> action.accept(result)));
   }

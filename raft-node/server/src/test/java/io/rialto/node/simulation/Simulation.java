@@ -205,9 +205,9 @@ final class Simulation {
   }
 
   private boolean isComplete() {
-    return clients.stream().allMatch(TradingProgram::isFinished)
-        && reader.isFinished()
+    return reader.isFinished()
         && caller.isFinished()
+        && clients.stream().allMatch(TradingProgram::isFinished)
         && nodes.stream().allMatch(node -> node.appliedIndex() == world.examiner().logIndex());
   }
 

@@ -1,6 +1,5 @@
 package io.rialto.node.simulation;
 
-import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /** Time that passes only when everything due has been done. Actions due together run in order. */
@@ -8,13 +7,19 @@ final class VirtualTime {
   static final long MILLIS = 1_000;
   static final long SECONDS = 1_000_000;
 
-  private final PriorityQueue<Event> events =
-      new PriorityQueue<>(
-          Comparator.comparingLong(Event::atMicros).thenComparingLong(Event::order));
+  private final PriorityQueue<Event> events = new PriorityQueue<>();
   private long nowMicros;
   private long scheduled;
 
-  private record Event(long atMicros, long order, Runnable action) {}
+  private record Event(long atMicros, long order, Runnable action) implements Comparable<Event> {
+    /** By hand: the queue is the hottest code of a run, and C1 does not inline comparators. */
+    @Override
+    public int compareTo(Event other) {
+      return atMicros == other.atMicros
+          ? Long.compare(order, other.order)
+          : Long.compare(atMicros, other.atMicros);
+    }
+  }
 
   long nowMicros() {
     return nowMicros;
