@@ -28,7 +28,7 @@ final class InMemoryCall<Q, R> extends ClientCall<Q, R> {
   private final BooleanSupplier paused;
   private final MethodDescriptor<Q, R> method;
   private final CallOptions options;
-  private final Runnable expiry = () -> end(Status.DEADLINE_EXCEEDED);
+  private final Runnable expiry = this::expire;
 
   /** What the client sent before the call was connected. */
   private final List<Runnable> unsent = new ArrayList<>();
@@ -131,6 +131,10 @@ final class InMemoryCall<Q, R> extends ClientCall<Q, R> {
   @Override
   public void cancel(String message, Throwable cause) {
     end(Status.CANCELLED.withDescription(message));
+  }
+
+  private void expire() {
+    end(Status.DEADLINE_EXCEEDED);
   }
 
   private void end(Status status) {

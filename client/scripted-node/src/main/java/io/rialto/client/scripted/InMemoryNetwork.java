@@ -32,9 +32,7 @@ public final class InMemoryNetwork {
     paused.add(node);
   }
 
-  /**
-   * @param executor runs the listeners of the channel's calls
-   */
+  /** A channel to a node; the executor runs the listeners of its calls. */
   public ManagedChannel open(String endpoint, Executor executor) {
     return new InMemoryChannel(endpoint, executor);
   }

@@ -19,9 +19,7 @@ public abstract class SdkHost {
   /** Runs a task later, never within this call; tasks that are due together run in order. */
   protected abstract void schedule(long millis, Runnable task);
 
-  /**
-   * @param executor runs the listeners of the channel's calls
-   */
+  /** A channel to a node; the executor runs the listeners of its calls. */
   protected abstract ManagedChannel open(String endpoint, Executor executor);
 
   /** The client has ended; its timers may be dropped. */
