@@ -118,7 +118,9 @@ public final class Ingress implements AutoCloseable {
     machine.onLeaderLost(new LossTeller(leaders, connections)::tell);
     MachineAdapter adapter = MachineAdapter.of(machine);
     Reads reads = new Reads(machine, adapter, sequencer, readThreads);
-    trading = new TradingService(machine, adapter, sequencer, responder, reads, readThreads);
+    trading =
+        new TradingService(
+            machine, adapter, sequencer, responder, reads, readThreads, options.clock());
     forwarding = new Forwarding(leaders, connections);
     LoginActivityRecorder notes = new LoginActivityRecorder(sequencer);
     Authentication authentication = new Authentication(machine, transport, notes, callThreads);

@@ -15,6 +15,7 @@ import io.rialto.node.ingress.watch.Watches;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Operations;
@@ -62,6 +63,7 @@ final class TradingService extends TradingGrpc.TradingImplBase {
   private final Reads reads;
   private final ReadThreads threads;
   private final Watches watches;
+  private final NodeClock clock;
   private final Set<CommandStream> streams = ConcurrentHashMap.newKeySet();
 
   TradingService(
@@ -70,7 +72,9 @@ final class TradingService extends TradingGrpc.TradingImplBase {
       Sequencer sequencer,
       Responder responder,
       Reads reads,
-      ReadThreads threads) {
+      ReadThreads threads,
+      NodeClock clock) {
+    this.clock = clock;
     this.machine = machine;
     this.adapter = adapter;
     this.sequencer = sequencer;
@@ -119,7 +123,7 @@ final class TradingService extends TradingGrpc.TradingImplBase {
     CommandStream stream =
         new CommandStream(
             adapter,
-            new StreamLogin(machine, Authentication.identity()),
+            new StreamLogin(machine, Authentication.identity(), clock),
             (ServerCallStreamObserver<ReplyBatch>) out,
             sequencer,
             responder,

@@ -26,10 +26,17 @@ final class ClientNetwork {
     return services.get(endpoint);
   }
 
-  /** For a client without a login that tries a random node first. */
-  ClientOptions options(Duration deadline) {
+  /** For a client that lives for one call. Now and then it has no login though it needs one. */
+  ClientOptions optionsOfOneCall(String user, Duration deadline) {
+    ClientOptions options = options(user, deadline);
+    return world.authenticates() && world.chance().percent(10) ? options.withToken("") : options;
+  }
+
+  /** For a client that tries a random node first, and logs in if the run has authentication. */
+  ClientOptions options(String user, Duration deadline) {
     List<String> endpoints = new ArrayList<>(services.keySet());
     Collections.rotate(endpoints, world.chance().below(endpoints.size()));
-    return new ClientOptions(endpoints, deadline, 10_000);
+    ClientOptions options = new ClientOptions(endpoints, deadline, 10_000);
+    return world.authenticates() ? options.withLogIn(user, "password") : options;
   }
 }

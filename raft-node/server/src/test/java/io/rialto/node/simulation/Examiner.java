@@ -11,6 +11,7 @@ import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.Figures;
 import io.rialto.node.model.SideBySide;
+import io.rialto.proto.log.LoggedOperation;
 import io.rialto.proto.trading.ResultCode;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,10 +31,11 @@ import java.util.Set;
 final class Examiner {
   private final Coverage coverage;
   private final SideBySide model;
+  private final AccessExaminer access;
   private final List<Applied> log = new ArrayList<>();
   private final Map<Long, Reply> executed = new HashMap<>();
   private final Map<Sequence, Reply> recorded = new HashMap<>();
-  private final Map<String, Recorded> requests = new HashMap<>();
+  private final Map<Long, Recorded> requests = new HashMap<>();
   private final Map<Line, Long> latestOfLine = new HashMap<>();
   private final Set<Long> promisedNothing = new HashSet<>();
   private final Set<Long> sessions = new HashSet<>();
@@ -55,6 +57,11 @@ final class Examiner {
   Examiner(Coverage coverage, SideBySide model) {
     this.coverage = coverage;
     this.model = model;
+    this.access = new AccessExaminer(coverage);
+  }
+
+  AccessExaminer access() {
+    return access;
   }
 
   // The log.
@@ -80,8 +87,9 @@ final class Examiner {
         logTimeMillis,
         result.logTimeMillis());
     logTimeMillis = result.logTimeMillis();
+    access.timePassed(logged.index(), logTimeMillis);
     for (int i = 0; i < entry.operations().size(); i++) {
-      see(entry.operations().get(i), result.results().get(i));
+      see(logged.entry().getOperations(i), entry.operations().get(i), result.results().get(i));
     }
     if (model != null) {
       EntryResult alone = model.apply(entry);
@@ -123,7 +131,19 @@ final class Examiner {
     return log.size();
   }
 
-  private void see(Operation operation, Result result) {
+  private void see(LoggedOperation logged, Operation operation, Result result) {
+    Operation plain = operation instanceof Operation.ByUser by ? by.operation() : operation;
+    if (plain instanceof Operation.AccessOrder order) {
+      access.changed(order, result);
+      return;
+    }
+    access.applied(logged, plain, result);
+    if (result.reply().outcome() != Outcome.NOT_LOGGED_IN) {
+      seeAccepted(plain, result);
+    }
+  }
+
+  private void seeAccepted(Operation operation, Result result) {
     if (operation instanceof Operation.SessionCommand command) {
       seeCommand(command, result);
     } else if (operation instanceof Operation.RequestCommand request) {
@@ -179,7 +199,7 @@ final class Examiner {
 
   private void seeRequest(Operation.RequestCommand operation, Result result) {
     Reply reply = result.reply();
-    Recorded earlier = requests.get(operation.requestId());
+    Recorded earlier = requests.get(operation.command().number());
     if (result.duplicate()) {
       coverage.met(Happening.REQUEST_DUPLICATE_ANSWERED);
       checkFirst(operation, earlier == null ? null : earlier.reply(), reply);
@@ -199,7 +219,7 @@ final class Examiner {
         !promisedNothing.contains(operation.command().number()),
         "%s is executed, though its client was told that nothing happened",
         operation);
-    requests.put(operation.requestId(), new Recorded(logTimeMillis, reply));
+    requests.put(operation.command().number(), new Recorded(logTimeMillis, reply));
     executed.put(operation.command().number(), reply);
   }
 
@@ -284,7 +304,12 @@ final class Examiner {
   /** Whether the answer says that a command went through the machine's rules. */
   static boolean isExecuted(io.rialto.proto.trading.Reply answer) {
     return switch (answer.getCode()) {
-      case UNKNOWN_SESSION, SEQUENCE_REUSED, SEQUENCE_FORGOTTEN, CANCELLED, INVALID_ARGUMENT ->
+      case UNKNOWN_SESSION,
+          SEQUENCE_REUSED,
+          SEQUENCE_FORGOTTEN,
+          CANCELLED,
+          INVALID_ARGUMENT,
+          NOT_LOGGED_IN ->
           false;
       default -> answer.getCode() == ResultCode.OK || answer.getCodeValue() / 1_000 < 8;
     };

@@ -49,6 +49,18 @@ enum Happening {
   ORDER_EXPIRED,
   TRIGGER_FIRED,
   REJECTED_BY_A_RULE,
+  /** The log refused an operation without a login, after authentication had been enabled. */
+  ANONYMOUS_REFUSED,
+  REFUSED_AFTER_LOGOUT,
+  REFUSED_AFTER_EXPIRY,
+  REFUSED_AFTER_DISABLING,
+  REFUSED_AFTER_ROLE_CHANGE,
+  /** A user changed between the admission of an operation and its place in the log. */
+  REVOKED_IN_FLIGHT,
+  /** A command that a node had admitted was applied after its token's logout or expiry. */
+  ADMITTED_COMMAND_OUTLIVES_TOKEN,
+  /** A command was executed under one token and recognised as a duplicate under another. */
+  DUPLICATE_AFTER_NEW_LOGIN,
   RUN_WITH_MODEL,
   RUN_ON_ROCKSDB
 }

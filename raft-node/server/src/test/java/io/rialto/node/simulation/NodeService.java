@@ -2,6 +2,11 @@ package io.rialto.node.simulation;
 
 import com.google.protobuf.Message;
 import io.grpc.Metadata;
+import io.grpc.Status;
+import io.rialto.node.ingress.Failures;
+import io.rialto.node.sequencer.Refusal;
+import io.rialto.node.simulation.SimulatedAuthentication.Admission;
+import io.rialto.proto.access.LogInRequest;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.StatusRequest;
 import io.rialto.proto.trading.CommandBatch;
@@ -39,29 +44,47 @@ final class NodeService {
    *
    * @param headers of the call, with the token if the client has a login
    * @param answer takes one reply, or one for each command of a batch
-   * @return false if the call is not implemented
+   * @param close ends the call with a status instead
    */
-  boolean serve(Metadata headers, Message request, Consumer<Message> answer) {
+  void serve(Metadata headers, Message request, Consumer<Message> answer, Consumer<Status> close) {
     if (request instanceof CommandBatch batch) {
-      for (SessionCommand command : batch.getCommandsList()) {
-        node.ingress().command(command, reply -> answer.accept(replied(command, reply)));
-      }
+      stream(headers, batch, answer, close);
     } else if (request instanceof OpenSessionRequest) {
-      node.ingress().openSession(reply -> answer.accept(opened(reply)));
+      node.ingress().openSession(admit(headers), reply -> answer.accept(opened(reply)));
     } else if (request instanceof ExecuteRequest execute) {
-      node.ingress().request(execute, answer::accept);
+      node.ingress().request(admit(headers), execute, answer::accept);
     } else if (request instanceof ResolveRequest resolve) {
       node.ingress()
           .resolve(
-              resolve, reply -> answer.accept(ResolveReply.newBuilder().setReply(reply).build()));
+              admit(headers),
+              resolve,
+              reply -> answer.accept(ResolveReply.newBuilder().setReply(reply).build()));
     } else if (request instanceof SummaryRequest read) {
-      read(read, answer);
+      read(admit(headers), read, answer);
+    } else if (request instanceof LogInRequest logIn) {
+      node.ingress().logIn(logIn.getUser(), answer::accept);
     } else if (request instanceof StatusRequest) {
       answer.accept(NodeStatus.getDefaultInstance());
     } else {
-      return false;
+      close.accept(Status.UNIMPLEMENTED);
     }
-    return true;
+  }
+
+  private Admission admit(Metadata headers) {
+    return node.authentication().admit(headers);
+  }
+
+  private void stream(
+      Metadata headers, CommandBatch batch, Consumer<Message> answer, Consumer<Status> close) {
+    Refusal refusal = node.authentication().opened(headers).refusal();
+    if (refusal != null) {
+      close.accept(Failures.status(refusal));
+      return;
+    }
+    Admission who = node.authentication().admitBatch(headers);
+    for (SessionCommand command : batch.getCommandsList()) {
+      node.ingress().command(who, command, reply -> answer.accept(replied(command, reply)));
+    }
   }
 
   private ReplyBatch replied(SessionCommand command, Reply reply) {
@@ -87,13 +110,18 @@ final class NodeService {
     return reply;
   }
 
-  private void read(SummaryRequest request, Consumer<Message> answer) {
+  private void read(Admission who, SummaryRequest request, Consumer<Message> answer) {
+    if (who.refusal() != null) {
+      answer.accept(SimulatedIngress.refusedRead(who.refusal()));
+      return;
+    }
     if (request.getConsistency() == Consistency.SESSION) {
-      answer.accept(sessionRead(request.getMinLogIndex()));
+      answer.accept(sessionRead(who, request));
       return;
     }
     node.ingress()
         .strictRead(
+            who,
             request.getUser(),
             reply -> {
               if (reply.getCodeValue() >= 8_000) {
@@ -103,13 +131,13 @@ final class NodeService {
             });
   }
 
-  /** Only the log index: what is checked is that the SDK asks for the right one. */
-  private SummaryReply sessionRead(long minLogIndex) {
+  /** A node that is behind refuses at once, where a real one first waits. */
+  private SummaryReply sessionRead(Admission who, SummaryRequest request) {
     long applied = node.state().machine().applied().index();
-    if (applied < minLogIndex) {
+    if (applied < request.getMinLogIndex()) {
       world.met(Happening.SESSION_READ_REFUSED);
       return SummaryReply.newBuilder().setCode(ResultCode.UNAVAILABLE).build();
     }
-    return SummaryReply.newBuilder().setLogIndex(applied).build();
+    return node.ingress().read(who, request.getUser());
   }
 }

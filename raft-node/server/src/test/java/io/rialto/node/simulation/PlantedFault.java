@@ -12,5 +12,13 @@ enum PlantedFault {
   /** A leader that lost its office submits what it has sent back once it leads again. */
   PARKED_SUBMITTED_LATER,
   /** A snapshot is installed without what the sender applied last. */
-  INSTALL_MISSES_ROWS
+  INSTALL_MISSES_ROWS,
+  /** The token of a stream is checked only when the stream opens. */
+  STREAM_OUTLIVES_LOGIN,
+  /** A stream's commands name the user's current version, not the one of their login. */
+  CALLER_VERSION_REFRESHED,
+  /** A read's token is checked on arrival, and not again by the state that is read. */
+  READ_JUDGED_ON_ARRIVAL,
+  /** Request ids belong to a login instead of its user, so a new login forgets them. */
+  REQUEST_IDS_PER_LOGIN
 }

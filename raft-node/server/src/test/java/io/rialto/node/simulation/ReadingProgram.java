@@ -33,7 +33,13 @@ final class ReadingProgram {
             () -> {
               if (world.time().nowMicros() < untilMicros) {
                 reading = true;
-                read(new ClientProcess(world, network, "reader", network.options(DEADLINE), true));
+                read(
+                    new ClientProcess(
+                        world,
+                        network,
+                        "reader",
+                        network.optionsOfOneCall("reader", DEADLINE),
+                        true));
               }
             });
   }
@@ -48,7 +54,9 @@ final class ReadingProgram {
             read(process);
             return;
           }
-          world.examiner().strictlyRead(user, floor, reply.getLogIndex());
+          if (!world.isAccessRefusal(reply.getCode())) {
+            world.examiner().strictlyRead(user, floor, reply.getLogIndex());
+          }
           process.close();
           reading = false;
           readSoon();

@@ -65,7 +65,8 @@ final class RequestingProgram {
     calling = true;
     Duration deadline = world.chance().of(DEADLINES);
     ClientProcess process =
-        new ClientProcess(world, network, "caller", network.options(deadline), true);
+        new ClientProcess(
+            world, network, "caller", network.optionsOfOneCall("caller", deadline), true);
     Command command = mix.next(world.chance().of(users), Numbers.of(client, ++calls));
     send(new Request(process, command, world.weather().leapMillis()), true);
   }
@@ -82,8 +83,12 @@ final class RequestingProgram {
     boolean remembered = world.weather().leapMillis() - request.leapMillis() <= LEAP_TOO_FAR_MILLIS;
     boolean settled =
         result.kind() == CommandResult.Kind.DONE || result.kind() == CommandResult.Kind.REJECTED;
-    if (first && result.kind() == CommandResult.Kind.RETRY) {
+    boolean refused = world.isLoginRefusal(result);
+    if (first && (refused || result.kind() == CommandResult.Kind.RETRY)) {
       world.examiner().promisedNothing(number);
+    } else if (refused) {
+      // It says nothing of the first attempt, and a caller without a login would ask for ever.
+      world.event("caller", "gives number " + number + " up");
     } else if (remembered && settled) {
       world.examiner().answered(number, result.reply());
     } else if (remembered) {

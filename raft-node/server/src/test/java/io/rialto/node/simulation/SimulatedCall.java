@@ -145,11 +145,7 @@ final class SimulatedCall<Q, R> extends ClientCall<Q, R> {
         .process
         .run(
             connection.incarnation(),
-            () -> {
-              if (!service.serve(headers, request, answer)) {
-                carryBack(() -> end(Status.UNIMPLEMENTED));
-              }
-            });
+            () -> service.serve(headers, request, answer, status -> carryBack(() -> end(status))));
   }
 
   @SuppressWarnings("unchecked") // The service answers each request with its method's reply.

@@ -1,6 +1,12 @@
 package io.rialto.node.simulation;
 
+import com.google.protobuf.ByteString;
+import io.rialto.node.access.Token;
+import io.rialto.node.ingress.auth.Identity;
+import io.rialto.node.machine.chassis.AccessReader;
+import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.machine.chassis.User;
 import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.machine.trading.Summary;
 import io.rialto.node.sequencer.Caller;
@@ -12,6 +18,10 @@ import io.rialto.node.sequencer.Replies;
 import io.rialto.node.sequencer.ReplyTo;
 import io.rialto.node.sequencer.Sequencer;
 import io.rialto.node.sequencer.Waiting;
+import io.rialto.node.simulation.SimulatedAuthentication.Admission;
+import io.rialto.proto.access.LogInReply;
+import io.rialto.proto.log.LogIn;
+import io.rialto.proto.log.LoggedOperation;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.OpenSessionReply;
 import io.rialto.proto.trading.Reply;
@@ -19,6 +29,7 @@ import io.rialto.proto.trading.ResolveRequest;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SessionCommand;
 import io.rialto.proto.trading.SummaryReply;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +38,8 @@ import java.util.function.Function;
 
 /** Stands in for a node's gRPC services: hands calls to the real sequencer, and answers once. */
 final class SimulatedIngress {
+  private static final long LOGIN_MILLIS = 12 * 3_600_000L;
+
   private final World world;
   private final SimulatedNode node;
   private final Sequencer sequencer;
@@ -47,58 +60,124 @@ final class SimulatedIngress {
         });
   }
 
-  void command(SessionCommand sent, Consumer<Reply> answer) {
+  void command(Admission who, SessionCommand sent, Consumer<Reply> answer) {
     accept(
+        who,
         Operations.fault(sent),
-        to -> Operations.sessionCommand(Caller.NOBODY, sent, to, System.nanoTime()),
+        to -> Operations.sessionCommand(who.caller(), sent, to, System.nanoTime()),
         answer);
   }
 
-  void request(ExecuteRequest sent, Consumer<Reply> answer) {
+  void request(Admission who, ExecuteRequest sent, Consumer<Reply> answer) {
+    ExecuteRequest request =
+        world.planted() == PlantedFault.REQUEST_IDS_PER_LOGIN && who.token() != null
+            ? sent.toBuilder()
+                .setRequestId(sent.getRequestId() + "/" + who.token().logIndex())
+                .build()
+            : sent;
     accept(
-        Operations.fault(sent), to -> Operations.requestCommand(Caller.NOBODY, sent, to), answer);
+        who,
+        Operations.fault(request),
+        to -> Operations.requestCommand(who.caller(), request, to),
+        answer);
   }
 
-  void resolve(ResolveRequest sent, Consumer<Reply> answer) {
-    accept(Operations.fault(sent), to -> Operations.resolve(Caller.NOBODY, sent, to), answer);
+  void resolve(Admission who, ResolveRequest sent, Consumer<Reply> answer) {
+    accept(who, Operations.fault(sent), to -> Operations.resolve(who.caller(), sent, to), answer);
   }
 
-  void openSession(Consumer<OpenSessionReply> answer) {
+  void openSession(Admission who, Consumer<OpenSessionReply> answer) {
     new Call(
-            to -> Operations.openSession(Caller.NOBODY, to),
+            to -> admitted(who, Operations.openSession(who.caller(), to)),
             result -> answer.accept(Replies.openSessionReply(result)),
             refusal -> answer.accept(Replies.openSessionReply(refusal)))
-        .start();
+        .start(who.refusal());
   }
 
-  private void accept(Refusal fault, Function<ReplyTo, Waiting> operation, Consumer<Reply> answer) {
-    if (fault == null) {
-      new Call(
-              operation,
-              result -> answer.accept(Replies.reply(result)),
-              refusal -> answer.accept(Replies.reply(refusal)))
-          .start();
-    } else {
-      answer.accept(Replies.reply(fault));
+  private void accept(
+      Admission who, Refusal fault, Function<ReplyTo, Waiting> operation, Consumer<Reply> answer) {
+    new Call(
+            to -> admitted(who, operation.apply(to)),
+            result -> answer.accept(Replies.reply(result)),
+            refusal -> answer.accept(Replies.reply(refusal)))
+        .start(who.refusal() == null ? fault : who.refusal());
+  }
+
+  private Waiting admitted(Admission who, Waiting waiting) {
+    world.examiner().access().admitted(waiting.operation(), who.token(), who.knownIndex());
+    return waiting;
+  }
+
+  /** An operation on users whose answer nobody waits for. */
+  void order(Caller caller, Consumer<LoggedOperation.Builder> order) {
+    new Call(to -> Operations.order(caller, order, to), result -> {}, refusal -> {}).start(null);
+  }
+
+  /**
+   * Every password is right, since hashing one takes longer than a whole run. While faults last,
+   * half of the tokens expire within seconds.
+   */
+  void logIn(String name, Consumer<LogInReply> answer) {
+    User user = node.read(view -> AccessReader.user(view, name));
+    Refusal refusal =
+        !sequencer.leading() || user == null
+            ? Refusal.unavailable("this node does not lead, or the users are yet to be created")
+            : user.isDisabled() ? Refusal.wrongPassword() : null;
+    byte[] secret = ByteBuffer.allocate(32).putLong(world.chance().between(0, 1L << 62)).array();
+    boolean isBrief = !world.weather().faultsOver() && world.chance().percent(50);
+    LogIn.Builder logIn =
+        LogIn.newBuilder()
+            .setUser(name)
+            .setUserVersion(user == null ? 0 : user.version())
+            .setSecret(Token.sha256(secret))
+            .setLifeMillis(isBrief ? world.chance().between(500, 8_000) : LOGIN_MILLIS);
+    new Call(
+            to -> Operations.order(Caller.NOBODY, operation -> operation.setLogIn(logIn), to),
+            result -> answer.accept(loggedIn(name, secret, result)),
+            why -> answer.accept(Replies.refused(LogInReply.getDefaultInstance(), why)))
+        .start(refusal);
+  }
+
+  private LogInReply loggedIn(String name, byte[] secret, Result result) {
+    LogInReply.Builder reply =
+        Replies.marked(LogInReply.newBuilder(), result.reply().outcome(), result.reply().message());
+    if (reply.getCode() == ResultCode.OK) {
+      long life = node.withMachine(Chassis::clusterLife);
+      world.event(node.id(), "logs " + name + " in");
+      reply.setToken(
+          new Token(life, result.reply().index(), ByteString.copyFrom(secret), name).text());
     }
+    return reply.build();
   }
 
   /** A linearizable read of one account. */
-  void strictRead(String user, Consumer<SummaryReply> answer) {
+  void strictRead(Admission who, String user, Consumer<SummaryReply> answer) {
     boolean skipsBarrier = world.planted() == PlantedFault.BARRIER_SKIPPED && sequencer.leading();
     CompletableFuture<Void> barrier =
         skipsBarrier ? CompletableFuture.completedFuture(null) : sequencer.barrier();
     // In an event of its own: a future would swallow a violation.
     var unused =
         barrier.whenComplete(
-            (ignored, failure) -> node.process.after(0, () -> answer.accept(read(user, failure))));
+            (ignored, failure) ->
+                node.process.after(
+                    0,
+                    () ->
+                        answer.accept(
+                            failure == null
+                                ? read(who, user)
+                                : refusedRead(((RefusedException) failure).refusal()))));
   }
 
-  private SummaryReply read(String user, Throwable failure) {
-    if (failure instanceof RefusedException refused) {
-      return Replies.refusedRead(SummaryReply.getDefaultInstance(), refused.refusal(), 0);
-    }
+  /** Reads what this node has now; that state decides whether the caller may. */
+  SummaryReply read(Admission who, String user) {
     try (var view = node.view()) {
+      Refusal refusal = new Identity(who.token(), null, null).in(view).mayRead(user);
+      boolean isJudged =
+          world.planted() != PlantedFault.READ_JUDGED_ON_ARRIVAL || who.token() == null;
+      if (refusal != null && isJudged) {
+        return refusedRead(refusal);
+      }
+      world.examiner().access().read(who.token(), view.applied().index());
       Summary summary = AccountReader.summary(view, user);
       SummaryReply.Builder reply =
           SummaryReply.newBuilder().setCode(ResultCode.OK).setLogIndex(view.applied().index());
@@ -106,6 +185,10 @@ final class SimulatedIngress {
           ? reply.setCode(ResultCode.UNKNOWN_USER).build()
           : reply.setSummary(Replies.summary(summary)).build();
     }
+  }
+
+  static SummaryReply refusedRead(Refusal refusal) {
+    return Replies.refusedRead(SummaryReply.getDefaultInstance(), refusal, 0);
   }
 
   /** One operation at the sequencer, watched from outside. */
@@ -125,7 +208,11 @@ final class SimulatedIngress {
       this.onRefusal = onRefusal;
     }
 
-    void start() {
+    void start(Refusal refusal) {
+      if (refusal != null) {
+        refused(refusal);
+        return;
+      }
       sequencer.accept(List.of(operation.apply(this)));
       // Runs right after the sequencer has either queued or refused it.
       loop.execute(() -> wasQueued = !isAnswered);

@@ -50,6 +50,7 @@ final class SimulatedNode implements ReplicatedMachine, RaftMember.Host, NodeClo
   private final List<Consumer<Leadership>> leadershipListeners = new ArrayList<>();
   private Sequencer sequencer;
   private SimulatedIngress ingress;
+  private SimulatedAuthentication authentication;
   private PeerClocks clocks;
   private long appliedIndex;
   private boolean ready;
@@ -87,6 +88,16 @@ final class SimulatedNode implements ReplicatedMachine, RaftMember.Host, NodeClo
 
   SimulatedIngress ingress() {
     return ingress;
+  }
+
+  SimulatedAuthentication authentication() {
+    return authentication;
+  }
+
+  <T> T read(Function<StateView, T> reader) {
+    try (StateView view = view()) {
+      return reader.apply(view);
+    }
   }
 
   boolean isCutOffFromClients() {
@@ -153,6 +164,7 @@ final class SimulatedNode implements ReplicatedMachine, RaftMember.Host, NodeClo
             loop);
     sequencer.start();
     ingress = new SimulatedIngress(world, this, sequencer, loop);
+    authentication = new SimulatedAuthentication(world, this);
   }
 
   private void readClocks() {

@@ -46,6 +46,9 @@ final class Simulation {
   /** One seed in so many runs with the model beside it. */
   private static final int MODEL_INTERVAL = 10;
 
+  /** Last digits of the seeds with logins. Users need format 5, and the model knows none. */
+  private static final List<Integer> AUTHENTICATED_SEEDS = List.of(2, 4, 6);
+
   /**
    * What became of a run that broke no promise.
    *
@@ -81,6 +84,7 @@ final class Simulation {
             coverage,
             examiner,
             Math.floorMod(seed, 2) == 0 ? 0 : UPGRADE_INDEX,
+            AUTHENTICATED_SEEDS.contains(Math.floorMod(seed, MODEL_INTERVAL)),
             new Weather(),
             planted);
     boolean onDisk = directory != null;
@@ -132,7 +136,7 @@ final class Simulation {
     int count = (int) chance.between(2, 3);
     for (int i = 1; i <= count; i++) {
       Duration deadline = Duration.ofSeconds(chance.of(List.of(3L, 8L, 20L, 30L)));
-      ClientOptions options = network.options(deadline);
+      ClientOptions options = network.options("client" + i, deadline);
       TradingProgram client =
           new TradingProgram(
               world, new ClientProcess(world, network, "client" + i, options, chance.percent(50)));
@@ -179,6 +183,9 @@ final class Simulation {
       reader.readSoon();
       caller.callSoon();
       faults.begin();
+      if (world.authenticates()) {
+        new Administrator(world, nodes).actSoon();
+      }
       runUntil(() -> world.time().nowMicros() >= faultsMicros);
       faults.end();
       runUntil(this::isComplete);

@@ -75,7 +75,7 @@ final class TradingProgram {
     long number = command.getNumber();
     Reply reply = result.reply();
     world.event(name, "number " + number + " ends as " + result.kind() + " " + reply.getCode());
-    switch (result.kind()) {
+    switch (world.isLoginRefusal(result) ? CommandResult.Kind.RETRY : result.kind()) {
       case DONE, REJECTED -> answered(command, reply);
       case RETRY -> {
         checkNotCalm(calm, number, result);
@@ -122,7 +122,9 @@ final class TradingProgram {
 
   private void read(long floor, SummaryReply summary) {
     Examiner.check(
-        summary.getCodeValue() >= 8_000 || summary.getLogIndex() >= floor,
+        summary.getCodeValue() >= 8_000
+            || world.isAccessRefusal(summary.getCode())
+            || summary.getLogIndex() >= floor,
         "%s: a session read saw index %d, though the client had been shown %d",
         name,
         summary.getLogIndex(),
@@ -147,7 +149,7 @@ final class TradingProgram {
     long number = command.getNumber();
     world.event(name, "number " + number + " is resolved as " + result.reply().getCode());
     switch (result.reply().getCode()) {
-      case UNKNOWN_OUTCOME -> resolveSoon(command, result);
+      case UNKNOWN_OUTCOME, NOT_LOGGED_IN -> resolveSoon(command, result);
       case CANCELLED -> {
         world.examiner().cancelled(number);
         unfinished.remove(number);

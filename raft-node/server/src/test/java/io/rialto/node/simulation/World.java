@@ -1,9 +1,13 @@
 package io.rialto.node.simulation;
 
+import io.rialto.client.sdk.CommandResult;
+import io.rialto.proto.trading.ResultCode;
+
 /**
  * What everything in a run shares.
  *
  * @param upgradeIndex from which log index on rows are to have the fifth form; 0: from the first
+ * @param authenticates whether authentication is enabled during the run
  * @param weather which faults are on now
  */
 record World(
@@ -13,6 +17,7 @@ record World(
     Coverage coverage,
     Examiner examiner,
     long upgradeIndex,
+    boolean authenticates,
     Weather weather,
     PlantedFault planted) {
 
@@ -22,6 +27,19 @@ record World(
 
   void met(Happening happening) {
     coverage.met(happening);
+  }
+
+  /** Whether a caller is turned away for who it is; only runs with authentication allow that. */
+  boolean isAccessRefusal(ResultCode code) {
+    return authenticates
+        && (code == ResultCode.NOT_LOGGED_IN || code == ResultCode.PERMISSION_DENIED);
+  }
+
+  /** Whether the SDK rejects a command for lack of a login, which means that nothing happened. */
+  boolean isLoginRefusal(CommandResult result) {
+    return authenticates
+        && result.kind() == CommandResult.Kind.REJECTED
+        && result.reply().getCode() == ResultCode.NOT_LOGGED_IN;
   }
 
   /** True wall-clock time: all clocks would show it if none were wrong. */

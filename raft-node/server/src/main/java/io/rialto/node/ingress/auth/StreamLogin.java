@@ -1,6 +1,7 @@
 package io.rialto.node.ingress.auth;
 
 import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
@@ -20,10 +21,13 @@ public final class StreamLogin {
   private final ReplicatedMachine machine;
   private final Identity begun;
   private final Caller caller;
-  private long lookedNanos = System.nanoTime();
+  private final NodeClock clock;
+  private long lookedNanos;
   private Refusal refusal;
 
-  public StreamLogin(ReplicatedMachine machine, Identity begun) {
+  public StreamLogin(ReplicatedMachine machine, Identity begun, NodeClock clock) {
+    this.clock = clock;
+    this.lookedNanos = clock.nanos();
     this.machine = machine;
     this.begun = begun;
     this.caller = begun.caller();
@@ -35,7 +39,7 @@ public final class StreamLogin {
 
   /** Why nothing is done for the caller any more; null while the log-in counts. */
   public Refusal refusal() {
-    long now = System.nanoTime();
+    long now = clock.nanos();
     if (begun.token() != null && now - lookedNanos >= LOOK_NANOS) {
       lookedNanos = now;
       try (StateView view = machine.view()) {

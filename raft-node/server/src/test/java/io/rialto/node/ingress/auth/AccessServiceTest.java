@@ -8,9 +8,11 @@ import static org.awaitility.Awaitility.await;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
 import io.rialto.node.access.Token;
+import io.rialto.node.ingress.TestClock;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.ingress.TestStream;
 import io.rialto.node.ingress.reads.ReadThreads;
+import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.LocalMachine;
 import io.rialto.proto.access.AccessEvent;
 import io.rialto.proto.access.AccessGrpc;
@@ -45,7 +47,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -56,12 +58,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AccessServiceTest {
 
   private static final String PASSWORD = "correct horse battery";
+  private static final TestClock CLOCK = new TestClock();
   private static TestNode node;
   private static String root;
 
   @BeforeAll
   static void closeTheCluster() {
-    node = new TestNode();
+    node = new TestNode("n1", new ConcurrentHashMap<>(), CLOCK);
     assertThat(node.execute(add("alice", 5)).getCode()).isEqualTo(ResultCode.OK);
     CloseRequest close = CloseRequest.newBuilder().setUser("root").setPassword(PASSWORD).build();
     assertThat(access("").close(close).getCode()).isEqualTo(ResultCode.OK);
@@ -293,15 +296,9 @@ class AccessServiceTest {
 
     access(token).logOut(LogOutRequest.getDefaultInstance());
 
-    AtomicLong sequence = new AtomicLong(1);
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .until(
-            () -> {
-              long next = sequence.incrementAndGet();
-              stream.send(next, 0, add("sid", 1));
-              return stream.reply(next).getCode() == ResultCode.NOT_LOGGED_IN;
-            });
+    CLOCK.skip(Limits.LOG_IN_LOOK_MILLIS);
+    stream.send(2, 0, add("sid", 1));
+    assertThat(stream.reply(2).getCode()).isEqualTo(ResultCode.NOT_LOGGED_IN);
   }
 
   @Test

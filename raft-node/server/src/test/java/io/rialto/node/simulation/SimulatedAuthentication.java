@@ -1,0 +1,105 @@
+package io.rialto.node.simulation;
+
+import io.grpc.Metadata;
+import io.rialto.node.access.Token;
+import io.rialto.node.ingress.auth.Identity;
+import io.rialto.node.ingress.auth.StreamLogin;
+import io.rialto.node.machine.chassis.AccessReader;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.sequencer.Caller;
+import io.rialto.node.sequencer.Refusal;
+import io.rialto.proto.trading.ResultCode;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Stands in for the gRPC interceptor of one process of a node. The real {@link Identity} and {@link
+ * StreamLogin} judge the tokens. A token that the node has not applied yet is refused as
+ * UNAVAILABLE at once, where a real node first waits for it.
+ */
+final class SimulatedAuthentication {
+  private static final Metadata.Key<String> AUTHORIZATION =
+      Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
+  /**
+   * What a node has decided about a call.
+   *
+   * @param token null for none
+   * @param refusal null if the call goes on
+   * @param knownIndex up to which the node has to know of revocations
+   */
+  record Admission(Token token, Caller caller, Refusal refusal, long knownIndex) {}
+
+  private record Stream(Admission opened, StreamLogin login) {}
+
+  private final World world;
+  private final SimulatedNode node;
+
+  /** By their headers, of which each call has its own. */
+  private final Map<Metadata, Stream> streams = new IdentityHashMap<>();
+
+  private final TreeMap<Long, Long> appliedIndexByNanos = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
+
+  SimulatedAuthentication(World world, SimulatedNode node) {
+    this.world = world;
+    this.node = node;
+    node.onApplied(result -> appliedIndexByNanos.put(node.nanos(), result.index()));
+  }
+
+  /** Judges a call as it begins. */
+  Admission admit(Metadata headers) {
+    String header = headers.get(AUTHORIZATION);
+    long applied = node.withMachine(Chassis::applied).index();
+    if (header == null) {
+      return new Admission(null, Caller.NOBODY, null, applied);
+    }
+    Token token = Token.parse(header.substring("Bearer ".length()));
+    if (token.life() == node.withMachine(Chassis::clusterLife) && token.logIndex() > applied) {
+      return judged(token, Caller.NOBODY, Refusal.unavailable("the login is not applied"), applied);
+    }
+    Identity identity = identify(token);
+    return judged(token, identity.caller(), identity.refusal(), applied);
+  }
+
+  /** How a stream was judged as it began. */
+  Admission opened(Metadata headers) {
+    return streams.computeIfAbsent(headers, this::open).opened();
+  }
+
+  private Stream open(Metadata headers) {
+    Admission opened = admit(headers);
+    Identity identity = new Identity(opened.token(), null, null);
+    return new Stream(opened, new StreamLogin(node, identity, node));
+  }
+
+  /** Judges a batch of a stream that is open; its node looks at the token once a second. */
+  Admission admitBatch(Metadata headers) {
+    Stream stream = streams.get(headers);
+    Admission opened = stream.opened();
+    long dueNanos = node.nanos() - TimeUnit.MILLISECONDS.toNanos(Limits.LOG_IN_LOOK_MILLIS);
+    long knownIndex = appliedIndexByNanos.lowerEntry(dueNanos).getValue();
+    Refusal refusal =
+        world.planted() == PlantedFault.STREAM_OUTLIVES_LOGIN ? null : stream.login().refusal();
+    Caller caller = opened.caller();
+    if (world.planted() == PlantedFault.CALLER_VERSION_REFRESHED && opened.token() != null) {
+      String user = caller.user();
+      caller = new Caller(user, node.read(view -> AccessReader.user(view, user)).version());
+    }
+    return judged(opened.token(), caller, refusal, Math.max(knownIndex, opened.knownIndex()));
+  }
+
+  private Identity identify(Token token) {
+    return node.read(new Identity(token, null, null)::in);
+  }
+
+  private Admission judged(Token token, Caller caller, Refusal refusal, long knownIndex) {
+    if (refusal != null && refusal.code() == ResultCode.NOT_LOGGED_IN) {
+      world.event(node.id(), "refuses a token of " + token.user());
+      world.examiner().access().refused(token);
+    }
+    return new Admission(token, caller, refusal, knownIndex);
+  }
+}
