@@ -94,6 +94,9 @@ public final class ScriptedNode implements InMemoryServer, AutoCloseable {
 
   public volatile Function<SessionCommand, Action> script = command -> APPLY;
 
+  /** With which the script breaks a stream. */
+  public volatile Status breakStatus = Status.UNAVAILABLE.withDescription("scripted break");
+
   /** Instead of the log, for calls with one reply and for opening sessions; null: none. */
   public volatile Supplier<Reply> refusal = () -> null;
 
@@ -287,7 +290,7 @@ public final class ScriptedNode implements InMemoryServer, AutoCloseable {
 
         private void breakOff() {
           broken = true;
-          response.onError(Status.UNAVAILABLE.withDescription("scripted break").asException());
+          response.onError(breakStatus.asException());
         }
 
         @Override

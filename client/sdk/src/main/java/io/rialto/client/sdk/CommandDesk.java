@@ -91,9 +91,9 @@ final class CommandDesk implements LeaderLink.Listener {
   }
 
   @Override
-  public void lost(Collection<PendingCommand> outstanding) {
+  public void lost(Collection<PendingCommand> outstanding, boolean mayApply) {
     for (PendingCommand command : outstanding) {
-      command.uncertain = true;
+      command.uncertain |= mayApply;
       command.stream = null;
       command.state = PendingCommand.State.BLOCKED;
     }

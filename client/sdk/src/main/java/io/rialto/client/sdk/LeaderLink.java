@@ -27,8 +27,12 @@ final class LeaderLink implements CommandStream.Owner {
 
     void replied(CommandStream stream, ReplyBatch replies);
 
-    /** A stream broke with these outstanding: whether they apply is unknown. */
-    void lost(Collection<PendingCommand> outstanding);
+    /**
+     * A stream broke with these outstanding.
+     *
+     * @param mayApply false if the node refused the stream before it read any of them
+     */
+    void lost(Collection<PendingCommand> outstanding, boolean mayApply);
 
     /** No node takes a stream of this client, whoever it is. */
     void notLoggedIn(String why);
@@ -152,9 +156,10 @@ final class LeaderLink implements CommandStream.Owner {
 
   @Override
   public void closed(CommandStream stream, Status status) {
-    lose(stream, Wires.describe(status), status.isOk());
-    if (status.getCode() == Status.Code.UNAUTHENTICATED
-        && !wires.identity().renew(stream.openedNanos)) {
+    // Nodes answer with this status only as a stream opens, later with replies.
+    boolean isRefused = status.getCode() == Status.Code.UNAUTHENTICATED;
+    lose(stream, Wires.describe(status), status.isOk(), !isRefused);
+    if (isRefused && !wires.identity().renew(stream.openedNanos)) {
       listener.notLoggedIn(status.getDescription());
     }
   }
@@ -244,7 +249,7 @@ final class LeaderLink implements CommandStream.Owner {
             .toList();
     if (!overdue.isEmpty()) {
       overdue.forEach(stream.outstanding::remove);
-      listener.lost(overdue);
+      listener.lost(overdue, true);
     }
   }
 
@@ -267,10 +272,10 @@ final class LeaderLink implements CommandStream.Owner {
 
   private void giveUp(CommandStream stream, String reason) {
     stream.abandon(reason);
-    lose(stream, reason, false);
+    lose(stream, reason, false, true);
   }
 
-  private void lose(CommandStream stream, String reason, boolean orderly) {
+  private void lose(CommandStream stream, String reason, boolean orderly, boolean mayApply) {
     retiring.remove(stream);
     if (!orderly || stream == current) {
       trouble = stream.endpoint + ": " + reason;
@@ -286,7 +291,7 @@ final class LeaderLink implements CommandStream.Owner {
     }
     List<PendingCommand> outstanding = List.copyOf(stream.outstanding);
     stream.outstanding.clear();
-    listener.lost(outstanding);
+    listener.lost(outstanding, mayApply);
   }
 
   private static long elapsed(long sinceNanos, long now) {

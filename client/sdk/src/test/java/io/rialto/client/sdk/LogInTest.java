@@ -4,6 +4,7 @@ import static io.rialto.client.sdk.Commands.add;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grpc.Status;
 import io.rialto.client.scripted.ScriptedLog;
 import io.rialto.client.scripted.ScriptedNode;
 import io.rialto.client.sdk.CommandResult.Kind;
@@ -96,6 +97,18 @@ class LogInTest {
       assertThat(client.execute(add("alice", 1)).kind()).isEqualTo(Kind.DONE);
       node.guard.endLogIns();
       CommandResult result = client.execute(add("alice", 1));
+      assertThat(result.reply().getCode()).isEqualTo(ResultCode.NOT_LOGGED_IN);
+    }
+  }
+
+  @Test
+  void aCommandOnAStreamThatWasRefusedForItsTokenIsNotUnknown() {
+    node.guard.password = null;
+    node.script = command -> ScriptedNode.BREAK;
+    node.breakStatus = Status.UNAUTHENTICATED.withDescription("that login is over");
+    try (RialtoClient client = RialtoClient.connect(options().withToken("expired"))) {
+      CommandResult result = client.execute(add("alice", 1));
+      assertThat(result.kind()).as("%s", result).isEqualTo(Kind.REJECTED);
       assertThat(result.reply().getCode()).isEqualTo(ResultCode.NOT_LOGGED_IN);
     }
   }
