@@ -47,6 +47,11 @@ final class NodeService {
    * @param close ends the call with a status instead
    */
   void serve(Metadata headers, Message request, Consumer<Message> answer, Consumer<Status> close) {
+    node.authentication().whenKnown(headers, () -> dispatch(headers, request, answer, close));
+  }
+
+  private void dispatch(
+      Metadata headers, Message request, Consumer<Message> answer, Consumer<Status> close) {
     if (request instanceof CommandBatch batch) {
       stream(headers, batch, answer, close);
     } else if (request instanceof OpenSessionRequest) {

@@ -10,15 +10,16 @@ import io.rialto.node.ops.Limits;
 import io.rialto.node.sequencer.Caller;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.proto.trading.ResultCode;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Stands in for the gRPC interceptor of one process of a node. The real {@link Identity} and {@link
- * StreamLogin} judge the tokens. A token that the node has not applied yet is refused as
- * UNAVAILABLE at once, where a real node first waits for it.
+ * StreamLogin} judge the tokens.
  */
 final class SimulatedAuthentication {
   private static final Metadata.Key<String> AUTHORIZATION =
@@ -35,8 +36,11 @@ final class SimulatedAuthentication {
 
   private record Stream(Admission opened, StreamLogin login) {}
 
+  private record Deferred(Token token, Runnable serve) {}
+
   private final World world;
   private final SimulatedNode node;
+  private final List<Deferred> deferred = new ArrayList<>();
 
   /** By their headers, of which each call has its own. */
   private final Map<Metadata, Stream> streams = new IdentityHashMap<>();
@@ -46,18 +50,59 @@ final class SimulatedAuthentication {
   SimulatedAuthentication(World world, SimulatedNode node) {
     this.world = world;
     this.node = node;
-    node.onApplied(result -> appliedIndexByNanos.put(node.nanos(), result.index()));
+    node.onApplied(
+        result -> {
+          appliedIndexByNanos.put(node.nanos(), result.index());
+          release();
+        });
+  }
+
+  /** Serves a request once the node has applied its login, or has waited for that in vain. */
+  void whenKnown(Metadata headers, Runnable serve) {
+    release();
+    Token token = tokenOf(headers);
+    if (token == null || isKnown(token)) {
+      serve.run();
+      return;
+    }
+    Deferred request = new Deferred(token, serve);
+    deferred.add(request);
+    node.process.after(
+        Limits.READ_WAIT_MILLIS_MAX * VirtualTime.MILLIS,
+        () -> {
+          if (deferred.remove(request)) {
+            serve.run();
+          }
+        });
+  }
+
+  private void release() {
+    for (Deferred request : List.copyOf(deferred)) {
+      if (isKnown(request.token())) {
+        deferred.remove(request);
+        request.serve().run();
+      }
+    }
+  }
+
+  private static Token tokenOf(Metadata headers) {
+    String header = headers.get(AUTHORIZATION);
+    return header == null ? null : Token.parse(header.substring("Bearer ".length()));
+  }
+
+  private boolean isKnown(Token token) {
+    return token.life() != node.withMachine(Chassis::clusterLife)
+        || token.logIndex() <= node.withMachine(Chassis::applied).index();
   }
 
   /** Judges a call as it begins. */
   Admission admit(Metadata headers) {
-    String header = headers.get(AUTHORIZATION);
+    Token token = tokenOf(headers);
     long applied = node.withMachine(Chassis::applied).index();
-    if (header == null) {
+    if (token == null) {
       return new Admission(null, Caller.NOBODY, null, applied);
     }
-    Token token = Token.parse(header.substring("Bearer ".length()));
-    if (token.life() == node.withMachine(Chassis::clusterLife) && token.logIndex() > applied) {
+    if (!isKnown(token)) {
       return judged(token, Caller.NOBODY, Refusal.unavailable("the login is not applied"), applied);
     }
     Identity identity = identify(token);
