@@ -25,8 +25,8 @@ public final class PasswordThread implements Hashing, AutoCloseable {
   static final int ROUNDS = 2;
   private static final int HASH_BYTES = 32;
 
-  private final BlockPool memory =
-      new FixedBlockPool(Argon2BytesGenerator.getBlockCount(KILOBYTES, 1));
+  /** Made by the thread for its first password. */
+  private Argon2 argon2;
 
   private final ThreadPoolExecutor thread =
       new ThreadPoolExecutor(
@@ -52,21 +52,36 @@ public final class PasswordThread implements Hashing, AutoCloseable {
   }
 
   private byte[] argon2(String password, byte[] salt) {
-    Argon2BytesGenerator generator = new Argon2BytesGenerator();
-    generator.init(
-        new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
-            .withVersion(Argon2Parameters.ARGON2_VERSION_13)
-            .withMemoryAsKB(KILOBYTES)
-            .withIterations(ROUNDS)
-            .withParallelism(1)
-            .withSalt(salt)
-            .withBlockPool(memory)
-            .build());
-    byte[] hash = new byte[HASH_BYTES];
-    // The same letters can be typed in several ways.
-    String typed = Normalizer.normalize(password, Normalizer.Form.NFKC);
-    generator.generateBytes(typed.getBytes(StandardCharsets.UTF_8), hash);
-    return hash;
+    if (argon2 == null) {
+      argon2 = new Argon2();
+    }
+    return argon2.hash(password, salt);
+  }
+
+  /**
+   * Kept out of a node's start: loading the first class of Bouncy Castle verifies its signed jar.
+   */
+  private static final class Argon2 {
+    private final BlockPool memory =
+        new FixedBlockPool(Argon2BytesGenerator.getBlockCount(KILOBYTES, 1));
+
+    byte[] hash(String password, byte[] salt) {
+      Argon2BytesGenerator generator = new Argon2BytesGenerator();
+      generator.init(
+          new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
+              .withVersion(Argon2Parameters.ARGON2_VERSION_13)
+              .withMemoryAsKB(KILOBYTES)
+              .withIterations(ROUNDS)
+              .withParallelism(1)
+              .withSalt(salt)
+              .withBlockPool(memory)
+              .build());
+      byte[] hash = new byte[HASH_BYTES];
+      // The same letters can be typed in several ways.
+      String typed = Normalizer.normalize(password, Normalizer.Form.NFKC);
+      generator.generateBytes(typed.getBytes(StandardCharsets.UTF_8), hash);
+      return hash;
+    }
   }
 
   @Override
