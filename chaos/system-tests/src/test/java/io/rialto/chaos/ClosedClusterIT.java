@@ -12,18 +12,20 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class ClosedClusterIT {
 
-  private static final String PASSWORD = "password.txt";
+  private static String password;
   private static LinkedCheckout checkout;
+  private static InProcessCli cli;
 
   @BeforeAll
   static void closeACluster() throws IOException, InterruptedException {
     checkout = LinkedCheckout.make();
-    checkout.write(PASSWORD, "nobody guesses this\n");
+    cli = new InProcessCli(checkout);
+    password = checkout.write("password.txt", "nobody guesses this\n").toString();
     checkout.ok("rialto", "cluster", "up", "--no-console");
-    checkout.ok("rialto", "add", "bob", "50");
-    checkout.ok("rialto", "access", "close", "root", "--password-file", PASSWORD);
-    assertThat(checkout.run("rialto", "add", "bob", "50").words()).contains("NOT_LOGGED_IN");
-    checkout.ok("rialto", "login", "root", "--password-file", PASSWORD);
+    cli.ok("add", "bob", "50");
+    cli.ok("access", "close", "root", "--password-file", password);
+    assertThat(cli.run("add", "bob", "50").words()).contains("NOT_LOGGED_IN");
+    checkout.ok("rialto", "login", "root", "--password-file", "password.txt");
   }
 
   @AfterAll
@@ -33,32 +35,30 @@ class ClosedClusterIT {
 
   @Test
   void aTraderHasWhatIsOwnAndAnAdministratorAll() throws IOException, InterruptedException {
-    checkout.ok("rialto", "users", "add", "alice", "--role", "trader", "--as", "root");
-    String next = checkout.ok("rialto", "users", "password", "alice", "--as", "root").strip();
+    cli.ok("users", "add", "alice", "--role", "trader", "--as", "root");
+    String next = cli.ok("users", "password", "alice", "--as", "root").strip();
     String code = next.substring(next.lastIndexOf(' ') + 1);
-    checkout.ok("rialto", "login", "alice", "--code", code, "--password-file", PASSWORD);
+    cli.ok("login", "alice", "--code", code, "--password-file", password);
 
-    checkout.ok("rialto", "add", "alice", "100", "--as", "alice");
-    LinkedCheckout.Ended foreign = checkout.run("rialto", "summary", "bob", "--as", "alice");
+    cli.ok("add", "alice", "100", "--as", "alice");
+    LinkedCheckout.Ended foreign = cli.run("summary", "bob", "--as", "alice");
     assertThat(foreign.exitCode()).isEqualTo(1);
     assertThat(foreign.words()).contains("PERMISSION_DENIED").doesNotContain("50.00");
-    assertThat(checkout.run("rialto", "dumplog", "all.xml", "--as", "alice").exitCode())
+    assertThat(cli.run("dumplog", checkout.path("all.xml").toString(), "--as", "alice").exitCode())
         .isEqualTo(1);
-    checkout.ok("rialto", "dumplog", "all.xml", "--as", "root");
+    cli.ok("dumplog", checkout.path("all.xml").toString(), "--as", "root");
 
-    checkout.ok("rialto", "login", "root", "--password-file", PASSWORD);
-    checkout.ok("rialto", "cluster", "lead", "n2");
-    checkout.ok("rialto", "cluster", "kill", "n2");
-    checkout.ok("rialto", "users", "change", "alice", "--role", "viewer", "--premium");
-    checkout.ok("rialto", "users", "change", "alice", "--disable");
-    assertThat(checkout.ok("rialto", "users", "list"))
-        .containsPattern("alice +viewer +premium +disabled");
-    assertThat(checkout.run("rialto", "add", "alice", "1", "--as", "alice").words())
-        .contains("NOT_LOGGED_IN");
-    assertThat(checkout.run("rialto", "login", "alice", "--password-file", PASSWORD).words())
+    cli.ok("login", "root", "--password-file", password);
+    cli.ok("cluster", "lead", "n2");
+    cli.ok("cluster", "kill", "n2");
+    cli.ok("users", "change", "alice", "--role", "viewer", "--premium");
+    cli.ok("users", "change", "alice", "--disable");
+    assertThat(cli.ok("users", "list")).containsPattern("alice +viewer +premium +disabled");
+    assertThat(cli.run("add", "alice", "1", "--as", "alice").words()).contains("NOT_LOGGED_IN");
+    assertThat(cli.run("login", "alice", "--password-file", password).words())
         .contains("WRONG_PASSWORD");
-    checkout.ok("rialto", "cluster", "restart", "n2");
-    assertThat(checkout.ok("rialto", "users", "log")).contains("1 wrong passwords for alice");
-    checkout.ok("rialto", "cluster", "status");
+    cli.ok("cluster", "restart", "n2");
+    assertThat(cli.ok("users", "log")).contains("1 wrong passwords for alice");
+    cli.ok("cluster", "status");
   }
 }

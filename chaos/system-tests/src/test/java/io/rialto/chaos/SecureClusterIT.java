@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 class SecureClusterIT {
 
   private static LinkedCheckout checkout;
+  private static InProcessCli cli;
   private static String password;
   private static ClusterFile cluster;
   private static TlsFolder tls;
@@ -38,6 +39,7 @@ class SecureClusterIT {
   @BeforeAll
   static void startCluster() throws IOException, InterruptedException {
     checkout = LinkedCheckout.make();
+    cli = new InProcessCli(checkout);
     String next = checkout.ok("rialto", "cluster", "up", "--secure", "--no-console").strip();
     password = next.substring(next.lastIndexOf(' ') + 1);
     cluster = ClusterFile.load(Path.of(password).getParent());
@@ -52,19 +54,18 @@ class SecureClusterIT {
   @Test
   void verbsFindCertificatesByThemselvesAndFromElsewhereByName()
       throws IOException, InterruptedException {
-    assertThat(checkout.run("rialto", "add", "alice", "500").words()).contains("NOT_LOGGED_IN");
-    checkout.ok("rialto", "login", "root", "--password-file", password);
-    checkout.ok("rialto", "add", "alice", "500");
-    checkout.ok("rialto", "buy", "alice", "ABC", "200");
-    checkout.ok("rialto", "cluster", "status");
-    checkout.ok("rialto", "users", "add", "alice");
-    String made = checkout.ok("rialto", "certs", tls.path().toString(), "--client", "alice");
+    assertThat(cli.run("add", "alice", "500").words()).contains("NOT_LOGGED_IN");
+    cli.ok("login", "root", "--password-file", password);
+    cli.ok("add", "alice", "500");
+    cli.ok("buy", "alice", "ABC", "200");
+    cli.ok("cluster", "status");
+    cli.ok("users", "add", "alice");
+    String made = cli.ok("certs", tls.path().toString(), "--client", "alice");
     String own = made.strip().substring(made.strip().lastIndexOf(' ') + 1);
-    checkout.ok("rialto", "login", "alice", "--certificate", own);
-    checkout.ok("rialto", "add", "alice", "5", "--as", "alice");
+    cli.ok("login", "alice", "--certificate", own);
+    cli.ok("add", "alice", "5", "--as", "alice");
     String endpoints = String.join(",", cluster.endpoints());
-    checkout.ok(
-        "rialto", "cluster", "status", "--endpoints", endpoints, "--tls", tls.path().toString());
+    cli.ok("cluster", "status", "--endpoints", endpoints, "--tls", tls.path().toString());
   }
 
   @Test
@@ -91,7 +92,7 @@ class SecureClusterIT {
   /** Believes this cluster, and shows a certificate of another authority. */
   private static ChannelCredentials stranger() throws IOException, InterruptedException {
     Path other = tls.path().resolveSibling("other-tls");
-    checkout.ok("rialto", "certs", other.toString());
+    cli.ok("certs", other.toString());
     return TlsChannelCredentials.newBuilder()
         .keyManager(
             other.resolve(TlsFolder.NODE).toFile(), other.resolve(TlsFolder.NODE_KEY).toFile())

@@ -34,6 +34,7 @@ class SecureConsoleIT {
 
   private static Chromium chromium;
   private static LinkedCheckout checkout;
+  private static InProcessCli cli;
   private static String rootPassword;
   private static ConsoleServer server;
 
@@ -42,11 +43,12 @@ class SecureConsoleIT {
     chromium = Chromium.start();
     PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MILLIS);
     checkout = LinkedCheckout.make();
+    cli = new InProcessCli(checkout);
     checkout.ok("rialto", "cluster", "up", "--secure", "--no-console");
     rootPassword = checkout.read("cluster/root-password").strip();
     Path password = checkout.write("password", rootPassword);
-    checkout.ok("rialto", "login", "root", "--password-file", password.toString());
-    checkout.ok("rialto", "access", "sign-up", "on");
+    cli.ok("login", "root", "--password-file", password.toString());
+    cli.ok("access", "sign-up", "on");
     Path certificate = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "console-");
     CertificateMaker.makeForConsole(certificate, List.of("127.0.0.1"));
     ClusterFile cluster = ClusterFile.load(checkout.path("cluster"));
@@ -152,15 +154,15 @@ class SecureConsoleIT {
       page.locator("form[name=add] input[name=amount]").fill("33");
       press(page, "Add");
       assertThat(page.locator("#available")).hasText("33.00");
-      checkout.ok("rialto", "cluster", "kill", "n1");
-      checkout.ok("rialto", "cluster", "kill", "n2");
+      cli.ok("cluster", "kill", "n1");
+      cli.ok("cluster", "kill", "n2");
       Page later = context.newPage();
       later.navigate(server.address() + "#trade/fay");
       assertThat(later.locator("#available")).hasText("33.00");
       assertThat(later.locator("header")).containsText("root");
     } finally {
-      checkout.ok("rialto", "cluster", "restart", "n1");
-      checkout.ok("rialto", "cluster", "restart", "n2");
+      cli.ok("cluster", "restart", "n1");
+      cli.ok("cluster", "restart", "n2");
     }
   }
 
