@@ -116,11 +116,14 @@ class DumplogVerbTest {
     Process rialto =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
                 CommandLineRun.class.getName(),
                 "dumplog",
                 "-",
+                "--deadline",
+                "100",
                 "--endpoints",
                 node.endpoint())
             .directory(directory.toFile())

@@ -11,9 +11,6 @@ import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The trading verbs against a scripted node over a real socket. */
+/** The trading verbs against a scripted node on virtual time, where no busy host adds a retry. */
 @Timeout(120)
 class TradingCommandsTest {
 
@@ -39,10 +36,7 @@ class TradingCommandsTest {
   }
 
   private CommandLineRun run(String... arguments) {
-    List<String> all = new ArrayList<>(Arrays.asList(arguments));
-    all.add("--endpoints");
-    all.add(node.endpoint());
-    return CommandLineRun.of(all.toArray(String[]::new));
+    return CommandLineRun.onVirtualTime(node, arguments);
   }
 
   @ParameterizedTest
@@ -161,8 +155,7 @@ class TradingCommandsTest {
   @Test
   void whatNeverHappenedAndWhatMayHaveHappenedHaveTheirOwnExitCodes() {
     node.refusal = () -> ScriptedLog.refusal(ResultCode.OVERLOADED);
-    CommandLineRun retry =
-        CommandLineRun.onVirtualTime(node, "add", "alice", "5", "--deadline", "3");
+    CommandLineRun retry = run("add", "alice", "5", "--deadline", "3");
     assertThat(retry.exitCode()).isEqualTo(3);
     assertThat(retry.error()).contains("nothing happened", "OVERLOADED");
     node.refusal = () -> ScriptedLog.refusal(ResultCode.UNKNOWN_OUTCOME);

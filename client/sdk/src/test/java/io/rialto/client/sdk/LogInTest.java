@@ -76,7 +76,8 @@ class LogInTest {
 
   @Test
   void aWrongPasswordIsToldAtOnceAndTriedOnce() {
-    try (RialtoClient client = RialtoClient.connect(options().withLogIn("alice", "wrong"))) {
+    try (RialtoClient client =
+        new VirtualClients(node).connect(options().withLogIn("alice", "wrong"))) {
       CommandResult result = client.execute(add("alice", 1));
 
       assertThat(result.kind()).isEqualTo(Kind.REJECTED);

@@ -32,7 +32,7 @@ class RefusedRetriesTest {
   @BeforeEach
   void start() throws IOException {
     node = new ScriptedNode(log);
-    client = RialtoClient.connect(ClientOptions.of(List.of(node.endpoint())));
+    client = new VirtualClients(node).connect(ClientOptions.of(List.of(node.endpoint())));
   }
 
   @AfterEach

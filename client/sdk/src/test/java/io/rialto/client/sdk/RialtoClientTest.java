@@ -69,6 +69,7 @@ class RialtoClientTest {
 
   @Test
   void anAcceptedCommandIsDoneWithItsPlaceInTheLog() {
+    impatient();
     CommandResult result = client.execute(add("alice", 100));
     assertThat(result.kind()).isEqualTo(Kind.DONE);
     assertThat(result.reply().getLogIndex()).isEqualTo(2);
@@ -306,9 +307,12 @@ class RialtoClientTest {
 
   @Test
   void whenTheSessionHasEndedWhatWasSurelyNotAppliedGoesOnInANewOne() {
+    impatient();
     client.execute(add("alice", 1));
     log.endSessions();
-    List<CompletableFuture<CommandResult>> futures = submitAll(4, 50);
+    List<CompletableFuture<CommandResult>> futures = new ArrayList<>();
+    // In one task, so that all are in flight together.
+    virtual.execute(() -> futures.addAll(submitAll(4, 50)));
     futures.forEach(future -> assertThat(future.join().kind()).isEqualTo(Kind.DONE));
     for (int user = 0; user < 4; user++) {
       assertThat(log.appliedFor("user" + user)).isEqualTo(amounts(50));
