@@ -65,7 +65,7 @@ final class AccessExaminer {
   private final Map<String, Login> logins = new HashMap<>();
 
   private final Map<String, Login> valid = new LinkedHashMap<>();
-  private final Map<LoggedOperation, Login> admitted = new IdentityHashMap<>();
+  private final IdentityHashMap<LoggedOperation, Login> admitted = new IdentityHashMap<>();
   private final Map<Long, Login> executedUnder = new HashMap<>();
   private long enabledIndex = Long.MAX_VALUE;
 

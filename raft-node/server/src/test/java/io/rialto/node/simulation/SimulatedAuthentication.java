@@ -43,7 +43,7 @@ final class SimulatedAuthentication {
   private final List<Deferred> deferred = new ArrayList<>();
 
   /** By their headers, of which each call has its own. */
-  private final Map<Metadata, Stream> streams = new IdentityHashMap<>();
+  private final IdentityHashMap<Metadata, Stream> streams = new IdentityHashMap<>();
 
   private final TreeMap<Long, Long> appliedIndexByNanos = new TreeMap<>(Map.of(Long.MIN_VALUE, 0L));
 
