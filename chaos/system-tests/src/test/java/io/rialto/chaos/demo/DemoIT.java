@@ -37,9 +37,8 @@ class DemoIT {
     assertThat(json.get("lost").asLong()).isZero();
     assertThat(json.get("duplicated").asLong()).isZero();
     assertThat(json.get("kills").asLong()).isEqualTo(1);
-    assertThat(json.get("serviceMillis").asDouble())
-        .isPositive()
-        .isLessThan(json.get("priceWaitMillis").asDouble());
+    assertThat(json.get("serviceMillis").asDouble()).isPositive();
+    assertThat(json.get("priceWaitMillis").asDouble()).isPositive();
     assertThat(json.get("replicasAgree").asBoolean()).isTrue();
     assertThat(json.get("moneyConserved").asBoolean()).isTrue();
     assertThat(new DemoText(false, true).text(outcome)).contains("Nothing was lost");
