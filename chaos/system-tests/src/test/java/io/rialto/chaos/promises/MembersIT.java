@@ -8,7 +8,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.MemberChanges;
-import io.rialto.admin.cluster.NodeOrders;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.proto.cluster.JoinRequest;
 import io.rialto.proto.cluster.Member;
@@ -92,9 +91,7 @@ class MembersIT {
       load.awaitMore(SOME);
 
       cluster.meetMembers();
-      try (NodeOrders orders = new NodeOrders(cluster.processes().file())) {
-        orders.lead("n1.2");
-      }
+      cluster.makeLead("n1.2");
       CompletableFuture<String> last = CompletableFuture.supplyAsync(() -> uncheckedReplace("n3"));
       await().atMost(TrialCluster.PATIENCE).until(() -> cluster.processes().isRunning("n3.2"));
       cluster.meetMembers();

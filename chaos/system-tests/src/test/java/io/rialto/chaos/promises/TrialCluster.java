@@ -221,10 +221,16 @@ final class TrialCluster implements AutoCloseable {
     }
   }
 
-  /** Has the leader hand over to this node. */
-  void makeLead(String node) throws IOException, InterruptedException {
+  /** Has the leader hand over to this node. Ratis abandons a transfer that takes over 3 s. */
+  void makeLead(String node) throws ClusterException {
     try (NodeOrders orders = new NodeOrders(processes.file())) {
-      orders.lead(node);
+      soon()
+          .ignoreException(ClusterException.class)
+          .until(
+              () -> {
+                orders.lead(node);
+                return true;
+              });
     }
     awaitConnections();
     assertThat(leader()).isEqualTo(node);
