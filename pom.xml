@@ -72,10 +72,9 @@
     <!-- Tests that take long run in the profile of that name, and whenever a promise or a test is named. -->
     <excludedGroups>full</excludedGroups>
     <skipITs>false</skipITs>
-    <skipContainerITs>${skipITs}</skipContainerITs>
-    <!-- Most tests wait for something: several processes of them keep two cores busy. Those that start clusters of
-         their own need more of it. -->
-    <unitTestProcesses>4</unitTestProcesses>
+    <skipSeparateITs>${skipITs}</skipSeparateITs>
+    <!-- For each module. Two modules are built at a time (.mvn/maven.config), and most tests wait for something. -->
+    <unitTestProcesses>2</unitTestProcesses>
     <clusterTestProcesses>2</clusterTestProcesses>
     <!-- Tests end before C2 pays, and load thousands of classes that javac has just checked. -->
     <quickJvm>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</quickJvm>
@@ -652,7 +651,7 @@
       <properties>
         <excludedGroups/>
         <!-- They run with the others then. -->
-        <skipContainerITs>true</skipContainerITs>
+        <skipSeparateITs>true</skipSeparateITs>
       </properties>
     </profile>
     <!-- Breaks the code on purpose, one patch after the other, and shows which test notices: docs/coding/mutants.md. -->

@@ -72,6 +72,9 @@
               <excludes>
                 <exclude>Container*IT</exclude>
                 <exclude>io/rialto/distribution/*IT</exclude>
+                <exclude>FailoverIT</exclude>
+                <exclude>LoadIT</exclude>
+                <exclude>OverloadIT</exclude>
               </excludes>
             </configuration>
           </execution>
@@ -81,10 +84,26 @@
               <goal>integration-test</goal>
             </goals>
             <configuration>
-              <skipITs>${skipContainerITs}</skipITs>
+              <skipITs>${skipSeparateITs}</skipITs>
               <includes>
                 <include>Container*IT</include>
                 <include>io/rialto/distribution/*IT</include>
+              </includes>
+            </configuration>
+          </execution>
+          <!-- They saturate all cores. -->
+          <execution>
+            <id>alone</id>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <skipITs>${skipSeparateITs}</skipITs>
+              <forkCount>1</forkCount>
+              <includes>
+                <include>FailoverIT</include>
+                <include>LoadIT</include>
+                <include>OverloadIT</include>
               </includes>
             </configuration>
           </execution>

@@ -45,16 +45,21 @@ final class Checkout {
    * them. All of them, because some tests look at the class files and must not find both.
    */
   Path compile(Mutant mutant) throws IOException, SourcePatch.DoesNotApplyException {
-    Path sources = work.resolve(mutant.name()).resolve("sources");
-    Path classes = work.resolve(mutant.name()).resolve("classes");
     for (String module : MODULES) {
-      copy(classesOf(module), classes);
+      copy(classesOf(module), work.resolve(mutant.name()).resolve("classes"));
     }
+    return compilePatched(mutant);
+  }
+
+  /** Compiles only the mutant's files, and returns the directory that has them. */
+  Path compilePatched(Mutant mutant) throws IOException, SourcePatch.DoesNotApplyException {
+    Path sources = work.resolve(mutant.name()).resolve("sources");
+    Path classes = Files.createDirectories(work.resolve(mutant.name()).resolve("classes"));
     List<String> arguments =
         new ArrayList<>(
             List.of("--release", "17", "-proc:none", "-nowarn", "-d", classes.toString()));
     arguments.add("-cp");
-    arguments.add(classPath(List.of(classes)));
+    arguments.add(classPath(builtClasses()));
     for (SourcePatch patch : mutant.patches()) {
       Path broken = sources.resolve(patch.path());
       Files.createDirectories(broken.getParent());

@@ -25,6 +25,7 @@ class PatchesTest {
         .map(
             mutant ->
                 DynamicTest.dynamicTest(
-                    mutant.name(), () -> assertThat(checkout.compile(mutant)).isDirectory()));
+                    mutant.name(),
+                    () -> assertThat(checkout.compilePatched(mutant)).isNotEmptyDirectory()));
   }
 }

@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Test;
 
 /** A small measurement, with everything that a big one has. */
 @Tag("full")
-@Tag("alone")
 class FailoverIT {
 
   /** An election by timeout cannot be done by then, one after a lost connection can. */

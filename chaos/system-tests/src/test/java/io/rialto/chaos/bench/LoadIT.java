@@ -42,7 +42,6 @@ class LoadIT {
         false);
   }
 
-  @Tag("alone")
   @Test
   void aClosedLoopIsMeasuredAndComparedWithTheEngineAlone() throws Exception {
     RecordedEvents screen = new RecordedEvents();

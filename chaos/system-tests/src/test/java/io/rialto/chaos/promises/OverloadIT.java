@@ -26,7 +26,6 @@ import org.junit.jupiter.api.TestInstance;
 
 /** Clients that want more than a cluster can do: some are turned away, nobody starves. */
 @Tag("full")
-@Tag("alone")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OverloadIT {
 
