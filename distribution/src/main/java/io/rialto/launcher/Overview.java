@@ -15,7 +15,11 @@ final class Overview {
   private static final int NAME_WIDTH = 22;
   private static final int SUMMARY_WIDTH = 96;
 
-  private record Section(String heading, String... subcommands) {}
+  private record Section(String heading, List<String> subcommands) {
+    Section(String heading, String... subcommands) {
+      this(heading, List.of(subcommands));
+    }
+  }
 
   private static final List<Section> SECTIONS =
       List.of(
@@ -33,8 +37,7 @@ final class Overview {
     Map<String, CommandLine> left = new LinkedHashMap<>(all.getSubcommands());
     List<String> sections = new ArrayList<>();
     for (Section section : SECTIONS) {
-      List<CommandLine> members =
-          List.of(section.subcommands()).stream().map(left::remove).toList();
+      List<CommandLine> members = section.subcommands().stream().map(left::remove).toList();
       sections.add(section.heading() + "\n" + table(members));
     }
     // What has no section is listed all the same.

@@ -73,7 +73,7 @@ class AimedKillsIT {
   @EnumSource
   void nothingIsLostOrDoubledWhenANodeIsKilledAsSoonAs(Moment moment)
       throws IOException, InterruptedException {
-    try (NumberedAdds load = new NumberedAdds(cluster, "aimed-" + moment.ordinal())) {
+    try (NumberedAdds load = new NumberedAdds(cluster, "aimed-" + moment.name())) {
       killUnder(load, moment);
       load.assertEachWasDoneOnceAndInOrder();
     }

@@ -30,7 +30,7 @@ public final class ClusterLimits {
   static final Duration ELECTION_TIMEOUT_MIN = Duration.ofMillis(500);
 
   /** Cold programs on a slow and busy machine. */
-  public static final Duration START_MAX = Duration.ofSeconds(120);
+  public static final Duration START_MAX = Duration.ofMinutes(2);
 
   /** How often a condition is looked at while a process lives. */
   public static final Duration LOOK_EVERY = Duration.ofMillis(100);

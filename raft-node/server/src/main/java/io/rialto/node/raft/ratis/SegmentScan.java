@@ -57,6 +57,8 @@ public final class SegmentScan {
   }
 
   /**
+   * Scans the entries of a segment.
+   *
    * @param bytes of a whole file, or of one that somebody is still writing
    */
   public static SegmentScan read(byte[] bytes, long startIndex, EntryVisitor visitor)
