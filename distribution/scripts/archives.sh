@@ -66,7 +66,8 @@ await_serving() {
 
 # A node of its own, without a price source, is given two commands: that runs what all later starts need.
 run_programs_for_a_moment() {
-  port=$((20000 + $$ % 10000))
+  # Above the ports that local clusters lease, and below the ephemeral ones.
+  port=$((32000 + $$ % 380 * 2))
   record quote-proxy quote-proxy --listen 127.0.0.1:0 --data "$work/proxy"
   proxy=$!
   record raft-node --id n1 --data "$work/node" --bootstrap --members "n1=127.0.0.1:$port/127.0.0.1:$((port + 1))"
