@@ -24,7 +24,9 @@ import java.util.concurrent.TimeoutException;
  * @param birth which boot of the machine, and how long after it; null where the system does not
  *     tell, and of processes that an earlier version started
  */
-@JsonIgnoreProperties(value = "birth", ignoreUnknown = true)
+@JsonIgnoreProperties(
+    value = {"birth", "running"},
+    ignoreUnknown = true)
 public record ProcessMark(long processId, long startedAtMillis, String birth) {
 
   private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
