@@ -56,6 +56,15 @@ public final class InProcessCluster implements AutoCloseable {
     for (Member member : members) {
       start(member.id());
     }
+    // Ratis does not count the vote of a node whose log is empty. Until each has an entry, the
+    // loss of the first leader leaves the other two unable to elect one.
+    for (RaftNode node : running()) {
+      await()
+          .atMost(PATIENCE)
+          .pollDelay(Duration.ZERO)
+          .pollInterval(Duration.ofMillis(50))
+          .until(() -> node.status().commitIndex() >= 0);
+    }
   }
 
   static Member member(String id) {
