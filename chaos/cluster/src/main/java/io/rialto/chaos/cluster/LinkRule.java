@@ -1,6 +1,5 @@
 package io.rialto.chaos.cluster;
 
-
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 

@@ -1,6 +1,5 @@
 package io.rialto.chaos.cluster;
 
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;

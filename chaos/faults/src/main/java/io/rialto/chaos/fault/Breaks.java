@@ -1,6 +1,5 @@
 package io.rialto.chaos.fault;
 
-
 import io.rialto.admin.cluster.Cluster;
 import io.rialto.chaos.cluster.Network;
 import io.rialto.chaos.cluster.Partition;
