@@ -10,6 +10,7 @@ module io.rialto.client.sdk {
   requires io.grpc.stub;
 
   // Libraries that are no modules cannot say what they need.
+  requires com.google.common;
   requires com.google.gson;
   requires io.netty.codec.http2;
   requires io.netty.handler.proxy;
