@@ -12,6 +12,11 @@
   <name>raft-node</name>
   <description>The server: the trading machine, its store, Raft, the quote desk and the gRPC services.</description>
 
+  <properties>
+    <!-- Its tests outlast those of all modules that are built beside it. -->
+    <unitTestProcesses>4</unitTestProcesses>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.rialto</groupId>
