@@ -56,15 +56,6 @@ public final class InProcessCluster implements AutoCloseable {
     for (Member member : members) {
       start(member.id());
     }
-    // Ratis does not count the vote of a node whose log is empty. Until each has an entry, the
-    // loss of the first leader leaves the other two unable to elect one.
-    for (RaftNode node : running()) {
-      await()
-          .atMost(PATIENCE)
-          .pollDelay(Duration.ZERO)
-          .pollInterval(Duration.ofMillis(50))
-          .until(() -> node.status().commitIndex() >= 0);
-    }
   }
 
   static Member member(String id) {
@@ -259,7 +250,8 @@ public final class InProcessCluster implements AutoCloseable {
 
   /**
    * Waits until all nodes have applied the entry, with a tick now and then as a real leader writes
-   * them.
+   * them. Needed before the first leader is lost: Ratis does not count the vote of a node whose log
+   * is empty.
    */
   public void awaitAgreementAt(long index) {
     for (RaftNode node : nodes.values()) {

@@ -165,7 +165,7 @@ class RaftNodeTest {
   @Test
   void anAcknowledgedCommandSurvivesItsLeaderAndIsAppliedOnceWhenSentAgain() throws Exception {
     try (InProcessCluster cluster = new InProcessCluster(directory, RaftSettings.standard())) {
-      cluster.add("alice", "first");
+      cluster.awaitAgreementAt(cluster.add("alice", "first").index());
       String deposed = cluster.leader();
       cluster.stop(deposed);
 

@@ -38,7 +38,7 @@ class LeaderStallDetectorTest {
   void aLeaderWhoseApplyThreadIsHeldGivesLeadershipUpAndCatchesUpLater(@TempDir Path directory)
       throws Exception {
     try (InProcessCluster cluster = new InProcessCluster(directory, RaftSettings.standard())) {
-      cluster.add("alice", "before");
+      cluster.awaitAgreementAt(cluster.add("alice", "before").index());
       String held = cluster.leader();
       cluster.hold(held);
       try {
