@@ -51,7 +51,7 @@ class AccessIT {
   private static final int MANY_LOG_INS = 60;
 
   /** Each takes a processor for a while, and nodes of tests compute slowly. */
-  private static final Duration MANY_LOG_INS_MAX = Duration.ofMinutes(6);
+  private static final Duration MANY_LOG_INS_MAX = Duration.ofMinutes(3);
 
   private ProcessCluster cluster;
   private Cleanup cleanup;

@@ -5,11 +5,12 @@ import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.RefusedException;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator.BlockPool;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator.FixedBlockPool;
@@ -18,6 +19,10 @@ import org.bouncycastle.crypto.params.Argon2Parameters;
 /**
  * Hashes passwords one after the other, with few waiting: whoever asks for more is sent away, and
  * trading goes on. The memory that each takes is the same again.
+ *
+ * <p>The newest goes first, and one whose future was cancelled leaves the queue. In order of
+ * arrival a slow host would, under a burst, hash only for callers who are about to give up and try
+ * again.
  */
 public final class PasswordThread implements Hashing, AutoCloseable {
 
@@ -28,23 +33,44 @@ public final class PasswordThread implements Hashing, AutoCloseable {
   /** Made by the thread for its first password. */
   private Argon2 argon2;
 
+  private final BiFunction<String, byte[], byte[]> function;
+
   private final ThreadPoolExecutor thread =
       new ThreadPoolExecutor(
           1,
           1,
           0,
           TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(Limits.PASSWORDS_WAITING_MAX),
+          new LinkedBlockingDeque<>(Limits.PASSWORDS_WAITING_MAX) {
+            @Override
+            public boolean offer(Runnable task) {
+              return offerFirst(task);
+            }
+          },
           task -> {
             Thread made = new Thread(task, "rialto-password");
             made.setDaemon(true);
             return made;
           });
 
+  public PasswordThread() {
+    function = this::argon2;
+  }
+
+  PasswordThread(BiFunction<String, byte[], byte[]> function) {
+    this.function = function;
+  }
+
   @Override
   public CompletableFuture<byte[]> hash(String password, byte[] salt) {
+    CompletableFuture<byte[]> hash = new CompletableFuture<>();
     try {
-      return CompletableFuture.supplyAsync(() -> argon2(password, salt), thread);
+      return hash.completeAsync(
+          () -> function.apply(password, salt),
+          task -> {
+            thread.execute(task);
+            hash.whenComplete((made, cancelled) -> thread.remove(task));
+          });
     } catch (RejectedExecutionException full) {
       return CompletableFuture.failedFuture(
           new RefusedException(Refusal.overloaded("too many passwords wait")));

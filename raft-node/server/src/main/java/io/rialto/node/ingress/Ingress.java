@@ -6,6 +6,7 @@ import io.grpc.ServerInterceptors;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
+import io.rialto.node.access.Hashing;
 import io.rialto.node.access.PasswordThread;
 import io.rialto.node.access.Passwords;
 import io.rialto.node.ingress.adapter.MachineAdapter;
@@ -14,6 +15,7 @@ import io.rialto.node.ingress.auth.AccessReads;
 import io.rialto.node.ingress.auth.AccessRecovery;
 import io.rialto.node.ingress.auth.AccessService;
 import io.rialto.node.ingress.auth.Authentication;
+import io.rialto.node.ingress.auth.CallScopedHashing;
 import io.rialto.node.ingress.auth.CredentialVerifier;
 import io.rialto.node.ingress.auth.LogInCounts;
 import io.rialto.node.ingress.auth.LoginActivityRecorder;
@@ -124,8 +126,8 @@ public final class Ingress implements AutoCloseable {
     forwarding = new Forwarding(leaders, connections);
     LoginActivityRecorder notes = new LoginActivityRecorder(sequencer);
     Authentication authentication = new Authentication(machine, transport, notes, callThreads);
-    Passwords passwords =
-        new Passwords(new RemotePasswordHashing(leaders, connections, passwordThread));
+    Hashing hashing = new CallScopedHashing(passwordThread);
+    Passwords passwords = new Passwords(new RemotePasswordHashing(leaders, connections, hashing));
     recovery =
         options
             .recoveryPassword()
@@ -135,7 +137,7 @@ public final class Ingress implements AutoCloseable {
             machine,
             transport,
             passwords,
-            new CredentialVerifier(machine, passwords, notes),
+            new CredentialVerifier(machine, passwords, notes, reads, callThreads),
             new AccessOperations(machine, sequencer),
             new AccessReads(machine, readThreads, options.clock().millis()),
             logIns);
@@ -157,7 +159,7 @@ public final class Ingress implements AutoCloseable {
             .addService(ServerInterceptors.intercept(access, authentication, forwarding))
             .addService(
                 transport.forNodesOnly(
-                    new PeerService(machine, sequencer, leaders, options.clock(), passwordThread)))
+                    new PeerService(machine, sequencer, leaders, options.clock(), hashing)))
             .addService(health.getHealthService())
             .addService(ProtoReflectionServiceV1.newInstance());
     added.forEach(

@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.access.Passwords;
 import io.rialto.node.access.Token;
+import io.rialto.node.ingress.Failures;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.chassis.User;
@@ -42,6 +43,7 @@ import io.rialto.proto.log.SetCode;
 import io.rialto.proto.log.SetPassword;
 import io.rialto.proto.log.SignUp;
 import io.rialto.proto.shape.CommandShape;
+import io.rialto.proto.trading.ResultCode;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -107,9 +109,8 @@ public final class AccessService extends AccessGrpc.AccessImplBase {
   private void logIn(
       CompletableFuture<User> proven, boolean remember, StreamObserver<LogInReply> out) {
     Caller caller = Authentication.caller();
-    proven.whenComplete((user, refusal) -> logIns.tried(refusal == null));
     then(
-        proven,
+        proven.whenComplete((user, failure) -> count(failure)),
         out,
         LogInReply.getDefaultInstance(),
         user -> {
@@ -129,6 +130,14 @@ public final class AccessService extends AccessGrpc.AccessImplBase {
               LogInReply.getDefaultInstance(),
               result -> reply(result, secret, user, lifeMillis));
         });
+  }
+
+  /** A caller that is sent on to the leader, or has hung up, has not been judged. */
+  private void count(Throwable failure) {
+    Refusal refusal = failure == null ? null : Failures.refusal(failure);
+    if (failure == null || (refusal != null && refusal.code() != ResultCode.NOT_LEADER)) {
+      logIns.tried(failure == null);
+    }
   }
 
   private LogInReply reply(Result result, byte[] secret, User user, long lifeMillis) {

@@ -1,7 +1,9 @@
 package io.rialto.node.ingress.auth;
 
+import io.grpc.Context;
 import io.rialto.node.access.LoginThrottle;
 import io.rialto.node.access.Passwords;
+import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.User;
 import io.rialto.node.raft.ReplicatedMachine;
@@ -9,26 +11,36 @@ import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.RefusedException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
  * Finds out whether somebody has shown what only one user has. The futures fail with {@link
  * RefusedException} if not: in the same words, after the same time, whether there is such a user or
- * not. Thread-safe.
+ * not. Only a leader whose state is current judges: a node that lags would take a new user for
+ * unknown and a new password for wrong. Thread-safe.
  */
 public final class CredentialVerifier {
 
   private final ReplicatedMachine machine;
   private final Passwords passwords;
   private final LoginActivityRecorder notes;
+  private final Reads reads;
+  private final Executor threads;
   private final LoginThrottle wrongTries = new LoginThrottle();
 
   public CredentialVerifier(
-      ReplicatedMachine machine, Passwords passwords, LoginActivityRecorder notes) {
+      ReplicatedMachine machine,
+      Passwords passwords,
+      LoginActivityRecorder notes,
+      Reads reads,
+      Executor threads) {
     this.machine = machine;
     this.passwords = passwords;
     this.notes = notes;
+    this.reads = reads;
+    this.threads = threads;
   }
 
   /**
@@ -69,10 +81,22 @@ public final class CredentialVerifier {
    * @param name that it holds; empty if none was shown
    */
   CompletableFuture<User> byCertificate(String name) {
-    User user = name.isEmpty() ? null : user(name);
-    return user == null || user.isDisabled()
-        ? refused(Refusal.noCertificate())
-        : CompletableFuture.completedFuture(user);
+    if (name.isEmpty()) {
+      return refused(Refusal.noCertificate());
+    }
+    return whenCurrent(
+        () -> {
+          User user = user(name);
+          return user == null || user.isDisabled()
+              ? refused(Refusal.noCertificate())
+              : CompletableFuture.completedFuture(user);
+        });
+  }
+
+  private CompletableFuture<User> whenCurrent(Supplier<CompletableFuture<User>> look) {
+    return reads
+        .whenCurrent()
+        .thenComposeAsync(current -> look.get(), Context.current().fixedContextExecutor(threads));
   }
 
   private User user(String name) {
@@ -83,10 +107,13 @@ public final class CredentialVerifier {
 
   private CompletableFuture<User> tried(
       String name, String address, Supplier<CompletableFuture<User>> look) {
-    long waitMillis = wrongTries.waitMillis(name, address);
-    return waitMillis > 0
-        ? refused(Refusal.tryLater((int) waitMillis))
-        : look.get().thenCompose(user -> user == null ? wrong(name, address) : right(user));
+    return whenCurrent(
+        () -> {
+          long waitMillis = wrongTries.waitMillis(name, address);
+          return waitMillis > 0
+              ? refused(Refusal.tryLater((int) waitMillis))
+              : look.get().thenCompose(user -> user == null ? wrong(name, address) : right(user));
+        });
   }
 
   private CompletableFuture<User> right(User user) {

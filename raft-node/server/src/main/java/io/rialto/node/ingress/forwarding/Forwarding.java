@@ -68,8 +68,6 @@ public final class Forwarding implements ServerInterceptor {
       Set.of(
           TradingGrpc.getDumpLogMethod().getFullMethodName(),
           TradingGrpc.getWatchMethod().getFullMethodName(),
-          AccessGrpc.getListUsersMethod().getFullMethodName(),
-          AccessGrpc.getReadLogMethod().getFullMethodName(),
           AccessGrpc.getWhoAmIMethod().getFullMethodName(),
           AccessGrpc.getLogInWithCertificateMethod().getFullMethodName());
 

@@ -132,10 +132,18 @@ public final class Reads {
         });
   }
 
+  /**
+   * Completes when the state here holds everything that was acknowledged before this call. Fails
+   * with {@link RefusedException} unless this node leads.
+   */
+  public CompletableFuture<Void> whenCurrent() {
+    return bounded(sequencer::barrier);
+  }
+
   /** Completes when the state here is what the consistency asks for. */
   private CompletableFuture<Void> reach(Consistency consistency, long minLogIndex) {
     return switch (consistency) {
-      case STRICT -> bounded(sequencer::barrier);
+      case STRICT -> whenCurrent();
       case SESSION -> whenSeen(minLogIndex);
       case STALE -> CompletableFuture.completedFuture(null);
       case UNRECOGNIZED -> refused(Refusal.invalid("the consistency is not known"));
@@ -164,7 +172,7 @@ public final class Reads {
   public CompletableFuture<Boolean> isInLog(long index) {
     return !sequencer.leading() || index <= appliedIndex()
         ? whenApplied(index).thenApply(applied -> true)
-        : bounded(sequencer::barrier).thenApply(applied -> index <= appliedIndex());
+        : whenCurrent().thenApply(applied -> index <= appliedIndex());
   }
 
   private long appliedIndex() {

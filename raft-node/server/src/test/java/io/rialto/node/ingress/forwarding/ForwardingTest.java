@@ -17,6 +17,16 @@ import io.grpc.stub.MetadataUtils;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.ingress.TestStream;
 import io.rialto.node.ops.Limits;
+import io.rialto.proto.access.AccessEvent;
+import io.rialto.proto.access.AccessGrpc;
+import io.rialto.proto.access.CloseRequest;
+import io.rialto.proto.access.ListUsersRequest;
+import io.rialto.proto.access.LogInRequest;
+import io.rialto.proto.access.PutUserRequest;
+import io.rialto.proto.access.ReadLogRequest;
+import io.rialto.proto.access.Role;
+import io.rialto.proto.access.SetPasswordRequest;
+import io.rialto.proto.access.UserEntry;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.DumpLogRequest;
@@ -85,6 +95,46 @@ class ForwardingTest {
     assertThat(headers.get().get(Forwarding.FORWARDED_BY)).isEqualTo("n2");
     assertThat(headers.get().get(Forwarding.LEADER)).isEqualTo(leader.endpoint);
     assertThat(follower.proxy.requests()).isEmpty();
+  }
+
+  @Test
+  void aUserWhomTheFollowerHasNotAppliedYetIsListedAndInTheAccessLog() {
+    AccessGrpc.AccessBlockingStub access =
+        AccessGrpc.newBlockingStub(follower.calls().getChannel());
+    PutUserRequest put =
+        PutUserRequest.newBuilder().setUser("bob").setIsNew(true).setRole(Role.TRADER).build();
+    assertThat(access.putUser(put).getCode()).isEqualTo(ResultCode.OK);
+
+    assertThat(access.listUsers(ListUsersRequest.getDefaultInstance()))
+        .toIterable()
+        .extracting(UserEntry::getUser)
+        .contains("bob");
+    assertThat(access.readLog(ReadLogRequest.getDefaultInstance()))
+        .toIterable()
+        .extracting(AccessEvent::getUser)
+        .contains("bob");
+  }
+
+  @Test
+  void aNodeThatKnowsNoLeaderJudgesNoPasswordAndNoCode() {
+    CloseRequest close =
+        CloseRequest.newBuilder().setUser("root").setPassword("nobody guesses this").build();
+    assertThat(AccessGrpc.newBlockingStub(leader.channel).close(close).getCode())
+        .isEqualTo(ResultCode.OK);
+    follower.machine.elect(null, false);
+    AccessGrpc.AccessBlockingStub behind = AccessGrpc.newBlockingStub(follower.channel);
+
+    LogInRequest logIn =
+        LogInRequest.newBuilder().setUser("root").setPassword(close.getPassword()).build();
+    assertThat(behind.logIn(logIn).getCode()).isEqualTo(ResultCode.NOT_LEADER);
+    SetPasswordRequest set =
+        SetPasswordRequest.newBuilder()
+            .setUser("root")
+            .setCode("a code")
+            .setNewPassword("nor this one either")
+            .build();
+    assertThat(behind.setPassword(set).getCode()).isEqualTo(ResultCode.NOT_LEADER);
+    assertThat(follower.ingress.logIns().refused()).isZero();
   }
 
   @Test
