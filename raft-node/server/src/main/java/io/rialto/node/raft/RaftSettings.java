@@ -21,6 +21,7 @@ import org.apache.ratis.server.RaftServerConfigKeys;
  *     needs none
  * @param segmentBytes of one file of the log; whole files are purged
  * @param transport how the engines speak with each other
+ * @param shortFirstTimeout whether the first election timeout after a start is a shorter one
  */
 public record RaftSettings(
     Duration electionTimeoutMin,
@@ -28,7 +29,8 @@ public record RaftSettings(
     long preservedEntries,
     int segmentBytes,
     UpkeepSettings upkeep,
-    Transport transport) {
+    Transport transport,
+    boolean shortFirstTimeout) {
 
   /**
    * A node that has just started knows of no leader that it could disturb: it waits less, and never
@@ -37,6 +39,24 @@ public record RaftSettings(
   private static final Duration FIRST_ELECTION_TIMEOUT_MIN = Duration.ofMillis(300);
 
   private static final Duration FIRST_ELECTION_TIMEOUT_MAX = Duration.ofMillis(1_600);
+
+  /** With the short first election timeout. */
+  public RaftSettings(
+      Duration electionTimeoutMin,
+      Duration electionTimeoutMax,
+      long preservedEntries,
+      int segmentBytes,
+      UpkeepSettings upkeep,
+      Transport transport) {
+    this(
+        electionTimeoutMin,
+        electionTimeoutMax,
+        preservedEntries,
+        segmentBytes,
+        upkeep,
+        transport,
+        true);
+  }
 
   /** In plain text. */
   public RaftSettings(
@@ -52,6 +72,18 @@ public record RaftSettings(
         segmentBytes,
         upkeep,
         Transport.plainText());
+  }
+
+  /** For a node that leaves the first election to another. */
+  RaftSettings withFullFirstTimeout() {
+    return new RaftSettings(
+        electionTimeoutMin,
+        electionTimeoutMax,
+        preservedEntries,
+        segmentBytes,
+        upkeep,
+        transport,
+        false);
   }
 
   public static RaftSettings standard() {
@@ -118,10 +150,10 @@ public record RaftSettings(
     properties.set(RaftServerConfigKeys.Rpc.TIMEOUT_MAX_KEY, millis(electionTimeoutMax));
     properties.set(
         RaftServerConfigKeys.Rpc.FIRST_ELECTION_TIMEOUT_MIN_KEY,
-        millis(lesser(electionTimeoutMin, FIRST_ELECTION_TIMEOUT_MIN)));
+        millis(firstTimeout(electionTimeoutMin, FIRST_ELECTION_TIMEOUT_MIN)));
     properties.set(
         RaftServerConfigKeys.Rpc.FIRST_ELECTION_TIMEOUT_MAX_KEY,
-        millis(lesser(electionTimeoutMax, FIRST_ELECTION_TIMEOUT_MAX)));
+        millis(firstTimeout(electionTimeoutMax, FIRST_ELECTION_TIMEOUT_MAX)));
     properties.set(RaftServerConfigKeys.Rpc.REQUEST_TIMEOUT_KEY, "3s");
     properties.set(RaftServerConfigKeys.Rpc.SLOWNESS_TIMEOUT_KEY, "20s");
     // A newcomer that is silent for so long is not waited for; one that loads a snapshot may be.
@@ -205,8 +237,8 @@ public record RaftSettings(
     properties.set(RaftServerConfigKeys.ThreadPool.CLIENT_SIZE_KEY, "2");
   }
 
-  private static Duration lesser(Duration one, Duration other) {
-    return one.compareTo(other) < 0 ? one : other;
+  private Duration firstTimeout(Duration full, Duration shortened) {
+    return shortFirstTimeout && shortened.compareTo(full) < 0 ? shortened : full;
   }
 
   private static String millis(Duration duration) {

@@ -48,13 +48,30 @@ public final class InProcessCluster implements AutoCloseable {
   private final Collection<String> halts = new ConcurrentLinkedQueue<>();
 
   public InProcessCluster(Path directory, RaftSettings settings) throws IOException {
+    this(directory, settings, settings, List.of("n1", "n2", "n3"));
+  }
+
+  /**
+   * For long election timeouts, where a split vote would leave the cluster without a leader: only
+   * n1 is a candidate in the first election, and it starts when its voters are running.
+   */
+  public static InProcessCluster withOneCandidate(Path directory, RaftSettings settings) {
+    InProcessCluster cluster =
+        new InProcessCluster(
+            directory, settings, settings.withFullFirstTimeout(), List.of("n2", "n3"));
+    cluster.start("n1");
+    return cluster;
+  }
+
+  private InProcessCluster(
+      Path directory, RaftSettings settings, RaftSettings initial, List<String> started) {
     this.directory = directory;
     this.settings = settings;
     for (String id : List.of("n1", "n2", "n3")) {
       members.add(member(id));
     }
-    for (Member member : members) {
-      start(member.id());
+    for (String id : started) {
+      start(id, initial);
     }
   }
 
@@ -71,6 +88,10 @@ public final class InProcessCluster implements AutoCloseable {
   }
 
   public void start(String id) {
+    start(id, settings);
+  }
+
+  private void start(String id, RaftSettings nodeSettings) {
     try {
       RaftNode node =
           new RaftNode(
@@ -78,7 +99,7 @@ public final class InProcessCluster implements AutoCloseable {
               newcomers.containsKey(id)
                   ? Membership.ofNewcomer("test", newcomers.get(id), members)
                   : new Membership("test", id, members),
-              settings,
+              nodeSettings,
               StoreOptions.standard(),
               new Trading(MachineLimits.standard()),
               (code, reason, cause) -> halts.add(id + ": " + code + " " + reason + " " + cause),

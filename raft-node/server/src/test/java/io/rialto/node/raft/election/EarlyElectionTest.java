@@ -9,11 +9,9 @@ import io.rialto.node.raft.Leadership;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.RaftSettings;
 import io.rialto.node.raft.RaftSettings.UpkeepSettings;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.apache.ratis.util.ExitUtils;
-import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,9 +26,6 @@ class EarlyElectionTest {
   /** An election by timeout cannot be done by then, one after a lost connection easily. */
   private static final Duration SOON = Duration.ofSeconds(60);
 
-  private static final Duration FIRST_ELECTION = Duration.ofSeconds(10);
-  private static final int RESTARTS_MAX = 12;
-
   private static final RaftSettings PATIENT =
       new RaftSettings(
           TIMEOUT, TIMEOUT.multipliedBy(2), 20_000, 8 << 20, UpkeepSettings.standard());
@@ -42,34 +37,9 @@ class EarlyElectionTest {
     ExitUtils.disableSystemExit();
   }
 
-  /**
-   * While the nodes are still starting, the first leader may fail to become ready. With these
-   * timeouts Ratis tries again only after minutes, but a restarted node stands at once.
-   */
-  private InProcessCluster startWithLeader() throws IOException {
-    InProcessCluster cluster = new InProcessCluster(directory, PATIENT);
-    for (int restarts = 0; restarts < RESTARTS_MAX && !electsLeader(cluster); restarts++) {
-      String id = "n" + (restarts % 3 + 1);
-      cluster.stop(id);
-      cluster.start(id);
-    }
-    return cluster;
-  }
-
-  private static boolean electsLeader(InProcessCluster cluster) {
-    try {
-      await()
-          .atMost(FIRST_ELECTION)
-          .until(() -> cluster.running().stream().anyMatch(node -> node.leadership().leading()));
-      return true;
-    } catch (ConditionTimeoutException nobodyLeads) {
-      return false;
-    }
-  }
-
   @Test
   void aLeaderWhoseConnectionsEndHasASuccessorLongBeforeTheTimeout() throws Exception {
-    try (InProcessCluster cluster = startWithLeader()) {
+    try (InProcessCluster cluster = InProcessCluster.withOneCandidate(directory, PATIENT)) {
       cluster.awaitAgreementAt(cluster.add("alice", "first").index());
       String first = cluster.leader();
       long term = cluster.node(first).leadership().term();
@@ -92,7 +62,7 @@ class EarlyElectionTest {
 
   @Test
   void aFollowerThatLeavesCausesNoElection() throws Exception {
-    try (InProcessCluster cluster = startWithLeader()) {
+    try (InProcessCluster cluster = InProcessCluster.withOneCandidate(directory, PATIENT)) {
       cluster.awaitAgreementAt(cluster.add("alice", "first").index());
       Leadership before = cluster.node(cluster.leader()).leadership();
 
@@ -106,7 +76,7 @@ class EarlyElectionTest {
 
   @Test
   void aLossThatOnlyOthersClaimDeposesNobody() throws Exception {
-    try (InProcessCluster cluster = startWithLeader()) {
+    try (InProcessCluster cluster = InProcessCluster.withOneCandidate(directory, PATIENT)) {
       cluster.awaitAgreementAt(cluster.add("alice", "first").index());
       Leadership before = cluster.node(cluster.leader()).leadership();
       RaftNode follower = cluster.node(cluster.follower());
