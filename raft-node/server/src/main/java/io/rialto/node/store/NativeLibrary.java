@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
+import org.rocksdb.util.Environment;
 
 /**
  * RocksDB's native code, unpacked into the node's own directory: by default each start leaves a
@@ -16,7 +17,21 @@ public final class NativeLibrary {
 
   public static void load(Path directory) throws IOException {
     Files.createDirectories(directory);
-    NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
+    try {
+      NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
+    } catch (RuntimeException e) {
+      if (RocksDB.class.getResource("/" + Environment.getJniLibraryFileName("rocksdb")) != null) {
+        throw e;
+      }
+      throw new IOException(
+          "this installation has no RocksDB for "
+              + System.getProperty("os.name")
+              + " on "
+              + System.getProperty("os.arch")
+              + ": replace lib/rocksdbjni-*.jar with the complete jar of that version"
+              + " (org.rocksdb:rocksdbjni on Maven Central)",
+          e);
+    }
     RocksDB.loadLibrary();
   }
 }
