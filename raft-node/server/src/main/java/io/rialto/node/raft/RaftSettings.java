@@ -5,6 +5,8 @@ import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.ratis.NodeRpc;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -170,8 +172,11 @@ public record RaftSettings(
   private void log(RaftProperties properties) {
     // A leader says nothing to a follower for so long after an error, give or take a half, and the
     // first answer of one that comes back is an error, too. What is longer than an election timeout
-    // makes it ask for votes over and over instead of catching up; the default is 5 s.
-    Duration silence = electionTimeoutMin.dividedBy(3);
+    // makes it ask for votes over and over instead of catching up; the default is 5 s. The pause
+    // does not grow with a longer timeout: a heartbeat that overtakes an entry counts as an error
+    // too, and nothing ends the pause, so commits would wait for it.
+    Duration silence =
+        Collections.min(List.of(electionTimeoutMin, standard().electionTimeoutMin)).dividedBy(3);
     properties.set(RaftServerConfigKeys.Write.ELEMENT_LIMIT_KEY, "512");
     properties.set(RaftServerConfigKeys.Write.BYTE_LIMIT_KEY, "32MB");
     properties.set(RaftServerConfigKeys.Log.SEGMENT_SIZE_MAX_KEY, Integer.toString(segmentBytes));

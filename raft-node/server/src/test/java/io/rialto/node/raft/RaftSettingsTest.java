@@ -11,7 +11,6 @@ import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.retry.RetryPolicy;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys.Rpc;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -25,17 +24,20 @@ class RaftSettingsTest {
   /** An hour of failures, and more of them than the engine's own policies know. */
   private static final int ERRORS_MAX = 20_000;
 
+  private static RaftProperties withElectionTimeout(long millisMin) {
+    return new RaftSettings(
+            Duration.ofMillis(millisMin),
+            Duration.ofMillis(2 * millisMin),
+            SETTINGS.preservedEntries(),
+            SETTINGS.segmentBytes(),
+            SETTINGS.upkeep())
+        .properties(Path.of("raft"), SELF);
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {100, 200, 1_000, 60_000})
   void theFirstElectionIsNeverLaterThanFurtherOnes(long electionTimeoutMillisMin) {
-    RaftSettings settings =
-        new RaftSettings(
-            Duration.ofMillis(electionTimeoutMillisMin),
-            Duration.ofMillis(2 * electionTimeoutMillisMin),
-            SETTINGS.preservedEntries(),
-            SETTINGS.segmentBytes(),
-            SETTINGS.upkeep());
-    RaftProperties properties = settings.properties(Path.of("raft"), SELF);
+    RaftProperties properties = withElectionTimeout(electionTimeoutMillisMin);
 
     long least = Rpc.firstElectionTimeoutMin(properties).toLong(TimeUnit.MILLISECONDS);
     long most = Rpc.firstElectionTimeoutMax(properties).toLong(TimeUnit.MILLISECONDS);
@@ -44,12 +46,15 @@ class RaftSettingsTest {
     assertThat(most).isBetween(least + 1, 2 * electionTimeoutMillisMin);
   }
 
-  @Test
-  void aFollowerThatWasAwayLongHearsOfItsLeaderBeforeItWantsAnElection() {
+  /** With a long election timeout, a long pause after one rejected request would stall commits. */
+  @ParameterizedTest
+  @ValueSource(longs = {1_000, 120_000})
+  void aFollowerThatWasAwayLongHearsOfItsLeaderBeforeItWantsAnElection(
+      long electionTimeoutMillisMin) {
     RetryPolicy policy =
         RetryPolicy.parse(
             RaftServerConfigKeys.Log.Appender.retryPolicy(
-                SETTINGS.properties(Path.of("raft"), SELF)));
+                withElectionTimeout(electionTimeoutMillisMin)));
 
     assertThat(IntStream.rangeClosed(1, ERRORS_MAX))
         .allSatisfy(
