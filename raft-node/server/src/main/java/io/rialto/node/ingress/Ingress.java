@@ -102,7 +102,9 @@ public final class Ingress implements AutoCloseable {
     this.transport = options.transport();
     Leaders leaders = new Leaders(machine, options.nodeId(), options.endpoints());
     connections = new NodeConnections(leaders, callThreads, transport);
-    desk = new QuoteDesk(transport, options.quoteProxies(), options.quoteKeys());
+    desk =
+        new QuoteDesk(
+            transport, options.quoteProxies(), options.quoteKeys(), options.clock()::nanos);
     clocks = new ClockWatch(leaders, connections, options.clock());
     Stamps stamps = new Stamps(options.clock(), clocks::verdict, stepDown);
     Lives lives = new Lives(new SecureRandom(), options.recoveredFor());

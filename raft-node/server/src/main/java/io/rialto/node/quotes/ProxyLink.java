@@ -24,8 +24,12 @@ final class ProxyLink {
    * @param endpoint host:port
    */
   ProxyLink(Transport transport, String endpoint) {
+    this(endpoint, transport.to(endpoint).maxInboundMessageSize(Limits.MESSAGE_BYTES_MAX).build());
+  }
+
+  ProxyLink(String endpoint, ManagedChannel channel) {
     this.endpoint = endpoint;
-    this.channel = transport.to(endpoint).maxInboundMessageSize(Limits.MESSAGE_BYTES_MAX).build();
+    this.channel = channel;
     this.quotes = QuotesGrpc.newStub(channel);
   }
 

@@ -17,6 +17,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +33,8 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
 
   private final List<ProxyLink> proxies;
   private final QuoteCheck check;
-  private final ClockAlarm clockAlarm = new ClockAlarm(System::nanoTime, LOG::warn);
+  private final LongSupplier nanos;
+  private final ClockAlarm clockAlarm;
   private final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(
           1,
@@ -66,9 +68,9 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
   }
 
   /** One symbol being asked for. */
-  private static final class Flight {
+  private final class Flight {
     final QuoteAsk ask;
-    final long askedAtNanos = System.nanoTime();
+    final long askedAtNanos = nanos.getAsLong();
     final CompletableFuture<SignedQuote> quote = new CompletableFuture<>();
     boolean hasTurn;
 
@@ -88,17 +90,27 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
     }
 
     long waitedMillis() {
-      return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedAtNanos);
+      return TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - askedAtNanos);
     }
   }
 
   /**
    * @param proxyEndpoints host:port of each quote proxy, the preferred one first; without any, no
    *     quote can ever be had
+   * @param nanos the monotonic clock by which a request's deadline passes
    */
-  public QuoteDesk(Transport transport, List<String> proxyEndpoints, QuoteKeys keys) {
-    this.proxies =
-        proxyEndpoints.stream().map(endpoint -> new ProxyLink(transport, endpoint)).toList();
+  public QuoteDesk(
+      Transport transport, List<String> proxyEndpoints, QuoteKeys keys, LongSupplier nanos) {
+    this(
+        proxyEndpoints.stream().map(endpoint -> new ProxyLink(transport, endpoint)).toList(),
+        keys,
+        nanos);
+  }
+
+  QuoteDesk(List<ProxyLink> proxies, QuoteKeys keys, LongSupplier nanos) {
+    this.proxies = proxies;
+    this.nanos = nanos;
+    this.clockAlarm = new ClockAlarm(nanos, LOG::warn);
     this.check = new QuoteCheck(keys);
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
@@ -207,7 +219,7 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
     flight.hasTurn = true;
     flight.firstPlace = preferredPlace;
     flight.deadlineNanos =
-        System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Limits.QUOTE_DEADLINE_MILLIS);
+        nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(Limits.QUOTE_DEADLINE_MILLIS);
     call(flight);
   }
 
@@ -313,8 +325,8 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
     later(() -> call(flight), Math.max(1, Math.min(pause, leftMillis(flight))));
   }
 
-  private static long leftMillis(Flight flight) {
-    return TimeUnit.NANOSECONDS.toMillis(flight.deadlineNanos - System.nanoTime());
+  private long leftMillis(Flight flight) {
+    return TimeUnit.NANOSECONDS.toMillis(flight.deadlineNanos - nanos.getAsLong());
   }
 
   private void giveUp(Flight flight, String why, Reason reason) {

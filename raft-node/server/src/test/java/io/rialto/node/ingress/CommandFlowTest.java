@@ -152,6 +152,9 @@ class CommandFlowTest {
     stream.send(4, 0, add("bob", 100_00));
     assertThat(stream.reply(4).getCode()).isEqualTo(ResultCode.OK);
 
+    await().atMost(PATIENCE).until(() -> node.ingress.quotes().failed() > 1);
+    clock.skip(Limits.QUOTE_DEADLINE_MILLIS);
+
     Reply refused = stream.reply(2);
     assertThat(refused.getCode()).isEqualTo(ResultCode.QUOTE_UNAVAILABLE);
     assertThat(refused.getMessage()).contains("ABC").contains("the source is gone");
@@ -171,13 +174,13 @@ class CommandFlowTest {
   void aCommandThatIsSentAgainIsAnsweredAgainEvenWithoutAPrice() {
     TestStream stream = node.openStream();
     node.execute(add("alice", 100_00));
-    node.proxy.shiftTime(-58_000);
     ExecuteRequest request =
         ExecuteRequest.newBuilder().setRequestId("r1").setCommand(quote("alice", "ABC")).build();
     Reply first = node.calls().execute(request);
     stream.send(1, 0, quote("alice", "ABC"));
     assertThat(stream.reply(1).getCode()).isEqualTo(ResultCode.OK);
     node.proxy.fail(Status.UNAVAILABLE);
+    clock.skip(Limits.QUOTE_AGE_MILLIS_MAX);
     await().atMost(PATIENCE).until(() -> newestStamp() > first.getQuoteTimeMillis() + 60_000);
 
     Reply again = node.calls().execute(request);
@@ -294,7 +297,6 @@ class CommandFlowTest {
 
   @Test
   void anArmedTriggersPriceIsFetchedAgainWhenItHasRunOut() {
-    node.proxy.shiftTime(-58_000);
     TestStream stream = node.openStream();
     stream.send(1, 0, add("alice", 100_00));
     stream.send(
@@ -308,13 +310,20 @@ class CommandFlowTest {
             .build());
     assertThat(stream.reply(3).getCode()).isEqualTo(ResultCode.OK);
 
-    await().atMost(PATIENCE).until(() -> node.proxy.requestsFor("ABC") >= 2);
+    await().atMost(PATIENCE).until(() -> node.ingress.quotes().received() >= 1);
+    skipHereAndAtTheProxy(Limits.QUOTE_AGE_MILLIS_MAX);
+    await().atMost(PATIENCE).until(() -> node.ingress.quotes().received() >= 2);
 
     assertThat(node.proxy.requests().get(0).getUser()).isEqualTo("alice");
     assertThat(node.proxy.requests().get(0).getNumber()).isEqualTo(77);
-    node.proxy.shiftTime(0);
     node.proxy.price("ABC", 4_00);
+    skipHereAndAtTheProxy(Limits.QUOTE_AGE_MILLIS_MAX);
     await().atMost(PATIENCE).until(() -> display("alice").getSummary().getHoldingsCount() == 1);
+  }
+
+  private void skipHereAndAtTheProxy(long millis) {
+    node.proxy.shiftTime(clock.millis() - System.currentTimeMillis() + millis);
+    clock.skip(millis);
   }
 
   private Reply display(String user) {

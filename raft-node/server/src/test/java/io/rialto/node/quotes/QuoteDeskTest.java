@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,8 +34,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class QuoteDeskTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  /** Less than a channel that is left alone pauses by then between two attempts to connect. */
-  private static final Duration FOUND_MAX = Duration.ofSeconds(3);
+  /** The desks' clock stands still, so no deadline passes unless a test says so. */
+  private final AtomicLong nanos = new AtomicLong();
 
   @TempDir Path directory;
   private ScriptedQuoteProxy proxy;
@@ -47,7 +48,7 @@ class QuoteDeskTest {
     otherProxy = new ScriptedQuoteProxy("key2");
     Path keys = directory.resolve("quote-keys.txt");
     proxy.writeKeys(keys);
-    desk = new QuoteDesk(Transport.plainText(), List.of(proxy.endpoint()), QuoteKeys.ofFile(keys));
+    desk = desk(List.of(proxy.endpoint()), QuoteKeys.ofFile(keys));
   }
 
   @AfterEach
@@ -55,6 +56,14 @@ class QuoteDeskTest {
     desk.close();
     proxy.close();
     otherProxy.close();
+  }
+
+  private QuoteDesk desk(List<String> endpoints, QuoteKeys keys) {
+    return new QuoteDesk(Transport.plainText(), endpoints, keys, nanos::get);
+  }
+
+  private void passTheDeadline() {
+    nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(Limits.QUOTE_DEADLINE_MILLIS));
   }
 
   private static QuoteAsk ask(String symbol) {
@@ -112,10 +121,7 @@ class QuoteDeskTest {
     otherProxy.writeKeys(keys);
     proxy.fail(Status.UNAVAILABLE);
     try (QuoteDesk both =
-        new QuoteDesk(
-            Transport.plainText(),
-            List.of(proxy.endpoint(), otherProxy.endpoint()),
-            QuoteKeys.ofFile(keys))) {
+        desk(List.of(proxy.endpoint(), otherProxy.endpoint()), QuoteKeys.ofFile(keys))) {
       assertThat(get(both.fetch(ask("ABC"))).getKeyId()).isEqualTo("key2");
       assertThat(get(both.fetch(ask("XYZ"))).getKeyId()).isEqualTo("key2");
       assertThat(proxy.requestsFor("XYZ")).as("the proxy that works stays preferred").isZero();
@@ -127,31 +133,34 @@ class QuoteDeskTest {
     Path keys = directory.resolve("other-keys.txt");
     otherProxy.writeKeys(keys);
     proxy.hold("ABC");
-    proxy.hold("XYZ");
     try (QuoteDesk both =
-        new QuoteDesk(
-            Transport.plainText(),
-            List.of(proxy.endpoint(), otherProxy.endpoint()),
-            QuoteKeys.ofFile(keys))) {
+        desk(List.of(proxy.endpoint(), otherProxy.endpoint()), QuoteKeys.ofFile(keys))) {
       CompletableFuture<SignedQuote> first = both.fetch(ask("ABC"));
       await().atMost(PATIENCE).until(() -> proxy.requestsFor("ABC") == 1);
-      TimeUnit.SECONDS.sleep(1);
-      CompletableFuture<SignedQuote> second = both.fetch(ask("XYZ"));
+      proxy.fail(Status.UNAVAILABLE);
+      assertThat(get(both.fetch(ask("XYZ"))).getKeyId()).isEqualTo("key2");
+
       assertThat(get(first).getKeyId()).isEqualTo("key2");
-      assertThat(get(second).getKeyId()).isEqualTo("key2");
+      assertThat(proxy.requestsFor("ABC")).isEqualTo(1);
     }
   }
 
   @Test
-  void aProxyThatWasAwayForLongIsFoundAgainSoon() throws Exception {
-    assertThat(get(desk.fetch(ask("ABC"))).getPriceCents()).isPositive();
-    proxy.stop();
-    assertThatThrownBy(() -> get(desk.fetch(ask("DEF"))))
-        .hasRootCauseInstanceOf(QuoteUnavailableException.class);
-    CompletableFuture<SignedQuote> quote = desk.fetch(ask("XYZ"));
-    TimeUnit.SECONDS.sleep(1);
-    proxy.startAgain();
-    assertThat(quote.get(FOUND_MAX.toSeconds(), TimeUnit.SECONDS).getPriceCents()).isPositive();
+  void aProxyThatIsAwayIsDialledAgainAndAgainWithoutGrpcsGrowingPauses() throws Exception {
+    CountingChannel channel =
+        new CountingChannel(Transport.plainText().to(proxy.endpoint()).build());
+    try (QuoteDesk counted =
+        new QuoteDesk(
+            List.of(new ProxyLink(proxy.endpoint(), channel)),
+            QuoteKeys.ofFile(directory.resolve("quote-keys.txt")),
+            nanos::get)) {
+      assertThat(get(counted.fetch(ask("ABC"))).getPriceCents()).isPositive();
+      proxy.stop();
+      CompletableFuture<SignedQuote> quote = counted.fetch(ask("XYZ"));
+      await().atMost(PATIENCE).until(() -> channel.backoffResets() > 1);
+      proxy.startAgain();
+      assertThat(get(quote).getPriceCents()).isPositive();
+    }
   }
 
   @Test
@@ -160,10 +169,7 @@ class QuoteDeskTest {
     otherProxy.writeKeys(keys);
     proxy.answerWithNothing();
     try (QuoteDesk both =
-        new QuoteDesk(
-            Transport.plainText(),
-            List.of(proxy.endpoint(), otherProxy.endpoint()),
-            QuoteKeys.ofFile(keys))) {
+        desk(List.of(proxy.endpoint(), otherProxy.endpoint()), QuoteKeys.ofFile(keys))) {
       assertThat(get(both.fetch(ask("ABC"))).getKeyId()).isEqualTo("key2");
       assertThat(both.figures().failed()).isEqualTo(1);
     }
@@ -200,8 +206,7 @@ class QuoteDeskTest {
   @Test
   void aDamagedFileOfKeysMakesQuotesRefusedUntilItIsMended() throws Exception {
     Path keys = directory.resolve("damaged-keys.txt");
-    try (QuoteDesk early =
-        new QuoteDesk(Transport.plainText(), List.of(proxy.endpoint()), QuoteKeys.ofFile(keys))) {
+    try (QuoteDesk early = desk(List.of(proxy.endpoint()), QuoteKeys.ofFile(keys))) {
       Files.writeString(keys, "no key at all\n");
       CompletableFuture<SignedQuote> quote = early.fetch(ask("ABC"));
       await().atMost(PATIENCE).until(() -> early.figures().refused() > 1);
@@ -262,8 +267,7 @@ class QuoteDeskTest {
   void aNewKeyAndTheOldOneAreTakenWithoutARestart() throws Exception {
     Path keys = directory.resolve("rotated.txt");
     proxy.writeKeys(keys);
-    try (QuoteDesk running =
-        new QuoteDesk(Transport.plainText(), List.of(proxy.endpoint()), QuoteKeys.ofFile(keys))) {
+    try (QuoteDesk running = desk(List.of(proxy.endpoint()), QuoteKeys.ofFile(keys))) {
       SignedQuote signedBefore = get(running.fetch(ask("ABC")));
       assertThat(signedBefore.getKeyId()).isEqualTo("key1");
       proxy.rotate("key2", keys);
@@ -279,10 +283,7 @@ class QuoteDeskTest {
     Path keys = directory.resolve("damaged-later.txt");
     proxy.writeKeys(keys);
     try (QuoteDesk running =
-        new QuoteDesk(
-            Transport.plainText(),
-            List.of(proxy.endpoint(), otherProxy.endpoint()),
-            QuoteKeys.ofFile(keys))) {
+        desk(List.of(proxy.endpoint(), otherProxy.endpoint()), QuoteKeys.ofFile(keys))) {
       Files.writeString(keys, "no key at all\n");
       proxy.fail(Status.UNAVAILABLE);
       CompletableFuture<SignedQuote> quote = running.fetch(ask("ABC"));
@@ -310,7 +311,10 @@ class QuoteDeskTest {
     proxy.shiftTime(600_000);
     QuoteAsk ask = ask("ABC");
 
-    Throwable failure = desk.fetch(ask).handle((quote, thrown) -> thrown).get(5, TimeUnit.MINUTES);
+    CompletableFuture<SignedQuote> refused = desk.fetch(ask);
+    await().atMost(PATIENCE).until(() -> desk.figures().refused() > 0);
+    passTheDeadline();
+    Throwable failure = refused.handle((quote, thrown) -> thrown).get(5, TimeUnit.MINUTES);
 
     assertThat(failure).isInstanceOf(QuoteUnavailableException.class);
     assertThat(((QuoteUnavailableException) failure).reason())
@@ -321,7 +325,8 @@ class QuoteDeskTest {
     assertThat(times.find()).as(failure.getMessage()).isTrue();
     long logTime = Long.parseLong(times.group(2));
     assertThat(logTime).isGreaterThanOrEqualTo(ask.logTimeMillis());
-    assertThat(Long.parseLong(times.group(1)) - logTime).isBetween(590_000L, 610_000L);
+    assertThat(Long.parseLong(times.group(1)) - logTime)
+        .isBetween(590_000L, 600_000L + PATIENCE.toMillis());
     assertThat(desk.figures().received()).isZero();
     assertThat(desk.figures().clocksApart()).isEqualTo(desk.figures().refused()).isPositive();
   }
@@ -339,8 +344,7 @@ class QuoteDeskTest {
   @Test
   void aKeyThatIsWrittenLaterIsFound() throws Exception {
     Path keys = directory.resolve("later.txt");
-    try (QuoteDesk early =
-        new QuoteDesk(Transport.plainText(), List.of(proxy.endpoint()), QuoteKeys.ofFile(keys))) {
+    try (QuoteDesk early = desk(List.of(proxy.endpoint()), QuoteKeys.ofFile(keys))) {
       CompletableFuture<SignedQuote> quote = early.fetch(ask("ABC"));
       await().atMost(PATIENCE).until(() -> early.figures().refused() > 0);
       proxy.writeKeys(keys);
@@ -353,18 +357,20 @@ class QuoteDeskTest {
     proxy.fail(Status.UNAVAILABLE.withDescription("the source is gone"));
 
     CompletableFuture<SignedQuote> quote = desk.fetch(ask("ABC"));
+    await().atMost(PATIENCE).until(() -> desk.figures().failed() > 1);
+    assertThat(quote).isNotDone();
+    passTheDeadline();
 
     assertThatThrownBy(() -> get(quote))
         .isInstanceOf(ExecutionException.class)
         .cause()
         .isInstanceOf(QuoteUnavailableException.class)
         .hasMessageContaining("the source is gone");
-    assertThat(desk.figures().failed()).isGreaterThan(1);
   }
 
   @Test
   void aDeskWithoutAProxySaysSoAtOnce() {
-    try (QuoteDesk alone = new QuoteDesk(Transport.plainText(), List.of(), QuoteKeys.none())) {
+    try (QuoteDesk alone = desk(List.of(), QuoteKeys.none())) {
       assertThatThrownBy(() -> get(alone.fetch(ask("ABC"))))
           .cause()
           .hasMessageContaining("no quote proxy");
