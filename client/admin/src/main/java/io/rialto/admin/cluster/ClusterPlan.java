@@ -112,8 +112,20 @@ public record ClusterPlan(
     }
   }
 
+  /** What a killed restore has left is neither an empty directory nor a cluster's data. */
+  void refuseUnfinishedRestore() throws ClusterException {
+    String[] unfinished = data.toFile().list((folder, name) -> name.startsWith(".restore-"));
+    if (unfinished != null && unfinished.length > 0) {
+      throw new ClusterException(
+          "a restore into "
+              + data
+              + " has not finished. If none is running, delete that directory and restore again");
+    }
+  }
+
   /** Another cluster's data must not be taken for this one's. */
   public void refuseForeignData() throws ClusterException {
+    refuseUnfinishedRestore();
     if (Files.exists(ClusterLayout.nodeData(data, "n1"))) {
       throw new ClusterException(
           data

@@ -77,6 +77,7 @@ public final class ProcessCluster implements Cluster {
   public static ProcessCluster create(
       ClusterPlan plan, StoredCluster stored, Programs programs, Consumer<String> progress)
       throws IOException {
+    plan.refuseUnfinishedRestore();
     ClusterFile file = stored.layOut(plan);
     ProcessCluster cluster = create(plan, file, new LoopbackSite(), programs, progress);
     cluster.remember(true);

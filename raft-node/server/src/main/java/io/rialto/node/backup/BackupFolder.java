@@ -9,14 +9,17 @@ import io.rialto.proto.cluster.BackupFile;
 import io.rialto.proto.cluster.BackupRecord;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -25,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +37,8 @@ import java.util.stream.Stream;
  * {@code backups} says what belongs together, one text a backup, written last. What no such text
  * needs is what an interrupted backup has left.
  *
- * <p>The folder may hold other people's files too, so only names that Rialto generates are deleted.
+ * <p>The folder may hold other people's files too, so a file is deleted only if a record or the
+ * {@link DeletionList} shows that Rialto wrote it.
  */
 final class BackupFolder {
   static final int FORMAT = 1;
@@ -41,15 +46,17 @@ final class BackupFolder {
   private static final String WORK = ".rialto-work-";
   private static final String UNFINISHED = ".part";
   private static final Pattern LOG_FILE = Pattern.compile("log_(\\d{1,18})-(\\d{1,18})");
-  private static final Pattern HASH_FILE = Pattern.compile("[0-9a-f]{64}");
+  private static final byte[] LOG_HEADER = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
   private static final Pattern RECORD_FILE = Pattern.compile("\\d{19}" + Pattern.quote(RECORD));
   private static final Pattern WORK_DIRECTORY = Pattern.compile(Pattern.quote(WORK) + "\\d+");
   private static final Pattern PLAIN_NAME = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,99}");
 
   private final Path root;
+  private final DeletionList deletable;
 
   BackupFolder(Path root) {
     this.root = root;
+    this.deletable = new DeletionList(root);
   }
 
   Path root() {
@@ -101,7 +108,7 @@ final class BackupFolder {
 
   private List<Path> recordFiles() throws IOException {
     return inside(records()).stream()
-        .filter(file -> file.getFileName().toString().endsWith(RECORD))
+        .filter(file -> RECORD_FILE.matcher(name(file)).matches())
         .toList();
   }
 
@@ -169,6 +176,13 @@ final class BackupFolder {
     return log().resolve(file.getName());
   }
 
+  /** Where a file is written until it is whole; notes both names for {@link #tidy}. */
+  Path begin(BackupFile file) throws IOException {
+    Path place = place(file);
+    deletable.add(Files.exists(place) ? List.of(part(place)) : List.of(part(place), place));
+    return part(place);
+  }
+
   private static String hex(ByteString hash) {
     return HexFormat.of().formatHex(hash.toByteArray());
   }
@@ -219,18 +233,19 @@ final class BackupFolder {
     if (backups.isEmpty()) {
       return;
     }
-    Set<String> needed = new HashSet<>();
-    for (BackupRecord backup : backups) {
-      for (BackupFile file : backup.getContents().getCheckpoint().getFilesList()) {
-        needed.add(hex(file.getSha256()));
+    Set<Path> own = new HashSet<>(deletable.files());
+    own.addAll(recorded(backups.subList(0, 1)));
+    own.removeAll(checkpointFiles(backups));
+    long first = backups.get(0).getContents().getCheckpoint().getLogIndex();
+    long last = backups.get(backups.size() - 1).getContents().getLastLogIndex();
+    for (Path directory : List.of(files(), log())) {
+      for (Path file : inside(directory)) {
+        if (own.contains(file) && !endsWithin(file, first + 1, last)) {
+          Files.delete(file);
+        }
       }
     }
-    for (Path file : inside(files())) {
-      if (isGenerated(file, HASH_FILE) && !needed.contains(name(file))) {
-        Files.delete(file);
-      }
-    }
-    tidyLog(backups);
+    deletable.clear();
     for (Path file : inside(root)) {
       if (WORK_DIRECTORY.matcher(name(file)).matches()) {
         Directories.deleteFully(file);
@@ -238,23 +253,43 @@ final class BackupFolder {
     }
   }
 
-  private void tidyLog(List<BackupRecord> backups) throws IOException {
-    long first = backups.get(0).getContents().getCheckpoint().getLogIndex();
-    long last = backups.get(backups.size() - 1).getContents().getLastLogIndex();
-    for (Path file : inside(log())) {
-      Matcher name = LOG_FILE.matcher(name(file));
-      long end = name.matches() ? Long.parseLong(name.group(2)) : 0;
-      if (isGenerated(file, LOG_FILE) && (end <= first || end > last)) {
-        Files.delete(file);
-      }
-    }
+  private Set<Path> checkpointFiles(List<BackupRecord> backups) {
+    return backups.stream()
+        .flatMap(backup -> backup.getContents().getCheckpoint().getFilesList().stream())
+        .map(file -> files().resolve(hex(file.getSha256())))
+        .collect(Collectors.toSet());
   }
 
-  /** Whether it is a file with such a name, finished or not. */
-  private static boolean isGenerated(Path file, Pattern names) {
-    String name = name(file);
-    int end = name.length() - (name.endsWith(UNFINISHED) ? UNFINISHED.length() : 0);
-    return names.matcher(name.substring(0, end)).matches() && Files.isRegularFile(file);
+  /** The files that these backups brought: their checkpoints, and Raft log of their entries. */
+  private Set<Path> recorded(List<BackupRecord> backups) throws IOException {
+    Set<Path> recorded = new HashSet<>(checkpointFiles(backups));
+    for (Path file : inside(log())) {
+      boolean isCovered =
+          backups.stream()
+              .map(BackupRecord::getContents)
+              .anyMatch(
+                  taken -> endsWithin(file, taken.getFirstLogIndex(), taken.getLastLogIndex()));
+      if (isCovered && isRaftLog(file)) {
+        recorded.add(file);
+      }
+    }
+    return recorded;
+  }
+
+  private static boolean endsWithin(Path file, long first, long last) {
+    Matcher name = LOG_FILE.matcher(name(file));
+    return name.matches()
+        && Long.parseLong(name.group(2)) >= first
+        && Long.parseLong(name.group(2)) <= last;
+  }
+
+  private static boolean isRaftLog(Path file) throws IOException {
+    if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+      return false;
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      return Arrays.equals(in.readNBytes(LOG_HEADER.length), LOG_HEADER);
+    }
   }
 
   private static String name(Path file) {
@@ -262,20 +297,23 @@ final class BackupFolder {
   }
 
   /**
-   * Before the first backup is written, moves log files that overlap it into a directory {@code
+   * Before a backup is written, moves unrecorded log files that overlap it into a directory {@code
    * unrecorded-log-*}. They may be another cluster's, so they must not be replayed, and without a
    * record they must not be deleted. The folder must be locked.
    */
   void setAsideUnrecordedLog(BackupContents coming) throws IOException {
-    if (!recordFiles().isEmpty()) {
-      return;
-    }
+    long recorded = last(backups()).map(last -> last.getContents().getLastLogIndex()).orElse(-1L);
+    Set<Path> own = deletable.files();
     Path aside = null;
     for (Path file : inside(log())) {
       Matcher name = LOG_FILE.matcher(name(file));
       if (name.matches()
           && Long.parseLong(name.group(1)) <= coming.getLastLogIndex()
-          && Long.parseLong(name.group(2)) >= coming.getFirstLogIndex()) {
+          && Long.parseLong(name.group(2)) >= Math.max(coming.getFirstLogIndex(), recorded + 1)) {
+        if (recorded >= 0 && own.contains(file)) {
+          Files.delete(file);
+          continue;
+        }
         aside = aside == null ? Files.createTempDirectory(root, "unrecorded-log-") : aside;
         Files.move(file, aside.resolve(name(file)));
       }
@@ -291,10 +329,10 @@ final class BackupFolder {
   void forgetBefore(long sinceMillis) throws IOException {
     List<BackupRecord> backups = backups();
     long old = backups.stream().filter(backup -> backup.getTakenMillis() < sinceMillis).count();
-    for (Path file : recordFiles().subList(0, (int) Math.max(0, old - 1))) {
-      if (RECORD_FILE.matcher(name(file)).matches()) {
-        Files.delete(file);
-      }
+    int forgotten = (int) Math.max(0, old - 1);
+    deletable.add(recorded(backups.subList(0, forgotten)));
+    for (Path file : recordFiles().subList(0, forgotten)) {
+      Files.delete(file);
     }
     tidy();
   }

@@ -1,5 +1,6 @@
 package io.rialto.node.backup;
 
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
 import java.util.regex.Matcher;
@@ -56,6 +57,12 @@ public final class BackupMain {
 
   /** Of a file's failure the message may be no more than the file's name. */
   static String reason(Exception failure) {
+    if (failure instanceof AccessDeniedException denied) {
+      return "permission denied: " + denied.getFile();
+    }
+    if (failure instanceof FileSystemException ofFile && ofFile.getReason() != null) {
+      return ofFile.getMessage();
+    }
     return failure instanceof FileSystemException || failure.getMessage() == null
         ? failure.toString()
         : failure.getMessage();

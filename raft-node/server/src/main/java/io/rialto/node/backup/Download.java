@@ -102,7 +102,7 @@ final class Download {
 
   private void begin(BackupFile next) throws IOException {
     file = next;
-    part = BackupFolder.part(folder.place(next));
+    part = folder.begin(next);
     written = 0;
     try {
       digest = MessageDigest.getInstance("SHA-256");

@@ -25,6 +25,9 @@ import picocli.CommandLine.Spec;
 /** Makes data directories for a new life of a cluster out of a backup. */
 @Command(name = "restore", mixinStandardHelpOptions = true, sortOptions = false)
 final class RestoreCommand implements Callable<Integer> {
+  /** What a restore works in; {@code cluster up} knows the name. */
+  private static final String WORK = ".restore-";
+
   @Spec private CommandSpec spec;
 
   @Mixin private MachineOption machine;
@@ -85,13 +88,13 @@ final class RestoreCommand implements Callable<Integer> {
 
   private void restore(Moment moment) throws IOException {
     if (Files.exists(data) && !isEmpty(data)) {
-      throw new IOException(data + " is not empty");
+      throw new IOException(data + " is not empty" + unfinishedIn(data));
     }
     Restoration restoration = new Restoration(new BackupFolder(from), machine.blueprint());
     BackupContents latest = restoration.latest();
     NewIncarnation life = NewIncarnation.of(latest.getClusterId());
     Files.createDirectories(data);
-    Path work = Files.createTempDirectory(data, ".restore-");
+    Path work = Files.createTempDirectory(data, WORK);
     try {
       StoredReplica state =
           restoration.at(moment, work, found -> found.save(work.resolve("group")));
@@ -120,7 +123,7 @@ final class RestoreCommand implements Callable<Integer> {
 
   private void writeAccounts(List<Moment> moments) throws IOException {
     Restoration restoration = new Restoration(new BackupFolder(from), machine.blueprint());
-    Path work = Files.createTempDirectory(accounts.toAbsolutePath().getParent(), ".restore-");
+    Path work = Files.createTempDirectory(accounts.toAbsolutePath().getParent(), WORK);
     // A state is written down before the log behind it has proven it.
     Path unproven = work.resolve("accounts");
     try {
@@ -140,6 +143,14 @@ final class RestoreCommand implements Callable<Integer> {
       }
     } finally {
       Directories.deleteFully(work);
+    }
+  }
+
+  private static String unfinishedIn(Path directory) throws IOException {
+    try (Stream<Path> inside = Files.list(directory)) {
+      return inside.anyMatch(file -> file.getFileName().toString().startsWith(WORK))
+          ? ": a restore into it has not finished. If none is running, delete it and restore again"
+          : "";
     }
   }
 

@@ -43,13 +43,16 @@ class BackupFolderTest {
       Files.write(folder.place(file), new byte[content]);
       checkpoint.addFiles(file);
     }
-    Files.write(folder.place(log((number - 1) * 10 + 1, number * 10)), new byte[] {1});
+    Files.writeString(folder.place(log((number - 1) * 10 + 1, number * 10)), "RaftLog1");
     folder.add(
         BackupRecord.newBuilder()
             .setFormat(BackupFolder.FORMAT)
             .setTakenMillis(number)
             .setContents(
-                BackupContents.newBuilder().setLastLogIndex(10L * number).setCheckpoint(checkpoint))
+                BackupContents.newBuilder()
+                    .setFirstLogIndex(10L * number - 9)
+                    .setLastLogIndex(10L * number)
+                    .setCheckpoint(checkpoint))
             .build());
   }
 
@@ -96,15 +99,17 @@ class BackupFolderTest {
   @Test
   void whatAnInterruptedBackupLeftGoesAndAllElseStays() throws IOException {
     add(1);
-    Files.write(folder.place(file(9)), new byte[9]);
-    Files.write(BackupFolder.part(folder.place(file(8))), new byte[1]);
-    Files.write(folder.place(log(11, 14)), new byte[1]);
+    for (BackupFile file : List.of(file(9), log(11, 14))) {
+      BackupFolder.finish(Files.write(folder.begin(file), new byte[9]), folder.place(file));
+    }
+    Path half = Files.write(folder.begin(file(8)), new byte[1]);
     Files.createDirectory(folder.work().resolve("state"));
 
     folder.tidy();
 
     assertThat(folder.place(file(1))).exists();
     assertThat(folder.place(file(9))).doesNotExist();
+    assertThat(half).doesNotExist();
     assertThat(logFiles()).containsExactly("log_1-10");
     try (Stream<Path> left = Files.list(root)) {
       assertThat(left.map(path -> path.getFileName().toString()))
@@ -117,6 +122,11 @@ class BackupFolderTest {
       strings = {
         "log/postgres.log",
         "log/download.part",
+        "log/log_2025-12",
+        "log/log_2-3",
+        "log/log_2024-2025",
+        "files/e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855",
+        "backups/README.txt",
         "log/nginx/access.log",
         "files/contract.pdf",
         "files/2026/contract.pdf",
@@ -147,6 +157,24 @@ class BackupFolderTest {
 
     assertThat(folder.place(file(1))).exists();
     assertThat(logFiles()).containsExactly("log_1-10");
+
+    add(3);
+    folder.forgetBefore(3);
+
+    assertThat(folder.place(file(1))).as("nor by a later backup").exists();
+    assertThat(logFiles()).containsExactly("log_1-10", "log_21-30");
+  }
+
+  @Test
+  void logThatAnEarlierVersionLeftUnfinishedIsMovedOutOfTheWay() throws IOException {
+    add(1);
+    Files.writeString(folder.place(log(11, 14)), "RaftLog1");
+
+    folder.setAsideUnrecordedLog(
+        BackupContents.newBuilder().setFirstLogIndex(11).setLastLogIndex(20).build());
+
+    assertThat(logFiles()).containsExactly("log_1-10");
+    assertThat(root).isDirectoryRecursivelyContaining("glob:**/unrecorded-log-*/log_11-14");
   }
 
   @Test
@@ -181,7 +209,7 @@ class BackupFolderTest {
 
   @Test
   void aDamagedOrNewerRecordIsNamed() throws IOException {
-    Path record = root.resolve("backups").resolve("1.txt");
+    Path record = root.resolve("backups").resolve("0000000000000000001.txt");
     Files.writeString(record, "format: 2");
     assertThatThrownBy(folder::backups).hasMessageContaining("has format 2");
     Files.writeString(record, "format: {");
