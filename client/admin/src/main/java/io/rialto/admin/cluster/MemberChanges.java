@@ -4,9 +4,13 @@ import io.rialto.proto.shape.NodeIds;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Grows and shrinks a cluster of processes while it serves. */
 public final class MemberChanges {
+
+  /** ENGINE and REMOVED. */
+  private static final Set<Integer> EXIT_CODES_OF_THE_REMOVED = Set.of(33, 38);
 
   private final ProcessCluster cluster;
 
@@ -66,10 +70,39 @@ public final class MemberChanges {
    * @param isForced also if no further node could fail then
    */
   public void remove(String id, boolean isForced) throws ClusterException, InterruptedException {
-    try (NodeOrders orders = new NodeOrders(cluster.file())) {
-      orders.removeMember(id, isForced);
+    // An earlier removal may have been interrupted after the cluster had committed it.
+    if (isMember(id)) {
+      try (NodeOrders orders = new NodeOrders(cluster.file())) {
+        orders.removeMember(id, isForced);
+      }
     }
     cluster.dismiss(id);
+  }
+
+  private boolean isMember(String id) throws ClusterException, InterruptedException {
+    try (NodeStatuses statuses = new NodeStatuses(cluster.file())) {
+      return NodeOrders.isMember(id, statuses);
+    }
+  }
+
+  /**
+   * Forgets a node that has ended because an interrupted removal had gone through.
+   *
+   * @return whether there was one
+   */
+  boolean dismissRemoved() throws InterruptedException {
+    try {
+      for (String id : cluster.nodes()) {
+        if (cluster.exitCode(id).filter(EXIT_CODES_OF_THE_REMOVED::contains).isPresent()
+            && !isMember(id)) {
+          cluster.dismiss(id);
+          return true;
+        }
+      }
+      return false;
+    } catch (ClusterException noLeader) {
+      return false;
+    }
   }
 
   /**

@@ -123,7 +123,7 @@ public final class NodeOrders implements AutoCloseable {
           return;
         } catch (ClusterException failure) {
           // A lost answer may have been a yes.
-          if (wasMember && !isMember(node, statuses)) {
+          if (wasMember && !isStillMember(node, statuses)) {
             return;
           }
           if (attempt == ClusterLimits.REMOVALS_TRIED_MAX) {
@@ -135,11 +135,25 @@ public final class NodeOrders implements AutoCloseable {
     }
   }
 
-  /** Unless a leader says otherwise. */
-  private static boolean isMember(String node, NodeStatuses statuses)
+  private static boolean isStillMember(String node, NodeStatuses statuses)
+      throws ClusterException, InterruptedException {
+    try {
+      return isMember(node, statuses);
+    } catch (ClusterException noLeader) {
+      throw new ClusterException(
+          "no node leads, so it is unknown whether "
+              + node
+              + " was removed. Start the nodes that are down, and repeat this command",
+          noLeader);
+    }
+  }
+
+  /** Unless a leader says otherwise; one of 0.1.0 lists no members. */
+  static boolean isMember(String node, NodeStatuses statuses)
       throws ClusterException, InterruptedException {
     return statuses
         .of(awaitLeader(statuses))
+        .filter(leader -> leader.getMembersCount() > 0)
         .map(
             leader ->
                 leader.getMembersList().stream()

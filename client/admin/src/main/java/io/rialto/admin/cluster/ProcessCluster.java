@@ -216,8 +216,20 @@ public final class ProcessCluster implements Cluster {
     for (String node : nodes()) {
       launchIfDown(node);
     }
-    watch.awaitService(progress);
+    awaitMembers();
     remember(true);
+  }
+
+  private void awaitMembers() throws ClusterException, InterruptedException {
+    try {
+      watch.awaitService(progress);
+    } catch (ClusterException failure) {
+      if (!new MemberChanges(this).dismissRemoved()) {
+        throw failure;
+      }
+      progress.accept("a node had been removed; the members are " + String.join(", ", nodes()));
+      awaitMembers();
+    }
   }
 
   private void launchIfDown(String member) throws ClusterException {

@@ -127,6 +127,13 @@ class RaftNodeTest {
             .doesNotContain("force");
       }
       awaitObjection(cluster, down, true, "");
+
+      cluster.node(cluster.leader()).members().remove(down).join();
+      RaftNode leader = cluster.node(cluster.leader());
+      String other = cluster.follower();
+      cluster.stop(other);
+      assertThat(leader.members().objectionToRemoving(other, true).join().orElse(""))
+          .contains("no majority of the 2 members answers");
     }
   }
 

@@ -20,6 +20,7 @@ final class QuorumCheck {
 
   private final RaftServer.Division leader;
   private final String leaving;
+  private final List<RaftPeerId> voters;
   private final List<RaftPeerId> left;
   private final int majority;
   private final int needed;
@@ -33,11 +34,8 @@ final class QuorumCheck {
   QuorumCheck(RaftServer.Division leader, String leaving, boolean isForced) {
     this.leader = leader;
     this.leaving = leaving;
-    left =
-        leader.getRaftConf().getCurrentPeers().stream()
-            .map(RaftPeer::getId)
-            .filter(id -> !id.toString().equals(leaving))
-            .toList();
+    voters = leader.getRaftConf().getCurrentPeers().stream().map(RaftPeer::getId).toList();
+    left = voters.stream().filter(id -> !id.toString().equals(leaving)).toList();
     majority = left.size() / 2 + 1;
     needed = isForced ? majority : majority + 1;
   }
@@ -45,23 +43,32 @@ final class QuorumCheck {
   /** Why the member must stay; empty if it may go. */
   CompletableFuture<Optional<String>> objection() {
     long waitedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos);
-    long answering = answeredWithin(waitedMillis);
-    if (answering >= needed) {
+    long answering = answeredWithin(waitedMillis, left);
+    // Joint consensus: the change is committed by a majority of the present members as well.
+    if (answering >= needed && answeredWithin(waitedMillis, voters) > voters.size() / 2) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
-    if (answering == left.size() || waitedMillis >= Limits.QUORUM_CHECK_MILLIS_MAX) {
+    boolean isOverdue = waitedMillis >= Limits.QUORUM_CHECK_MILLIS_MAX;
+    if (answering < needed && (answering == left.size() || isOverdue)) {
       return CompletableFuture.completedFuture(Optional.of(refusal(answering)));
+    }
+    if (isOverdue) {
+      return CompletableFuture.completedFuture(
+          Optional.of(
+              "no majority of the "
+                  + voters.size()
+                  + " members answers, so no change can be committed. Start the nodes that are down"));
     }
     return CompletableFuture.supplyAsync(this::objection, SOON).thenCompose(later -> later);
   }
 
-  private long answeredWithin(long millis) {
+  private long answeredWithin(long millis, List<RaftPeerId> among) {
     long followers =
         leader.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
-            .filter(follower -> left.contains(RaftPeerId.valueOf(follower.getId().getId())))
+            .filter(follower -> among.contains(RaftPeerId.valueOf(follower.getId().getId())))
             .filter(follower -> follower.getLastRpcElapsedTimeMs() < millis)
             .count();
-    return followers + (left.contains(leader.getId()) ? 1 : 0);
+    return followers + (among.contains(leader.getId()) ? 1 : 0);
   }
 
   private String refusal(long answering) {
@@ -75,7 +82,7 @@ final class QuorumCheck {
         + majority
         + " are needed: "
         + (answering < majority
-            ? "it would lose its quorum. Start or remove the nodes that are down, or add one first"
+            ? "it would lose its quorum. Start the nodes that are down"
             : "none could fail. Add one first, or insist with force");
   }
 }
