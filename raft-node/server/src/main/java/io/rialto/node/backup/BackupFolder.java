@@ -260,20 +260,24 @@ final class BackupFolder {
         .collect(Collectors.toSet());
   }
 
-  /** The files that these backups brought: their checkpoints, and Raft log of their entries. */
+  /** The files that these backups account for: their checkpoints, and Raft log of their entries. */
   private Set<Path> recorded(List<BackupRecord> backups) throws IOException {
     Set<Path> recorded = new HashSet<>(checkpointFiles(backups));
     for (Path file : inside(log())) {
       boolean isCovered =
           backups.stream()
               .map(BackupRecord::getContents)
-              .anyMatch(
-                  taken -> endsWithin(file, taken.getFirstLogIndex(), taken.getLastLogIndex()));
+              .anyMatch(taken -> endsWithin(file, firstEntryOf(taken), taken.getLastLogIndex()));
       if (isCovered && isRaftLog(file)) {
         recorded.add(file);
       }
     }
     return recorded;
+  }
+
+  /** A backup whose checkpoint is older than its own log also needs the log in between. */
+  private static long firstEntryOf(BackupContents backup) {
+    return Math.min(backup.getFirstLogIndex(), backup.getCheckpoint().getLogIndex() + 1);
   }
 
   private static boolean endsWithin(Path file, long first, long last) {

@@ -36,8 +36,12 @@ class BackupFolderTest {
 
   /** Backup n is taken at n, ends with entry 10 n, and has the file n and one that all have. */
   private void add(int number) throws IOException {
+    add(number, 10L * number - 5);
+  }
+
+  private void add(int number, long checkpointIndex) throws IOException {
     BackupCheckpoint.Builder checkpoint =
-        BackupCheckpoint.newBuilder().setLogIndex(10L * number - 5);
+        BackupCheckpoint.newBuilder().setLogIndex(checkpointIndex);
     for (int content : new int[] {0, number}) {
       BackupFile file = file(content);
       Files.write(folder.place(file), new byte[content]);
@@ -94,6 +98,18 @@ class BackupFolderTest {
     assertThat(folder.place(file(1))).doesNotExist();
     folder.layOut(folder.backups().get(0).getContents().getCheckpoint(), root.resolve("out"));
     assertThat(root.resolve("out").resolve("file-2")).hasSize(2);
+  }
+
+  @Test
+  void logThatOutlivedItsRecordGoesWithTheLastBackupThatNeededIt() throws IOException {
+    add(1);
+    add(2, 5);
+    add(3);
+
+    folder.forgetBefore(3);
+    assertThat(logFiles()).containsExactly("log_1-10", "log_11-20", "log_21-30");
+    folder.forgetBefore(4);
+    assertThat(logFiles()).containsExactly("log_21-30");
   }
 
   @Test
