@@ -1,12 +1,14 @@
 package io.rialto.node.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.rialto.proto.cluster.HostFigures;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -186,10 +188,9 @@ class HostReaderTest {
     HostFigures before = reader.read();
     assertThat(before.getProcessors()).isPositive();
     assertThat(before.getMemoryUsedBytes()).isBetween(1L, before.getMemoryBytes());
-    long spent = 0;
-    while (reader.read().getProcessorMillis() < before.getProcessorMillis() + 50) {
-      spent++;
-    }
-    assertThat(spent).isPositive();
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .pollInterval(Duration.ofMillis(1))
+        .until(() -> reader.read().getProcessorMillis() >= before.getProcessorMillis() + 50);
   }
 }
