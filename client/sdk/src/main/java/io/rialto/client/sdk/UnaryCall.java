@@ -1,5 +1,6 @@
 package io.rialto.client.sdk;
 
+import io.grpc.Attributes;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -54,12 +55,14 @@ final class UnaryCall<R> extends ClientCall.Listener<R> {
   }
 
   /**
-   * Ends an attempt that has found no connection in that time; one that was sent, or is over, goes
-   * on.
+   * Ends an attempt that has found no connection in that time. One that has a connection goes on:
+   * its request may be about to leave, and cancelling it would make the outcome unknown.
    */
   void cancelUnlessSent(long millis) {
-    if (!mark.sent) {
-      call.cancel("no connection within " + millis + " ms", null);
+    synchronized (mark) {
+      if (!mark.connected && !mark.sent) {
+        call.cancel("no connection within " + millis + " ms", null);
+      }
     }
   }
 
@@ -90,10 +93,22 @@ final class UnaryCall<R> extends ClientCall.Listener<R> {
 
     private volatile boolean sent;
 
+    /**
+     * Guarded by this, so that a call is cancelled either before it gets a stream or not at all.
+     */
+    private boolean connected;
+
     @Override
     public ClientStreamTracer newClientStreamTracer(
         ClientStreamTracer.StreamInfo info, Metadata headers) {
       return new ClientStreamTracer() {
+        @Override
+        public void streamCreated(Attributes transport, Metadata sentHeaders) {
+          synchronized (SentMark.this) {
+            connected = true;
+          }
+        }
+
         @Override
         public void outboundMessage(int sequence) {
           sent = true;
