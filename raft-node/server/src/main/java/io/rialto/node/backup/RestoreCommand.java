@@ -123,7 +123,7 @@ final class RestoreCommand implements Callable<Integer> {
 
   private void writeAccounts(List<Moment> moments) throws IOException {
     Restoration restoration = new Restoration(new BackupFolder(from), machine.blueprint());
-    Path work = Files.createTempDirectory(accounts.toAbsolutePath().getParent(), WORK);
+    Path work = Files.createTempDirectory(accounts.toAbsolutePath().getParent(), ".accounts-");
     // A state is written down before the log behind it has proven it.
     Path unproven = work.resolve("accounts");
     try {
