@@ -15,6 +15,7 @@ import io.rialto.node.ingress.admin.MembershipService;
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.metrics.NodeMetrics;
 import io.rialto.node.ops.AddressException;
+import io.rialto.node.ops.Advice;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.DiskFullException;
 import io.rialto.node.ops.DiskGuard;
@@ -28,6 +29,7 @@ import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.ops.NodeOptions;
+import io.rialto.node.ops.Reasons;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.quotes.QuoteKeys;
@@ -41,7 +43,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -128,22 +129,8 @@ public final class NodeMain implements Callable<Integer> {
   /** In a sentence, which is the last line: where it was thrown is for those who look for it. */
   private static int refuse(ExitCode code, Exception reason) {
     LOG.debug("the start failed", reason);
-    LOG.error("cannot start, exit code {} ({}): {}", code.number(), code, reasons(reason));
+    LOG.error("cannot start, exit code {} ({}): {}", code.number(), code, Reasons.of(reason));
     return code.number();
-  }
-
-  /** With what is behind it, for that is often where the file or the system's own words are. */
-  private static String reasons(Throwable failure) {
-    StringBuilder reasons = new StringBuilder();
-    for (Throwable one = failure; one != null; one = one.getCause()) {
-      // Of a file's failure the message may be no more than the file's name.
-      boolean telling = one.getMessage() != null && !(one instanceof FileSystemException);
-      String reason = telling ? one.getMessage() : one.toString();
-      if (reasons.indexOf(reason) < 0) {
-        reasons.append(reasons.isEmpty() ? "" : ": ").append(reason);
-      }
-    }
-    return reasons.toString();
   }
 
   private void serve()
@@ -301,12 +288,7 @@ public final class NodeMain implements Callable<Integer> {
     String reason = DirectoryMark.diverged(directory).reason();
     if (reason != null) {
       throw new DivergedException(
-          "the state in "
-              + directory
-              + " diverged: "
-              + reason
-              + ". Move the directory away and start the node with --bootstrap: the others bring it"
-              + " up");
+          "the state in " + directory + " diverged: " + reason + ". " + Advice.REBUILD_OR_RECOVER);
     }
   }
 
@@ -316,7 +298,8 @@ public final class NodeMain implements Callable<Integer> {
       throw new RemovedException(
           "the cluster has let this node go: "
               + reason
-              + ". It can --join again on an empty directory");
+              + ". It can --join again on another, empty directory. Keep this one until"
+              + " `rialto cluster status` shows a leader");
     }
   }
 

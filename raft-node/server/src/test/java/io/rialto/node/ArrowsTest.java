@@ -160,12 +160,18 @@ class ArrowsTest {
   }
 
   @Test
-  void nothingImportsTheProgramForBackups() {
+  void aRunningNodeImportsNoneOfTheOfflinePrograms() {
+    String[] offline = {
+      "io.rialto.node.backup..",
+      "io.rialto.node.offline..",
+      "io.rialto.node.recovery..",
+      "io.rialto.node.inspect.."
+    };
     noClasses()
-        .that(not(resideInAPackage("io.rialto.node.backup..")))
+        .that(not(resideInAnyPackage(offline)))
         .should()
         .dependOnClassesThat()
-        .resideInAPackage("io.rialto.node.backup..")
+        .resideInAnyPackage(offline)
         .check(node);
   }
 

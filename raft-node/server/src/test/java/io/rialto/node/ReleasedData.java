@@ -9,7 +9,7 @@ import java.nio.file.Path;
 public final class ReleasedData {
   private ReleasedData() {}
 
-  static Path file(String name) throws IOException {
+  public static Path file(String name) throws IOException {
     try {
       return Path.of(ReleasedData.class.getResource("/released/9b0dc7b/" + name).toURI());
     } catch (URISyntaxException e) {

@@ -121,6 +121,13 @@ public record ClusterPlan(
               + data
               + " has not finished. If none is running, delete that directory and restore again");
     }
+    String[] recovering = data.toFile().list((folder, name) -> name.startsWith(".recover-"));
+    if (recovering != null && recovering.length > 0) {
+      throw new ClusterException(
+          "a recovery into "
+              + data
+              + " has not finished. If none is running, recover again into a new directory");
+    }
   }
 
   /** Another cluster's data must not be taken for this one's. */

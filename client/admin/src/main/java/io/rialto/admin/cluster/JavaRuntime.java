@@ -107,11 +107,6 @@ public final class JavaRuntime {
     return command(new ArrayList<>(List.of("-Xms16m", "-Xmx64m", WITHOUT_OPTIMISER)), jar);
   }
 
-  /** The same for another program in a jar. */
-  List<String> serviceCommand(Path jar, String mainClass) {
-    return withMain(serviceCommand(jar), jar, mainClass);
-  }
-
   /**
    * Flags for several of the programs on one small machine.
    *

@@ -156,7 +156,20 @@ public final class Programs {
 
   /** What makes data directories for a new life of a cluster; the arguments are its own. */
   public List<String> recovery(List<String> arguments) {
-    List<String> command = java.serviceCommand(nodeJar, "io.rialto.node.recovery.RecoverMain");
+    return offline("io.rialto.node.recovery.RecoverMain", arguments);
+  }
+
+  /** What shows a stopped node's data or a backup; the arguments are its own. */
+  public List<String> inspection(List<String> arguments) {
+    return offline("io.rialto.node.inspect.InspectMain", arguments);
+  }
+
+  /** It replays the log as a node does, so it may need a node's heap. */
+  private List<String> offline(String mainClass, List<String> arguments) {
+    List<String> command = java.nodeCommand(NodeRuntime.lasting(), nodeJar, mainClass);
+    command.addAll(
+        command.indexOf("-cp"),
+        List.of("--enable-native-access=ALL-UNNAMED", "-XX:-AlwaysPreTouch"));
     command.addAll(arguments);
     return command;
   }

@@ -29,6 +29,9 @@ import java.util.stream.Stream;
  */
 public record StoredCluster(Path data, String clusterId, List<String> nodes) {
 
+  /** The state machine's jar, as {@code cluster recover} leaves it beside the data directories. */
+  public static final String JAR = "machine.jar";
+
   private static final String IDENTITY = "identity.properties";
 
   /** The engine's latest configuration: a log entry, as the engine's own contracts say. */
@@ -50,6 +53,19 @@ public record StoredCluster(Path data, String clusterId, List<String> nodes) {
     boolean known =
         Files.exists(directory.resolve(ClusterFile.NAME)) && hasData(ClusterFile.load(directory));
     return known ? Optional.empty() : below(data);
+  }
+
+  /** The {@code cluster.json} beside a node's data directory, if {@code cluster up} left one. */
+  public static Optional<ClusterFile> fileOf(Path nodeData) throws IOException {
+    Path directory = nodeData.toAbsolutePath().normalize().getParent();
+    return directory != null && Files.exists(directory.resolve(ClusterFile.NAME))
+        ? Optional.of(ClusterFile.load(directory))
+        : Optional.empty();
+  }
+
+  /** The jar of a cluster's custom state machine, if it is still there. */
+  public static Optional<Path> jarOf(ClusterFile cluster) {
+    return Optional.ofNullable(cluster.machine()).map(Path::of).filter(Files::isRegularFile);
   }
 
   /** Whether some node's data is where the cluster's file says. */

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Loads the database's native code from where it can be run: disks for backups often forbid it. */
-final class NativeCode {
+public final class NativeCode {
 
   private NativeCode() {}
 
@@ -17,7 +17,7 @@ final class NativeCode {
    * @param other an empty directory for the case that temporary files cannot be run
    * @throws IOException if it can be run in neither place
    */
-  static void load(Path other) throws IOException {
+  public static void load(Path other) throws IOException {
     Path temporary = Files.createTempDirectory("rialto-native-");
     try {
       NativeLibrary.load(temporary);

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * follows. So no node of another life is a member, also if the same backup is restored twice; and a
  * node on an empty directory knows from its command line alone which life it belongs to.
  */
-record NewIncarnation(long id, String clusterId) {
+public record NewIncarnation(long id, String clusterId) {
   private static final Pattern LATER_LIFE = Pattern.compile("-life-[0-9a-z]+$");
   private static final int RADIX = Character.MAX_RADIX;
 
@@ -25,14 +25,14 @@ record NewIncarnation(long id, String clusterId) {
    *
    * @param former the cluster's id so far
    */
-  static NewIncarnation of(String former) {
+  public static NewIncarnation of(String former) {
     long id = new SecureRandom().nextLong(1, ClusterLife.ID_MAX);
     String name = LATER_LIFE.matcher(former).replaceFirst("");
     return new NewIncarnation(id, name + "-life-" + Long.toString(id, RADIX));
   }
 
   /** Makes a data directory for each member, which begins with the same state. */
-  void begin(List<String> members, StoredReplica state, Path data) throws IOException {
+  public void begin(List<String> members, StoredReplica state, Path data) throws IOException {
     for (String member : members) {
       Path directory = Files.createDirectories(data.resolve(member));
       state.copyTo(directory, clusterId);

@@ -87,12 +87,14 @@ public record Identity(String clusterId, String nodeId, UUID incarnation, long l
           directory
               + " holds a node's log or state, but "
               + FILE
-              + " is missing, so nobody can tell whose they are. Put the file back; or remove the"
-              + " whole directory and start with --bootstrap while a majority of the others is up");
+              + " is missing, so nobody can tell whose they are. Put the file back if you have it. "
+              + Advice.REBUILD_OR_RECOVER);
     }
     if (!bootstrap) {
       throw new ForeignDirectoryException(
-          directory + " holds no node; --bootstrap starts a new one on an empty directory");
+          directory
+              + " holds no node. If this node has run before, check --data and that its disk is"
+              + " mounted; --bootstrap starts a new one on an empty directory");
     }
     Files.createDirectories(directory);
     if (!files.isEmpty()) {
@@ -120,8 +122,8 @@ public record Identity(String clusterId, String nodeId, UUID incarnation, long l
           directory
               + " has an identity, but the term and vote of its Raft engine are gone"
               + " (raft/*/current/raft-meta). A node that has forgotten its votes could elect two"
-              + " leaders. Put the raft directory back; or remove the whole directory and start"
-              + " with --bootstrap while a majority of the others is up");
+              + " leaders. Put the raft directory back if you have it. "
+              + Advice.REBUILD_OR_RECOVER);
     }
   }
 

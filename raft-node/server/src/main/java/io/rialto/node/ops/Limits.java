@@ -376,6 +376,14 @@ public final class Limits {
   /** An alarm about backups is repeated in the log after so long. */
   public static final int BACKUP_ALARM_MILLIS = 10 * 60_000;
 
+  // Recovery and inspection.
+
+  /** An entry that is replayed offline counts as hanging after so long. */
+  public static final int OFFLINE_ENTRY_MILLIS_MAX = 30_000;
+
+  /** How many differing rows {@code inspect --diff} names; it counts all. */
+  public static final int DIFF_ROWS_SHOWN_MAX = 100;
+
   // Disk.
 
   /** How often the free space of the disk is looked at. */

@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** What is in a node's data directory, as far as its identity is concerned. */
-record NodeFiles(Path directory) {
+public record NodeFiles(Path directory) {
 
-  /** Nothing at all; a directory that does not exist is empty too. */
-  boolean isEmpty() throws IOException {
-    return children(directory).isEmpty();
+  /** Nothing but what mkfs puts on a new volume; a directory that does not exist is empty too. */
+  public boolean isEmpty() throws IOException {
+    return children(directory).stream()
+        .allMatch(child -> child.endsWith("lost+found") && Files.isDirectory(child));
   }
 
   /**

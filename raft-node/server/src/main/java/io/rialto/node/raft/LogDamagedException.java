@@ -1,5 +1,6 @@
 package io.rialto.node.raft;
 
+import io.rialto.node.ops.Advice;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -19,8 +20,7 @@ public final class LogDamagedException extends IOException {
             + ": "
             + what
             + ". A torn end would have been repaired; this is none, so entries that this node has"
-            + " acknowledged may be gone. Keep a copy of the node's data directory, remove it, and"
-            + " start the node with --bootstrap while a majority of the others is up: they send it"
-            + " everything");
+            + " acknowledged may be gone. "
+            + Advice.REBUILD_OR_RECOVER);
   }
 }

@@ -1,23 +1,22 @@
 package io.rialto.node.recovery;
 
-import io.rialto.node.machine.chassis.ClusterLife;
-import io.rialto.node.ops.Identity;
-import io.rialto.node.raft.ratis.StoredReplica;
+import io.rialto.node.offline.EntryText;
+import io.rialto.node.offline.History;
+import io.rialto.node.offline.NodeDisk;
+import io.rialto.node.offline.ReplicaMachine;
+import io.rialto.node.offline.Scratch;
+import io.rialto.node.ops.NodeFiles;
+import io.rialto.node.ops.Reasons;
+import io.rialto.node.store.StoreException;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.Comparator;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.UUID;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -42,7 +41,9 @@ import picocli.CommandLine.Spec;
 public final class RecoverMain implements Callable<Integer> {
   private static final int DONE = 0;
   private static final int FAILED = 1;
-  private static final Pattern NUMBERED = Pattern.compile("(.*)-life-(\\d+)");
+
+  /** What a recovery works in; {@code cluster up} knows the name. */
+  private static final String WORK = ".recover-";
 
   @Spec private CommandSpec spec;
 
@@ -67,90 +68,115 @@ public final class RecoverMain implements Callable<Integer> {
       description = "The cluster's new id (default: the old one with -life-2, -life-3, …).")
   private String clusterId;
 
+  @Option(names = "--at", paramLabel = "INDEX", description = "The last log entry to keep.")
+  private Long at;
+
+  @Option(names = "--machine", paramLabel = "JAR", description = "A custom state machine.")
+  private String machine;
+
   public static void main(String[] arguments) {
     System.exit(new CommandLine(new RecoverMain()).execute(arguments));
   }
 
   @Override
   public Integer call() {
-    PrintWriter out = spec.commandLine().getOut();
-    List<SurvivingDisk> disks = from.stream().map(SurvivingDisk::look).toList();
-    disks.forEach(disk -> out.println(disk.name() + ": " + disk.remark()));
     try {
-      recover(disks, out);
+      requireEmptyTarget();
+      try (Scratch work = Scratch.in(Files.createDirectories(to), WORK)) {
+        recover(work.path());
+      }
       return DONE;
-    } catch (IOException | IllegalStateException e) {
-      spec.commandLine().getErr().println("recover: " + e.getMessage());
+    } catch (IOException | StoreException | IllegalStateException | IllegalArgumentException e) {
+      spec.commandLine().getErr().println("recover: " + Reasons.of(e));
+      spec.commandLine().getErr().flush();
       return FAILED;
-    } finally {
-      out.flush();
     }
   }
 
-  private void recover(List<SurvivingDisk> disks, PrintWriter out) throws IOException {
-    List<SurvivingDisk> whole = disks.stream().filter(disk -> disk.replica().isPresent()).toList();
-    SurvivingDisk best =
-        whole.stream()
-            .max(Comparator.comparing(disk -> disk.replica().get(), StoredReplica.BY_LAST_ENTRY))
-            .orElseThrow(() -> new IllegalStateException("there is nothing to recover from"));
-    Identity old = best.identity().get();
-    StoredReplica replica = best.replica().get();
-    Set<String> members = new TreeSet<>(replica.members());
-    whole.forEach(disk -> members.add(disk.name()));
-    requireOneCluster(whole);
-    requireLoss(whole, members);
-    if (Files.exists(to) && !isEmpty(to)) {
-      throw new IllegalStateException(to + " is not empty");
+  private void requireEmptyTarget() throws IOException {
+    if (!new NodeFiles(to).isEmpty()) {
+      throw new IOException(to + " is not empty: name a new directory with --to");
     }
-    String next = clusterId == null ? next(old.clusterId()) : clusterId;
-    long life = new SecureRandom().nextLong(1, ClusterLife.ID_MAX);
-    for (String member : members) {
-      Path directory = Files.createDirectories(to.resolve(member));
-      replica.copyTo(directory, next);
-      new Identity(next, member, UUID.randomUUID(), life).write(directory);
+    Path existing = to.toAbsolutePath().normalize();
+    while (!Files.exists(existing)) {
+      existing = existing.getParent();
     }
-    out.println(
+    for (Path source : from) {
+      if (Files.exists(source) && existing.toRealPath().startsWith(source.toRealPath())) {
+        throw new IOException(to + " is inside " + source + ", which must stay as it is");
+      }
+    }
+  }
+
+  private void recover(Path work) throws IOException {
+    DiskChoice choice = new DiskChoice(read(work), from.size() == 1);
+    NodeDisk best = choice.best();
+    List<String> members = choice.members(best);
+    if (at == null) {
+      choice.requireLoss(members);
+    }
+    ReplicaMachine code = ReplicaMachine.of(best.history().machine(work), machine);
+    OptionalLong last = at == null ? OptionalLong.empty() : OptionalLong.of(at);
+    String next =
+        new Recovery(best, code, last, work, this::say)
+            .into(to, members, Optional.ofNullable(clusterId));
+    say(
         "all nodes go on from "
             + best.name()
-            + "'s data. What was acknowledged after its last entry was on the lost disks alone, and is"
-            + " missing");
-    out.println("cluster id " + next + ", data directories in " + to);
-  }
-
-  private static void requireOneCluster(List<SurvivingDisk> disks) {
-    Set<String> clusters =
-        disks.stream()
-            .map(disk -> disk.identity().get().clusterId())
-            .collect(Collectors.toCollection(TreeSet::new));
-    if (clusters.size() > 1) {
-      throw new IllegalStateException(
-          "these are of several clusters: " + String.join(", ", clusters));
+            + "'s data. Whatever was acknowledged after its last entry is missing");
+    if (!code.hasCode()) {
+      say("the nodes need --machine with the jar of " + code.mark());
     }
+    say("cluster id " + next + ", data directories in " + to);
   }
 
-  /** A majority that is there needs no new life: its nodes know all that was acknowledged. */
-  private static void requireLoss(List<SurvivingDisk> disks, Set<String> members) {
-    if (disks.size() > members.size() / 2) {
-      throw new IllegalStateException(
-          "a majority is here ("
-              + disks.stream().map(SurvivingDisk::name).sorted().collect(Collectors.joining(", "))
-              + " of "
-              + String.join(", ", members)
-              + ") and holds all that was acknowledged: start it, and the others on empty directories"
-              + " with --bootstrap");
+  /** Says what each directory holds, and returns those that hold something. */
+  private List<NodeDisk> read(Path work) throws IOException {
+    List<NodeDisk> disks = new ArrayList<>();
+    for (Path directory : from) {
+      try {
+        Optional<NodeDisk> disk = NodeDisk.read(directory, work);
+        if (disk.isPresent()) {
+          describe(disk.get());
+          disks.add(disk.get());
+        } else {
+          say(directory + ": holds no node's data");
+        }
+      } catch (NodeDisk.InUseException running) {
+        throw running;
+      } catch (IOException unreadable) {
+        say(directory + ": " + Reasons.of(unreadable));
+      }
     }
+    return disks;
   }
 
-  private static boolean isEmpty(Path directory) throws IOException {
-    try (Stream<Path> inside = Files.list(directory)) {
-      return inside.findAny().isEmpty();
+  private void describe(NodeDisk disk) throws IOException {
+    History history = disk.history();
+    long last = history.lastIndex();
+    StringBuilder line =
+        new StringBuilder(disk.name() + ": log index " + last + " of term " + history.lastTerm());
+    history
+        .log()
+        .forEach(
+            last,
+            last,
+            stored ->
+                EntryText.parsed(stored)
+                    .ifPresent(
+                        entry -> line.append(", " + Instant.ofEpochMilli(entry.getStampMillis()))));
+    say(line.toString());
+    if (disk.diverged() != null) {
+      say("  diverged: " + disk.diverged());
     }
+    if (disk.removed() != null) {
+      say("  removed: " + disk.removed());
+    }
+    history.damage().forEach(fault -> say("  " + fault));
   }
 
-  private static String next(String clusterId) {
-    Matcher numbered = NUMBERED.matcher(clusterId);
-    return numbered.matches()
-        ? numbered.group(1) + "-life-" + (Long.parseLong(numbered.group(2)) + 1)
-        : clusterId + "-life-2";
+  private void say(String line) {
+    spec.commandLine().getOut().println(line);
+    spec.commandLine().getOut().flush();
   }
 }

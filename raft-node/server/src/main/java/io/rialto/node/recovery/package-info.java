@@ -1,6 +1,6 @@
 /**
- * Begins a new life of a cluster, offline, from the best disk that is left of one whose majority is
- * lost for good.
+ * Builds a new cluster, offline, from one node's disk: after a majority of the disks is lost, after
+ * replicas have diverged, or up to the entry before one that halts every replica.
  *
  * <p>Changes nothing on the disks that it reads, and starts no node.
  */

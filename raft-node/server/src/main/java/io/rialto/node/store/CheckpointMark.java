@@ -1,11 +1,13 @@
 package io.rialto.node.store;
 
 import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.StateReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.DBOptions;
@@ -20,8 +22,13 @@ public final class CheckpointMark {
   private CheckpointMark() {}
 
   public static AppliedMark read(Path directory) throws IOException {
+    return read(directory, AppliedMark::read);
+  }
+
+  /** What a reader makes of the checkpoint's META table. */
+  public static <T> T read(Path directory, Function<StateReader, T> reader) throws IOException {
     try {
-      return look(directory);
+      return look(directory, reader);
     } catch (RocksDBException e) {
       throw new StoreException("cannot read the checkpoint in " + directory, e);
     } finally {
@@ -31,7 +38,8 @@ public final class CheckpointMark {
     }
   }
 
-  private static AppliedMark look(Path directory) throws RocksDBException {
+  private static <T> T look(Path directory, Function<StateReader, T> reader)
+      throws RocksDBException {
     List<ColumnFamilyDescriptor> families =
         List.of(
             new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY),
@@ -44,8 +52,7 @@ public final class CheckpointMark {
           resources.add(RocksDB.openReadOnly(options, directory.toString(), families, handles));
       handles.forEach(resources::add);
       ReadOptions latest = resources.add(new ReadOptions());
-      return AppliedMark.read(
-          new RowReader(database, table -> handles.get(1), latest, ignored -> {}));
+      return reader.apply(new RowReader(database, table -> handles.get(1), latest, ignored -> {}));
     }
   }
 }

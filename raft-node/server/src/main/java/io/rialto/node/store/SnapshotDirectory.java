@@ -123,6 +123,27 @@ public final class SnapshotDirectory {
   }
 
   /**
+   * The snapshots of a stopped node, received ones too, in no order. Writes nothing.
+   *
+   * @param unusable is told why a snapshot is left out
+   */
+  public List<StoredSnapshot> survey(Consumer<IOException> unusable) throws IOException {
+    List<StoredSnapshot> snapshots = new ArrayList<>();
+    for (Path directory : candidates()) {
+      try {
+        if (Files.exists(directory.resolve(READY))) {
+          snapshots.add(read(directory));
+        } else if (hasDigests(directory)) {
+          snapshots.add(named(directory, contents(directory)));
+        }
+      } catch (IOException e) {
+        unusable.accept(e);
+      }
+    }
+    return snapshots;
+  }
+
+  /**
    * Deletes what a crash left unfinished or half deleted. Only before the engine starts: nothing
    * may be on its way in.
    */
@@ -194,7 +215,6 @@ public final class SnapshotDirectory {
   }
 
   private static StoredSnapshot read(Path directory) throws IOException {
-    String[] name = directory.getFileName().toString().split("_");
     Path ready = directory.resolve(READY);
     List<String> lines = Files.readAllLines(ready, StandardCharsets.UTF_8);
     String format = lines.isEmpty() ? "none" : lines.get(0);
@@ -204,6 +224,9 @@ public final class SnapshotDirectory {
     }
     List<Path> files = new ArrayList<>();
     for (String line : lines.subList(1, lines.size())) {
+      if (!line.matches("[0-9]{1,18} [^/\\x00]+")) {
+        throw new SnapshotDamagedException(directory, "its list of files cannot be read", null);
+      }
       int blank = line.indexOf(' ');
       Path file = directory.resolve(line.substring(blank + 1));
       if (!Files.exists(file) || Files.size(file) != Long.parseLong(line.substring(0, blank))) {
@@ -212,6 +235,11 @@ public final class SnapshotDirectory {
       }
       files.add(file);
     }
+    return named(directory, files);
+  }
+
+  private static StoredSnapshot named(Path directory, List<Path> files) {
+    String[] name = directory.getFileName().toString().split("_");
     return new StoredSnapshot(Long.parseLong(name[0]), Long.parseLong(name[1]), directory, files);
   }
 

@@ -56,6 +56,14 @@ class IdentityTest {
   }
 
   @Test
+  void aFreshVolumeCountsAsEmpty() throws Exception {
+    Files.createDirectory(directory.resolve("lost+found"));
+
+    assertThat(Identity.claim(directory, "c1", "n1", true).nodeId()).isEqualTo("n1");
+    assertThat(directory.resolve("lost+found")).isDirectory();
+  }
+
+  @Test
   void anIdentityOfANewerFormatIsRefusedByName() throws Exception {
     Identity.claim(directory, "c1", "n1", true);
     Path file = directory.resolve("identity.properties");
@@ -76,7 +84,7 @@ class IdentityTest {
       assertThatThrownBy(() -> Identity.claim(directory, "c1", "n1", bootstrap))
           .isInstanceOf(ForeignDirectoryException.class)
           .hasMessageContaining("identity.properties is missing")
-          .hasMessageContaining("remove the whole directory and start with --bootstrap");
+          .hasMessageContaining(Advice.REBUILD_OR_RECOVER);
     }
   }
 

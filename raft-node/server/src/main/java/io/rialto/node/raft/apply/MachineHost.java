@@ -6,6 +6,7 @@ import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.OtherMachineException;
+import io.rialto.node.ops.Advice;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Membership;
@@ -139,7 +140,7 @@ public final class MachineHost extends BaseStateMachine {
               },
               IOException.class);
     } catch (SnapshotDamagedException e) {
-      failStop.halt(ExitCode.SNAPSHOT, e.getMessage(), e);
+      failStop.halt(ExitCode.SNAPSHOT, e.getMessage() + ". " + Advice.REBUILD_OR_RECOVER, e);
       throw e;
     } catch (OtherMachineException e) {
       failStop.halt(ExitCode.IDENTITY, e.getMessage(), null);

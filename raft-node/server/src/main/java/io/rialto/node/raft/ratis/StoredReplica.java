@@ -1,22 +1,18 @@
 package io.rialto.node.raft.ratis;
 
-import io.rialto.node.raft.LogDamagedException;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.store.Directories;
-import io.rialto.node.store.SnapshotDirectory;
-import io.rialto.proto.log.LogEntry;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
@@ -35,47 +31,14 @@ import org.apache.ratis.server.storage.RaftStorageMetadata;
 public record StoredReplica(
     Path group, List<String> members, long term, long index, long timeMillis) {
 
-  /**
-   * Of two replicas of one cluster the greater one holds all that the other one was acknowledged.
-   */
-  public static final Comparator<StoredReplica> BY_LAST_ENTRY =
-      Comparator.comparingLong(StoredReplica::term).thenComparingLong(StoredReplica::index);
-
   private static final String LOCK = "in_use.lock";
 
   /** Of the moment: files that are on their way in, and who is at work. */
   private static final Set<String> NOT_COPIED = Set.of("tmp", LOCK);
 
-  /**
-   * Reads all of a node's log.
-   *
-   * @param directory the node's data directory
-   * @return empty if it holds neither an entry nor a snapshot
-   * @throws LogDamagedException if the log holds damage other than a torn end
-   * @throws IOException also if a node is at work there
-   */
-  public static Optional<StoredReplica> in(Path directory, String clusterId) throws IOException {
-    Path group =
-        directory.resolve("raft").resolve(RaftNode.groupId(clusterId).getUuid().toString());
-    if (!Files.isDirectory(group)) {
-      return Optional.empty();
-    }
-    requireIdle(group);
-    LogScan.Found log = LogScan.check(group.resolve("current"));
-    List<SnapshotDirectory.StoredSnapshot> snapshots =
-        new SnapshotDirectory(group.resolve("sm")).adoptReceived();
-    long snapshotIndex = snapshots.isEmpty() ? 0 : snapshots.get(0).index();
-    if (log.last() == null && snapshotIndex == 0) {
-      return Optional.empty();
-    }
-    boolean logIsNewer = log.last() != null && log.lastIndex() >= snapshotIndex;
-    return Optional.of(
-        new StoredReplica(
-            group,
-            members(group.resolve("current")),
-            logIsNewer ? log.last().getTerm() : snapshots.get(0).term(),
-            logIsNewer ? log.lastIndex() : snapshotIndex,
-            logIsNewer ? timeMillis(log.lastOfMachine()) : 0));
+  /** Ratis' directory in a node's data directory. */
+  public static Path group(Path directory, String clusterId) {
+    return directory.resolve("raft").resolve(RaftNode.groupId(clusterId).getUuid().toString());
   }
 
   /** Writes the Raft metadata of a node that has voted for nobody in this term. */
@@ -86,38 +49,34 @@ public record StoredReplica(
         "term=" + term + "\nvotedFor=" + RaftStorageMetadata.getDefault().getVotedFor() + "\n");
   }
 
-  private static void requireIdle(Path group) throws IOException {
+  /** Whether a node runs on this directory of Ratis. Needs no right to write. */
+  public static boolean isInUse(Path group) throws IOException {
     Path lock = group.resolve(LOCK);
-    if (Files.exists(lock)) {
-      try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.WRITE);
-          FileLock free = channel.tryLock()) {
-        if (free == null) {
-          throw new IOException("a node is at work on it: stop that first");
-        }
-      }
+    if (!Files.exists(lock)) {
+      return false;
+    }
+    try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.READ);
+        FileLock free = channel.tryLock(0, Long.MAX_VALUE, true)) {
+      return free == null;
+    } catch (OverlappingFileLockException byThisProcess) {
+      return true;
     }
   }
 
-  private static List<String> members(Path current) throws IOException {
-    Path configuration = current.resolve("raft-meta.conf");
-    if (!Files.exists(configuration)) {
-      return List.of();
-    }
-    return LogEntryProto.parseFrom(Files.readAllBytes(configuration))
-        .getConfigurationEntry()
-        .getPeersList()
-        .stream()
+  /** The voters of the last configuration that the node applied; none if it has applied none. */
+  public static List<String> members(Path group) throws IOException {
+    Path configuration = group.resolve("current").resolve("raft-meta.conf");
+    return Files.exists(configuration)
+        ? voters(LogEntryProto.parseFrom(Files.readAllBytes(configuration)))
+        : List.of();
+  }
+
+  static List<String> voters(LogEntryProto entry) {
+    return entry.getConfigurationEntry().getPeersList().stream()
         .map(RaftPeerProto::getId)
         .map(id -> id.toStringUtf8())
         .sorted()
         .toList();
-  }
-
-  private static long timeMillis(LogEntryProto entry) throws IOException {
-    return entry == null
-        ? 0
-        : LogEntry.parseFrom(entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer())
-            .getStampMillis();
   }
 
   /**
@@ -125,8 +84,7 @@ public record StoredReplica(
    * state itself is made anew from it when the node starts.
    */
   public void copyTo(Path directory, String clusterId) throws IOException {
-    Path target =
-        directory.resolve("raft").resolve(RaftNode.groupId(clusterId).getUuid().toString());
+    Path target = group(directory, clusterId);
     Files.createDirectories(target.getParent());
     Files.walkFileTree(
         group,

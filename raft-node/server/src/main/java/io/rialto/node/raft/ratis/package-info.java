@@ -30,8 +30,8 @@
  *   <li>{@code SnapshotStorage} recovers from a crash while Ratis replaces the snapshot directory:
  *       {@code InstallKilledAtEveryStepTest}.
  *   <li>{@code LogPiece} writes log files for backups: {@code BackupIT}.
- *   <li>{@code StoredReplica} reads and writes the directory of a stopped node: {@code RecoveryIT},
- *       {@code ReleasedDataTest.aBackupIsRestoredAndServes}.
+ *   <li>{@code StoredReplica} and {@code StoredLog} read and write the directory of a stopped node:
+ *       {@code RecoverTest}, {@code ReleasedDataTest.aBackupIsRestoredAndServes}.
  * </ul>
  */
 package io.rialto.node.raft.ratis;

@@ -1,0 +1,44 @@
+package io.rialto.admin.cluster;
+
+import io.rialto.admin.ExitCodes;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+
+/** Runs one of the node's programs that work on the files of stopped nodes. */
+public final class OfflineProgram {
+
+  /** HotSpot's, for {@code ExitOnOutOfMemoryError}. */
+  private static final int OUT_OF_MEMORY = 3;
+
+  private OfflineProgram() {}
+
+  /** Blocks until it ends, and ends it if this process is told to. Returns 0, 1 or 2. */
+  public static int run(List<String> command, PrintWriter out, PrintWriter error)
+      throws IOException, InterruptedException {
+    Process program = new ProcessBuilder(command).start();
+    Runtime.getRuntime().addShutdownHook(new Thread(program::destroy, "end-offline-program"));
+    Thread errors = new Thread(() -> pass(program.errorReader(), error), "offline-errors");
+    errors.start();
+    pass(program.inputReader(), out);
+    errors.join();
+    int exitCode = program.waitFor();
+    if (exitCode == OUT_OF_MEMORY) {
+      error.println(
+          "out of memory: repeat this with a larger heap, such as"
+              + " RIALTO_CLUSTER_JVM_OPTIONS=-Xmx4g");
+      error.flush();
+    }
+    return exitCode <= ExitCodes.USAGE ? exitCode : ExitCodes.FAILED;
+  }
+
+  private static void pass(BufferedReader from, PrintWriter to) {
+    from.lines()
+        .forEach(
+            line -> {
+              to.println(line);
+              to.flush();
+            });
+  }
+}

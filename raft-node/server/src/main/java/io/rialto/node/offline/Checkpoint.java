@@ -1,0 +1,71 @@
+package io.rialto.node.offline;
+
+import io.rialto.node.ops.Reasons;
+import io.rialto.node.store.StateStore;
+import io.rialto.node.store.StoreException;
+import io.rialto.node.store.StoreOptions;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+/**
+ * All rows after one entry, as files of RocksDB: a snapshot, a live database, or a checkpoint in a
+ * backup.
+ *
+ * @param name for people, such as "the snapshot at 120"
+ * @param files by the names that RocksDB knows them under
+ */
+public record Checkpoint(String name, long term, long index, Map<String, Path> files) {
+
+  /** The state before the first entry. */
+  static final Checkpoint EMPTY = new Checkpoint("the start of the log", 0, 0, Map.of());
+
+  /**
+   * Makes a directory that RocksDB may write to. Table files are never changed in place, so they
+   * are symbolic links; the other files are copies.
+   */
+  Path layOut(Path work) throws IOException {
+    Path directory = Files.createTempDirectory(work, "checkpoint-");
+    for (Map.Entry<String, Path> file : files.entrySet()) {
+      Path named = directory.resolve(file.getKey());
+      if (!file.getKey().endsWith(".sst") || !link(named, file.getValue().toRealPath())) {
+        try (OutputStream out = Files.newOutputStream(named)) {
+          Files.copy(file.getValue(), out);
+        }
+      }
+    }
+    return directory;
+  }
+
+  private static boolean link(Path link, Path file) throws IOException {
+    try {
+      Files.createSymbolicLink(link, file);
+      return true;
+    } catch (FileSystemException | UnsupportedOperationException noLinksThere) {
+      return false;
+    }
+  }
+
+  /**
+   * Opens the rows without a state machine, and checks every block.
+   *
+   * @throws IOException if they are damaged
+   */
+  public StateStore open(Path work) throws IOException {
+    try {
+      StateStore store = StateStore.open(layOut(work), StoreOptions.standard());
+      try {
+        store.verify();
+      } catch (StoreException e) {
+        store.close();
+        throw e;
+      }
+      return store;
+    } catch (StoreException e) {
+      throw new IOException(Reasons.of(e), e);
+    }
+  }
+}

@@ -1,0 +1,164 @@
+package io.rialto.node.offline;
+
+import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.ops.DirectoryMark;
+import io.rialto.node.ops.Identity;
+import io.rialto.node.ops.Identity.ForeignDirectoryException;
+import io.rialto.node.ops.Reasons;
+import io.rialto.node.raft.ratis.StoredLog;
+import io.rialto.node.raft.ratis.StoredReplica;
+import io.rialto.node.store.CheckpointMark;
+import io.rialto.node.store.LiveDirectory;
+import io.rialto.node.store.SnapshotDirectory;
+import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
+import io.rialto.node.store.StoreException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The data directory of a stopped node.
+ *
+ * @param identity empty if its file is lost
+ * @param members the voters, as the node last knew them; none if it does not say
+ * @param diverged why the node halted as diverged; null if it did not
+ * @param removed why the node is no member any more; null if it is one
+ * @param hasVotes whether Ratis' term and vote are there
+ */
+public record NodeDisk(
+    Path directory,
+    Optional<Identity> identity,
+    List<String> members,
+    String diverged,
+    String removed,
+    boolean hasVotes,
+    History history) {
+
+  /** A node runs on the directory, so its files change while they are read. */
+  public static final class InUseException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    InUseException(Path directory) {
+      super(directory + ": a node is at work on it: stop that first");
+    }
+  }
+
+  /**
+   * Reads the log and looks at the checkpoints.
+   *
+   * @param work a scratch directory
+   * @return empty if the directory holds neither an entry nor rows
+   */
+  public static Optional<NodeDisk> read(Path directory, Path work) throws IOException {
+    Optional<Identity> identity = identity(directory);
+    Optional<Path> found =
+        identity.isPresent()
+            ? identity.map(known -> StoredReplica.group(directory, known.clusterId()))
+            : onlyGroup(directory);
+    if (found.isEmpty()) {
+      return Optional.empty();
+    }
+    Path group = found.get();
+    if (StoredReplica.isInUse(group)) {
+      throw new InUseException(directory);
+    }
+    List<String> damage = new ArrayList<>();
+    List<Checkpoint> checkpoints = new ArrayList<>();
+    Path live = directory.resolve("live").resolve(group.getFileName());
+    liveRows(live, work, damage).ifPresent(checkpoints::add);
+    for (StoredSnapshot snapshot :
+        new SnapshotDirectory(group.resolve("sm")).survey(e -> damage.add(Reasons.of(e)))) {
+      checkpoints.add(
+          new Checkpoint(
+              "the snapshot at " + snapshot.index(),
+              snapshot.term(),
+              snapshot.index(),
+              byName(snapshot.files())));
+    }
+    List<String> members = members(group, damage);
+    StoredLog log =
+        StoredLog.in(List.of(group.resolve("backup"), group.resolve("current")), Long.MAX_VALUE);
+    History history = new History(checkpoints, log, damage);
+    if (history.lastIndex() < 0 && history.damage().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new NodeDisk(
+            directory,
+            identity,
+            members,
+            DirectoryMark.diverged(directory).reason(),
+            DirectoryMark.removed(directory).reason(),
+            !Identity.isUnused(directory),
+            history));
+  }
+
+  /** The node's id, or its directory if that is unknown. */
+  public String name() {
+    return identity.map(Identity::nodeId).orElse(directory.toString());
+  }
+
+  private static Optional<Identity> identity(Path directory) throws IOException {
+    try {
+      return Identity.in(directory);
+    } catch (ForeignDirectoryException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  private static Optional<Path> onlyGroup(Path directory) throws IOException {
+    List<Path> groups = children(directory.resolve("raft"));
+    return groups.size() == 1 ? Optional.of(groups.get(0)) : Optional.empty();
+  }
+
+  private static List<String> members(Path group, List<String> damage) {
+    try {
+      return StoredReplica.members(group);
+    } catch (IOException e) {
+      damage.add("the list of members in " + group + " cannot be read: " + Reasons.of(e));
+      return List.of();
+    }
+  }
+
+  /** What the node had flushed. That may be well ahead of its newest snapshot. */
+  private static Optional<Checkpoint> liveRows(Path live, Path work, List<String> damage) {
+    try {
+      Path database = new LiveDirectory(live).current();
+      if (database == null) {
+        return Optional.empty();
+      }
+      Map<String, Path> files = byName(children(database));
+      AppliedMark mark = CheckpointMark.read(new Checkpoint("", 0, 0, files).layOut(work));
+      return mark.index() == 0
+          ? Optional.empty()
+          : Optional.of(
+              new Checkpoint(
+                  "the live database at " + mark.index(), mark.term(), mark.index(), files));
+    } catch (IOException | StoreException | IllegalArgumentException e) {
+      damage.add("the live database in " + live + " cannot be used: " + Reasons.of(e));
+      return Optional.empty();
+    }
+  }
+
+  private static Map<String, Path> byName(List<Path> files) {
+    return files.stream()
+        .filter(Files::isRegularFile)
+        .filter(file -> !file.getFileName().toString().matches("LOCK|LOG(\\..*)?"))
+        .collect(Collectors.toMap(file -> file.getFileName().toString(), file -> file));
+  }
+
+  private static List<Path> children(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      return List.of();
+    }
+    try (Stream<Path> inside = Files.list(directory)) {
+      return inside.toList();
+    }
+  }
+}

@@ -1,0 +1,110 @@
+package io.rialto.node.recovery;
+
+import io.rialto.node.offline.History;
+import io.rialto.node.offline.NodeDisk;
+import io.rialto.node.ops.Identity;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Which of the disks that are left a recovery starts from. A disk that may be wrong is taken only
+ * if it is the one that the operator named.
+ *
+ * @param isNamed whether the operator named exactly one directory
+ */
+record DiskChoice(List<NodeDisk> disks, boolean isNamed) {
+
+  /** Raft's rule: the greater log holds all that the other one acknowledged. */
+  private static final Comparator<NodeDisk> BY_LAST_ENTRY =
+      Comparator.comparingLong((NodeDisk disk) -> disk.history().lastTerm())
+          .thenComparingLong(disk -> disk.history().lastIndex())
+          .thenComparing(disk -> isWhole(disk.history()))
+          .thenComparingLong(DiskChoice::newestRows);
+
+  private static long newestRows(NodeDisk disk) {
+    return disk.history().checkpoints().stream().mapToLong(rows -> rows.index()).max().orElse(0);
+  }
+
+  /** Whether the state after the disk's last entry can be made. */
+  static boolean isWhole(History history) {
+    return !history.log().endsInDamage() && history.reaches(history.lastIndex());
+  }
+
+  /** The trustworthy disk with the latest entry. */
+  NodeDisk best() throws IOException {
+    if (disks.isEmpty()) {
+      throw new IOException("there is nothing to recover from");
+    }
+    requireOneCluster();
+    return disks.stream()
+        .filter(disk -> isNamed || (disk.diverged() == null && disk.identity().isPresent()))
+        .max(BY_LAST_ENTRY)
+        .orElseThrow(
+            () ->
+                new IOException(
+                    "each of these disks has diverged or lost its identity, so you have to choose."
+                        + " Compare them with `rialto inspect --diff A B`, and name one with"
+                        + " --from"));
+  }
+
+  private void requireOneCluster() throws IOException {
+    Set<String> clusters =
+        disks.stream()
+            .flatMap(disk -> disk.identity().stream())
+            .map(Identity::clusterId)
+            .collect(Collectors.toCollection(TreeSet::new));
+    if (clusters.size() > 1) {
+      throw new IOException("these are of several clusters: " + String.join(", ", clusters));
+    }
+  }
+
+  /** The ids of the new cluster's nodes: the members that the chosen disk knew last. */
+  List<String> members(NodeDisk chosen) {
+    if (!chosen.members().isEmpty()) {
+      return chosen.members();
+    }
+    List<String> named =
+        disks.stream()
+            .flatMap(disk -> disk.identity().stream())
+            .map(Identity::nodeId)
+            .distinct()
+            .sorted()
+            .toList();
+    return named.isEmpty() ? List.of("n1") : named;
+  }
+
+  /** A majority that can start needs no new cluster: it holds all that was acknowledged. */
+  void requireLoss(List<String> members) throws IOException {
+    List<String> startable =
+        disks.stream()
+            .filter(DiskChoice::canStart)
+            .map(NodeDisk::name)
+            .filter(members::contains)
+            .distinct()
+            .sorted()
+            .toList();
+    if (startable.size() > members.size() / 2) {
+      throw new IOException(
+          "a majority is here ("
+              + String.join(", ", startable)
+              + " of "
+              + String.join(", ", members)
+              + ") and holds all that was acknowledged: start it. If its nodes halt again, keep"
+              + " their directories and name the last entry to keep with --at"
+              + " (docs/operating/recovery.md)");
+    }
+  }
+
+  private static boolean canStart(NodeDisk disk) {
+    return disk.identity().isPresent()
+        && disk.hasVotes()
+        && disk.diverged() == null
+        && disk.removed() == null
+        && disk.history().damage().isEmpty()
+        && isWhole(disk.history());
+  }
+}

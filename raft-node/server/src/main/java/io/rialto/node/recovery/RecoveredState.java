@@ -1,0 +1,98 @@
+package io.rialto.node.recovery;
+
+import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.offline.Checkpoint;
+import io.rialto.node.offline.History;
+import io.rialto.node.offline.History.Replay;
+import io.rialto.node.offline.Watchdog.RuleFailure;
+import io.rialto.node.raft.StateView;
+import io.rialto.node.raft.ratis.StoredLog.Range;
+import io.rialto.node.raft.ratis.StoredReplica;
+import io.rialto.node.store.SnapshotDirectory;
+import io.rialto.node.store.StateStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Makes what every node of the new cluster starts with.
+ *
+ * @param work a scratch directory, where the result lies too
+ * @param say takes lines for the operator
+ */
+record RecoveredState(History history, Path work, Consumer<String> say) {
+
+  /**
+   * One snapshot and no log. Entries are replayed here, once, so that all nodes start equal even if
+   * the rules are not deterministic, and no old hash report can halt them.
+   */
+  StoredReplica replayedTo(long index, Blueprint machine) throws IOException {
+    try (Replay replay = history.replay(index, machine, work)) {
+      AppliedMark applied = replay.state().applied();
+      if (applied.index() == 0) {
+        throw new IOException("up to log index " + index + " the cluster held nothing");
+      }
+      StoredReplica saved = replay.state().save(work.resolve("group"));
+      say.accept(
+          "recovered log index "
+              + index
+              + " ("
+              + Instant.ofEpochMilli(applied.logTimeMillis())
+              + "): "
+              + replay.origin());
+      tryTick(replay.state().view(), machine, index);
+      return saved;
+    }
+  }
+
+  /** A rule that fails as time passes would halt the new cluster at its first tick. */
+  private void tryTick(StateView rows, Blueprint machine, long index) throws IOException {
+    Entry tick =
+        new Entry(
+            index + 1, rows.applied().term(), "", System.currentTimeMillis(), List.of(), List.of());
+    try {
+      History.WATCHDOG.run(
+          () -> {
+            try (rows) {
+              return new Chassis(rows, machine).apply(tick, false);
+            }
+          },
+          () -> 0);
+    } catch (RuleFailure failure) {
+      say.accept(
+          "WARNING: this state fails at the next tick: "
+              + failure.getMessage()
+              + ". The new cluster will halt unless its state machine is fixed. Otherwise recover"
+              + " --at an index before the command that stored the cause");
+    }
+  }
+
+  /** Without the state machine's code: the disk's newest rows, and the log since for the nodes. */
+  StoredReplica withLog() throws IOException {
+    long last = history.lastIndex();
+    Checkpoint base = history.base(last, last);
+    Path group = work.resolve("group");
+    StoredReplica.writeTermWithoutVote(group, history.lastTerm());
+    if (base.index() > 0) {
+      try (StateStore rows = base.open(work)) {
+        new SnapshotDirectory(group.resolve("sm"))
+            .create(base.term(), base.index(), rows::checkpoint);
+      }
+    }
+    history.log().copy(base.index() == 0 ? 0 : base.index() + 1, last, group.resolve("current"));
+    say.accept(
+        "recovered log index "
+            + last
+            + ": "
+            + base.name()
+            + (base.index() == last
+                ? ""
+                : "; each node must replay entries " + new Range(base.index() + 1, last)));
+    return new StoredReplica(group, List.of(), history.lastTerm(), last, 0);
+  }
+}
