@@ -24,7 +24,7 @@ final class Overview {
   private static final List<Section> SECTIONS =
       List.of(
           new Section("See it work", "demo", "prove", "chaos"),
-          new Section("Run a cluster", "cluster", "console", "backup", "restore"),
+          new Section("Run a cluster", "cluster", "console", "backup", "restore", "inspect"),
           new Section("Authentication and TLS", "access", "users", "login", "logout", "certs"),
           new Section("Workloads and benchmarks", "replay", "generate", "bench", "experiments"),
           new Section("Verification", "check", "simulate"),

@@ -4,6 +4,7 @@ import io.rialto.admin.backup.BackupVerb;
 import io.rialto.admin.backup.RestoreVerb;
 import io.rialto.admin.certificates.CertsVerb;
 import io.rialto.admin.cluster.cli.ClusterVerb;
+import io.rialto.admin.cluster.cli.InspectVerb;
 import io.rialto.chaos.bench.cli.BenchVerb;
 import io.rialto.chaos.bench.cli.ExperimentsVerb;
 import io.rialto.chaos.check.CheckVerb;
@@ -103,6 +104,7 @@ public final class RialtoMain implements Runnable {
         new CertsVerb(),
         new BackupVerb(),
         new RestoreVerb(),
+        new InspectVerb(),
         new ConsoleVerb(),
         new BenchVerb(),
         new ExperimentsVerb(),

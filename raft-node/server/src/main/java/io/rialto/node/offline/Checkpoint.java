@@ -27,10 +27,13 @@ public record Checkpoint(String name, long term, long index, Map<String, Path> f
    * Makes a directory that RocksDB may write to. Table files are never changed in place, so they
    * are symbolic links; the other files are copies.
    */
-  Path layOut(Path work) throws IOException {
+  public Path layOut(Path work) throws IOException {
     Path directory = Files.createTempDirectory(work, "checkpoint-");
     for (Map.Entry<String, Path> file : files.entrySet()) {
       Path named = directory.resolve(file.getKey());
+      if (!directory.equals(named.getParent())) {
+        throw new IOException("a checkpoint has a file named " + file.getKey());
+      }
       if (!file.getKey().endsWith(".sst") || !link(named, file.getValue().toRealPath())) {
         try (OutputStream out = Files.newOutputStream(named)) {
           Files.copy(file.getValue(), out);

@@ -5,6 +5,8 @@ import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.OtherMachineException;
+import io.rialto.node.machine.chassis.Rows;
+import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.offline.Watchdog.RuleFailure;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Reasons;
@@ -19,7 +21,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -72,6 +76,13 @@ public final class History {
     @Override
     public void close() {
       state.close();
+    }
+  }
+
+  /** The rows of a checkpoint that describe it. */
+  public record Header(AppliedMark applied, MachineMark machine, long storageFormat) {
+    static Header in(StateReader rows) {
+      return new Header(AppliedMark.read(rows), MachineMark.in(rows), Rows.formOf(rows));
     }
   }
 
@@ -161,16 +172,24 @@ public final class History {
             + text(reachable()));
   }
 
-  /** Whose rows these are, by the newest checkpoint, or else by the log. */
-  public MachineMark machine(Path work) throws IOException {
+  /** What the checkpoints say of themselves, newest first. Reads only a few of their blocks. */
+  public Map<Checkpoint, Header> headers(Path work) {
+    Map<Checkpoint, Header> headers = new LinkedHashMap<>();
     for (Checkpoint checkpoint : checkpoints()) {
       try {
-        Path files = checkpoint.layOut(work);
-        if (CheckpointMark.read(files).index() > 0) {
-          return CheckpointMark.read(files, MachineMark::in);
-        }
+        headers.put(checkpoint, CheckpointMark.read(checkpoint.layOut(work), Header::in));
       } catch (IOException | StoreException e) {
         discard(checkpoint, e);
+      }
+    }
+    return headers;
+  }
+
+  /** Whose rows these are, by the newest checkpoint, or else by the log. */
+  public MachineMark machine(Path work) throws IOException {
+    for (Header header : headers(work).values()) {
+      if (header.applied().index() > 0) {
+        return header.machine();
       }
     }
     List<MachineMark> named = new ArrayList<>(List.of(MachineMark.BUILT_IN));

@@ -1,0 +1,38 @@
+package io.rialto.node.backup;
+
+import io.rialto.proto.cluster.BackupCheckpoint;
+import io.rialto.proto.cluster.BackupFile;
+import io.rialto.proto.cluster.BackupRecord;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A backup folder as {@code inspect} sees it: read-only, and without the folder's lock. */
+public final class RecordedBackups {
+  private final BackupFolder folder;
+
+  public RecordedBackups(Path root) {
+    folder = new BackupFolder(root);
+  }
+
+  /** Oldest first; none if the directory is no backup folder. */
+  public List<BackupRecord> records() throws IOException {
+    return folder.backups();
+  }
+
+  /** The directory of the log's segments. */
+  public Path log() {
+    return folder.log();
+  }
+
+  /** Where a checkpoint's files are, by the names that RocksDB knows them under. */
+  public Map<String, Path> files(BackupCheckpoint checkpoint) throws IOException {
+    Map<String, Path> files = new HashMap<>();
+    for (BackupFile file : checkpoint.getFilesList()) {
+      files.put(file.getName(), folder.place(file));
+    }
+    return files;
+  }
+}

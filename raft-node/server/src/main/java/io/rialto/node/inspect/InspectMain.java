@@ -1,0 +1,157 @@
+package io.rialto.node.inspect;
+
+import io.rialto.node.offline.Scratch;
+import io.rialto.node.ops.Reasons;
+import io.rialto.node.raft.ratis.StoredLog.Range;
+import io.rialto.node.store.StoreException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The options are those of {@code ./rialto inspect}, which describes them. */
+@Command(name = "inspect")
+public final class InspectMain implements Callable<Integer> {
+  private static final int DONE = 0;
+  private static final int FAILED = 1;
+  private static final int USAGE = 2;
+  private static final Pattern RANGE = Pattern.compile("(\\d{0,18})(\\.\\.(\\d{0,18}))?");
+
+  @Spec private CommandSpec spec;
+
+  @Parameters(arity = "1..2")
+  private List<Path> directories;
+
+  @Option(names = "--diff")
+  private boolean isDiff;
+
+  @Option(names = "--log")
+  private String log;
+
+  @Option(names = "--account")
+  private String account;
+
+  @Option(names = "--rows")
+  private String prefix;
+
+  @Option(names = "--checksums")
+  private boolean withChecksums;
+
+  @Option(names = "--at")
+  private Long at;
+
+  @Option(names = "--machine")
+  private String machine;
+
+  public static void main(String[] arguments) {
+    System.exit(new CommandLine(new InspectMain()).setExpandAtFiles(false).execute(arguments));
+  }
+
+  @Override
+  public Integer call() {
+    String misuse = misuse();
+    if (misuse != null) {
+      return fail(USAGE, misuse);
+    }
+    try (Scratch work =
+        Scratch.in(Path.of(System.getProperty("java.io.tmpdir")), "rialto-inspect-")) {
+      return inspect(work.path(), spec.commandLine().getOut()) ? DONE : FAILED;
+    } catch (IOException | StoreException | IllegalStateException | IllegalArgumentException e) {
+      return fail(FAILED, Reasons.of(e));
+    } finally {
+      spec.commandLine().getOut().flush();
+    }
+  }
+
+  private int fail(int exitCode, String why) {
+    spec.commandLine().getOut().flush();
+    spec.commandLine().getErr().println("inspect: " + why);
+    spec.commandLine().getErr().flush();
+    return exitCode;
+  }
+
+  /** What is wrong with the options; null if nothing is. */
+  private String misuse() {
+    boolean showsRows = isDiff || account != null || prefix != null || withChecksums;
+    long views =
+        Stream.of(isDiff, log != null, account != null, prefix != null, withChecksums)
+            .filter(isAsked -> isAsked)
+            .count();
+    if (views > 1) {
+      return "choose one of --log, --account, --rows, --checksums and --diff";
+    }
+    if (directories.size() != (isDiff ? 2 : 1)) {
+      return "name one directory, or two with --diff";
+    }
+    if (at != null && (!showsRows || at < 1)) {
+      return "--at is a log index from 1 on, for --account, --rows, --checksums or --diff";
+    }
+    return log != null && range() == null
+        ? "--log takes FIRST..LAST, FIRST.., ..LAST or one index, not \"" + log + "\""
+        : null;
+  }
+
+  /** Null if the option is no range. */
+  private Range range() {
+    Matcher parts = RANGE.matcher(log);
+    if (log.isEmpty() || !parts.matches()) {
+      return null;
+    }
+    long first = parts.group(1).isEmpty() ? 0 : Long.parseLong(parts.group(1));
+    String end = parts.group(2) == null ? parts.group(1) : parts.group(3);
+    long last = end.isEmpty() ? Long.MAX_VALUE : Long.parseLong(end);
+    return first <= last ? new Range(first, last) : null;
+  }
+
+  /** Returns whether all is well: no damage, no difference. */
+  private boolean inspect(Path work, PrintWriter out) throws IOException {
+    Replica replica = Replica.read(directories.get(0), machine, work);
+    ReplicaReport report = new ReplicaReport(replica, out);
+    if (isDiff) {
+      Replica other = Replica.read(directories.get(1), machine, work);
+      boolean areEqual =
+          new Comparison(replica, other, out)
+              .print(at == null ? OptionalLong.empty() : OptionalLong.of(at));
+      boolean isDamaged = report.damage();
+      boolean isOtherDamaged = new ReplicaReport(other, out).damage();
+      return areEqual && !isDamaged && !isOtherDamaged;
+    }
+    boolean isDamaged;
+    try {
+      show(report, replica);
+    } finally {
+      isDamaged = report.damage();
+    }
+    return !isDamaged;
+  }
+
+  private void show(ReplicaReport report, Replica replica) throws IOException {
+    if (log != null) {
+      report.log(range());
+    } else if (account != null) {
+      report.account(account, index(replica));
+    } else if (prefix != null) {
+      report.rows(prefix, index(replica));
+    } else if (withChecksums) {
+      report.verify();
+      report.tableChecksums(index(replica));
+    } else {
+      report.summary();
+    }
+  }
+
+  private long index(Replica replica) throws IOException {
+    return at == null ? replica.latest() : at;
+  }
+}
