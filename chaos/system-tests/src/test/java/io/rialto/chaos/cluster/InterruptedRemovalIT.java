@@ -1,6 +1,7 @@
 package io.rialto.chaos.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.rialto.admin.cluster.ClusterPlan;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -37,9 +39,27 @@ class InterruptedRemovalIT {
       cluster.kill("n1");
       cluster.startNodes();
       assertThat(cluster.nodes()).containsExactly("n1");
+
+      assertANewcomerThatDiedWithAVoteIsKept(cluster);
     } finally {
       cluster.stopByForce();
     }
+  }
+
+  /** Forgetting it would leave one of two voters, and no way to start the other. */
+  private static void assertANewcomerThatDiedWithAVoteIsKept(ProcessCluster cluster)
+      throws IOException, InterruptedException {
+    MemberChanges members = new MemberChanges(cluster);
+    String id = members.add(Optional.empty());
+    cluster.kill(id);
+
+    assertThatThrownBy(() -> members.takeBack(id, Duration.ofSeconds(2)))
+        .hasMessageContaining("nothing is committed without it");
+
+    cluster.launch(id);
+    cluster.awaitReady(id);
+    members.takeBack(id, Duration.ofMinutes(2));
+    assertThat(cluster.nodes()).containsExactly("n1");
   }
 
   private static void removeInTheLogOnly(ProcessCluster cluster, String id)

@@ -19,6 +19,9 @@ public final class LogTail {
     try {
       List<String> lines =
           Files.readAllLines(log).stream().filter(line -> !isPlaceInCode(line)).toList();
+      if (lines.isEmpty()) {
+        return "\n  (nothing: it was ended before it had written a line)";
+      }
       int from = Math.max(0, lines.size() - ClusterLimits.LOG_LINES_SHOWN);
       lines.subList(from, lines.size()).forEach(line -> tail.append("\n  ").append(line));
     } catch (IOException e) {

@@ -1,6 +1,7 @@
 package io.rialto.admin.cluster;
 
 import io.rialto.proto.shape.NodeIds;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,20 +41,45 @@ public final class MemberChanges {
           .await(id + " to become a member", List.of(id), () -> isMember(id, statuses));
       return id;
     } catch (ClusterException failure) {
-      takeBack(id, failure);
+      try {
+        takeBack(id, ClusterLimits.LEADER_MAX);
+      } catch (ClusterException stays) {
+        throw new ClusterException(
+            failure.getMessage()
+                + "\n"
+                + id
+                + " may have a vote, so it stays in the cluster ("
+                + stays.getMessage()
+                + "). Start it with ./rialto cluster restart "
+                + id
+                + "; once a node leads, ./rialto cluster remove "
+                + id
+                + " gives it up",
+            failure);
+      }
       throw failure;
     }
   }
 
-  /** The others may have taken it in meanwhile: a member that never runs would cost the spare. */
-  private void takeBack(String id, ClusterException failure)
-      throws ClusterException, InterruptedException {
-    try (NodeOrders orders = new NodeOrders(cluster.file())) {
-      orders.removeMember(id, true);
-    } catch (ClusterException noMember) {
-      failure.addSuppressed(noMember);
+  /**
+   * Gives up a newcomer whose start has failed. The others may have taken it in meanwhile, and may
+   * need its vote. So it is forgotten only once they have committed entries without it.
+   *
+   * @param patience for those commits
+   */
+  public void takeBack(String id, Duration patience) throws ClusterException, InterruptedException {
+    if (cluster.isRunning(id)) {
+      removeIfMember(id, true);
+      if (cluster.isRunning(id)) {
+        cluster.terminate(id);
+      }
     }
-    cluster.dismiss(id);
+    try (NodeStatuses statuses = new NodeStatuses(cluster.file())) {
+      if (!statuses.awaitCommits(patience)) {
+        throw new ClusterException("nothing is committed without it");
+      }
+    }
+    remove(id, true);
   }
 
   private static boolean isMember(String id, NodeStatuses statuses) throws InterruptedException {
@@ -70,13 +96,18 @@ public final class MemberChanges {
    * @param isForced also if no further node could fail then
    */
   public void remove(String id, boolean isForced) throws ClusterException, InterruptedException {
-    // An earlier removal may have been interrupted after the cluster had committed it.
+    removeIfMember(id, isForced);
+    cluster.dismiss(id);
+  }
+
+  /** An earlier removal may have been interrupted after the cluster had committed it. */
+  private void removeIfMember(String id, boolean isForced)
+      throws ClusterException, InterruptedException {
     if (isMember(id)) {
       try (NodeOrders orders = new NodeOrders(cluster.file())) {
         orders.removeMember(id, isForced);
       }
     }
-    cluster.dismiss(id);
   }
 
   private boolean isMember(String id) throws ClusterException, InterruptedException {

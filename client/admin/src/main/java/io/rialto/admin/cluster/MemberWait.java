@@ -77,6 +77,7 @@ public final class MemberWait {
         member
             + " ended while waiting for "
             + awaited
+            + cluster.exitCode(member).map(code -> " (exit code " + code + ")").orElse("")
             + "; its log "
             + cluster.log(member)
             + " ends with:"

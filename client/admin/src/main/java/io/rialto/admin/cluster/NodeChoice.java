@@ -5,6 +5,7 @@ import io.rialto.proto.shape.NodeIds;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Which member a user means: a number ({@code 1}), an id ({@code n1}, {@code quote-proxy}), {@code
@@ -19,14 +20,30 @@ public final class NodeChoice {
       throws ClusterException, InterruptedException {
     String word = said.toLowerCase(Locale.ROOT);
     return switch (word) {
-      case "leader" -> leader(cluster);
-      case "follower" -> follower(cluster);
-      default -> named(word, cluster);
+      case "leader" -> leader(cluster.file());
+      case "follower" -> follower(cluster.file(), cluster::isRunning);
+      default -> named(word, cluster.members());
     };
   }
 
-  private static String named(String word, ProcessCluster cluster) throws ClusterException {
-    List<String> members = cluster.members();
+  /** The same among nodes whose processes are elsewhere. Their ids may have capitals. */
+  static String resolve(String said, ClusterFile cluster)
+      throws ClusterException, InterruptedException {
+    List<String> ids = cluster.nodes().stream().map(ClusterFile.Node::id).toList();
+    if (ids.contains(said)) {
+      return said;
+    }
+    String word = said.toLowerCase(Locale.ROOT);
+    try (NodeStatuses statuses = new NodeStatuses(cluster)) {
+      return switch (word) {
+        case "leader" -> leader(cluster);
+        case "follower" -> follower(cluster, statuses.all()::containsKey);
+        default -> named(word, ids);
+      };
+    }
+  }
+
+  private static String named(String word, List<String> members) throws ClusterException {
     return NodeIds.meant(word, members)
         .orElseThrow(
             () ->
@@ -38,9 +55,8 @@ public final class NodeChoice {
                         + ", leader, follower"));
   }
 
-  private static String leader(ProcessCluster cluster)
-      throws ClusterException, InterruptedException {
-    try (NodeStatuses statuses = new NodeStatuses(cluster.file())) {
+  private static String leader(ClusterFile cluster) throws ClusterException, InterruptedException {
+    try (NodeStatuses statuses = new NodeStatuses(cluster)) {
       return statuses
           .awaitReadyLeader(ClusterLimits.LEADER_MAX)
           .orElseThrow(
@@ -52,13 +68,13 @@ public final class NodeChoice {
     }
   }
 
-  private static String follower(ProcessCluster cluster)
+  private static String follower(ClusterFile cluster, Predicate<String> isRunning)
       throws ClusterException, InterruptedException {
     String leader = leader(cluster);
     Optional<String> follower =
-        cluster.file().nodes().stream()
+        cluster.nodes().stream()
             .map(ClusterFile.Node::id)
-            .filter(id -> !id.equals(leader) && cluster.isRunning(id))
+            .filter(id -> !id.equals(leader) && isRunning.test(id))
             .findFirst();
     return follower.orElseThrow(() -> new ClusterException("no follower is running"));
   }

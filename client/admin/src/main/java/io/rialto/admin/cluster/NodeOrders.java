@@ -47,6 +47,11 @@ public final class NodeOrders implements AutoCloseable {
     return new NodeOrders(NodeStatuses.clusterAt(reached), reached);
   }
 
+  /** The id of the node that a user means by a number, an id, "leader" or "follower". */
+  public String resolve(String said) throws ClusterException, InterruptedException {
+    return NodeChoice.resolve(said, cluster);
+  }
+
   /** Has whoever leads hand over to a node; returns when that one leads and is ready. */
   public void lead(String node) throws ClusterException, InterruptedException {
     try (NodeStatuses statuses = new NodeStatuses(cluster)) {
@@ -110,20 +115,22 @@ public final class NodeOrders implements AutoCloseable {
   }
 
   /**
-   * Has whoever leads let a member go. If that one leads itself, it hands over first, and its
-   * successor is asked; so is that of a leader that is lost meanwhile.
+   * Has whoever leads let a member go. A leader that may go itself hands over, and its successor is
+   * asked; so is that of a leader that is lost meanwhile.
    */
   public void removeMember(String node, boolean isForced)
       throws ClusterException, InterruptedException {
     try (NodeStatuses statuses = new NodeStatuses(cluster)) {
-      boolean wasMember = isMember(node, statuses);
+      if (!isMember(node, statuses)) {
+        throw new ClusterException(node + " is not a member; nothing was changed");
+      }
       for (int attempt = 1; ; attempt++) {
         try {
           askToRemove(node, isForced, statuses);
           return;
         } catch (ClusterException failure) {
           // A lost answer may have been a yes.
-          if (wasMember && !isStillMember(node, statuses)) {
+          if (!isStillMember(node, statuses)) {
             return;
           }
           if (attempt == ClusterLimits.REMOVALS_TRIED_MAX) {
@@ -164,15 +171,6 @@ public final class NodeOrders implements AutoCloseable {
   private void askToRemove(String node, boolean isForced, NodeStatuses statuses)
       throws ClusterException, InterruptedException {
     String leader = awaitLeader(statuses);
-    if (leader.equals(node)) {
-      leader =
-          statuses.all().entrySet().stream()
-              .filter(other -> other.getValue().getReady() && !other.getKey().equals(node))
-              .map(Map.Entry::getKey)
-              .findFirst()
-              .orElseThrow(() -> new ClusterException("no node could lead without " + node));
-      lead(leader);
-    }
     await(
         client.removeMember(cluster.node(leader).endpoint(), node, isForced),
         node + " stays a member");

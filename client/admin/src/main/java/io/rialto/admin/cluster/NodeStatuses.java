@@ -10,9 +10,11 @@ import io.rialto.proto.cluster.Role;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -158,6 +160,21 @@ public final class NodeStatuses implements AutoCloseable {
       leader = readyLeader().filter(wanted);
     }
     return leader;
+  }
+
+  /**
+   * Whether the cluster has a quorum: a leader that has lost it still says for a while that it
+   * leads, but applies no more ticks. The first advance may be of entries from before the loss.
+   */
+  boolean awaitCommits(Duration patience) throws InterruptedException {
+    long deadline = System.nanoTime() + patience.toNanos();
+    Set<Long> applied = new HashSet<>();
+    while (applied.size() <= 2 && System.nanoTime() < deadline) {
+      Map<String, NodeStatus> answers = all();
+      readyLeader(answers).ifPresent(id -> applied.add(answers.get(id).getAppliedLogIndex()));
+      TimeUnit.NANOSECONDS.sleep(ClusterLimits.LOOK_EVERY.toNanos());
+    }
+    return applied.size() > 2;
   }
 
   /** Whether one node leads, and every node takes part. */

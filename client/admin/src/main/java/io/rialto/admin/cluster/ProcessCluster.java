@@ -41,6 +41,7 @@ public final class ProcessCluster implements Cluster {
   private final Map<String, Map<String, String>> environments = new HashMap<>();
   private final Set<String> newcomers = new HashSet<>();
   private List<String> quoteProxyOptions = List.of();
+  private List<String> nodeOptions = List.of();
   private boolean stopped;
 
   private ProcessCluster(
@@ -156,6 +157,11 @@ public final class ProcessCluster implements Cluster {
    */
   public synchronized void setQuoteProxyOptions(List<String> options) {
     quoteProxyOptions = List.copyOf(options);
+  }
+
+  /** The same for the nodes' program. */
+  public synchronized void setNodeOptions(List<String> options) {
+    nodeOptions = List.copyOf(options);
   }
 
   @Override
@@ -339,6 +345,9 @@ public final class ProcessCluster implements Cluster {
         };
     List<String> command = new ArrayList<>(site.commandPrefix(member));
     command.addAll(program);
+    if (nodes().contains(member)) {
+      command.addAll(nodeOptions);
+    }
     command.addAll(new HealthPorts(directory).options(member, file));
     return command;
   }

@@ -68,6 +68,22 @@ public record StoredCluster(Path data, String clusterId, List<String> nodes) {
     return Optional.ofNullable(cluster.machine()).map(Path::of).filter(Files::isRegularFile);
   }
 
+  /**
+   * The jar of this cluster's custom state machine: the one that a recovery left beside the data,
+   * or that an outdated {@code cluster.json} names.
+   *
+   * @param directory the cluster's
+   */
+  public Optional<Path> machine(Path directory) throws IOException {
+    Optional<Path> named =
+        Files.exists(directory.resolve(ClusterFile.NAME))
+            ? Optional.of(ClusterFile.load(directory))
+                .filter(file -> file.clusterId().equals(clusterId))
+                .flatMap(StoredCluster::jarOf)
+            : Optional.empty();
+    return named.or(() -> Optional.of(data.resolve(JAR)).filter(Files::isRegularFile));
+  }
+
   /** Whether some node's data is where the cluster's file says. */
   static boolean hasData(ClusterFile cluster) {
     return cluster.nodes().stream()

@@ -33,6 +33,11 @@ class LogTailTest {
   }
 
   @Test
+  void anEmptyLogIsSaidToBeEmpty() throws IOException {
+    assertThat(LogTail.of(Files.createFile(directory.resolve("n4.log")))).contains("(nothing: ");
+  }
+
+  @Test
   void aLogThatIsNotThereIsSaidToBe() {
     assertThat(LogTail.of(directory.resolve("none.log"))).contains("cannot be read");
   }

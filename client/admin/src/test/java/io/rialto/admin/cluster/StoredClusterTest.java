@@ -55,6 +55,22 @@ class StoredClusterTest {
   }
 
   @Test
+  void itKeepsItsStateMachineWhenItIsLaidOutAgain() throws IOException {
+    StoredCluster stored = new StoredCluster(data, "shop", List.of("n1"));
+    assertThat(stored.machine(data)).isEmpty();
+
+    Path recovered = Files.createFile(data.resolve(StoredCluster.JAR));
+    assertThat(stored.machine(data)).contains(recovered);
+
+    Path named = Files.createFile(data.resolve("shop.jar"));
+    stored
+        .layOut(new ClusterPlan(data, data, 1, 1, 1, false))
+        .withMachine(named.toString())
+        .save(data);
+    assertThat(stored.machine(data)).contains(named);
+  }
+
+  @Test
   void whereNoNodeKeepsDataThereIsNoCluster() throws IOException {
     assertThat(StoredCluster.below(data)).isEmpty();
     assertThat(StoredCluster.below(data.resolve("nowhere"))).isEmpty();

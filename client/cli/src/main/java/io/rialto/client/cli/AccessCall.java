@@ -91,7 +91,9 @@ abstract class AccessCall {
       }
       return ExitCodes.DONE;
     }
-    console.complain(verb() + ": " + code + ": " + message);
+    // The state machine's rejections begin with their code, and other refusals do not.
+    String prefix = code + ": ";
+    console.complain(verb() + ": " + (message.startsWith(prefix) ? "" : prefix) + message);
     return ExitCodes.of(CommandResult.Kind.of(code.getNumber()));
   }
 

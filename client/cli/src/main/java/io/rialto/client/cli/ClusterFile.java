@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +40,9 @@ public record ClusterFile(
 
   /** The file's name inside the cluster's directory. */
   public static final String NAME = "cluster.json";
+
+  private static final Pattern BUNDLED_MACHINE =
+      Pattern.compile(".*/(?:machines|examples/[^/]+/target)/([^/]+)\\.jar");
 
   private static final ObjectMapper JSON =
       new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
@@ -180,7 +185,7 @@ public record ClusterFile(
   public static ClusterFile load(Path directory) throws IOException {
     Path file = directory.resolve(NAME);
     try {
-      return JSON.readValue(Files.readString(file), ClusterFile.class);
+      return JSON.readValue(Files.readString(file), ClusterFile.class).relocated(Checkout.root());
     } catch (NoSuchFileException missing) {
       throw new IOException("no cluster in " + directory + ": there is no " + NAME, missing);
     } catch (JacksonException damaged) {
@@ -191,6 +196,21 @@ public record ClusterFile(
               + "). Move it away: ./rialto cluster up writes it anew from what the data says",
           damaged);
     }
+  }
+
+  /** A state machine that comes with Rialto follows the installation if that has been moved. */
+  ClusterFile relocated(Path root) {
+    Matcher bundled = BUNDLED_MACHINE.matcher(machine == null ? "" : machine);
+    if (!bundled.matches() || Files.exists(Path.of(machine))) {
+      return this;
+    }
+    String name = bundled.group(1);
+    return Stream.of("machines/" + name + ".jar", "examples/" + name + "/target/" + name + ".jar")
+        .map(root::resolve)
+        .filter(Files::isRegularFile)
+        .findFirst()
+        .map(jar -> withMachine(jar.toString()))
+        .orElse(this);
   }
 
   /** {@link CurrentCluster#file}, as the first release has it. */

@@ -5,12 +5,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rialto.client.scripted.ScriptedLog;
 import io.rialto.client.scripted.ScriptedNode;
 import io.rialto.proto.access.WhoAmIReply;
+import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
 
 @Timeout(120)
 class AccessVerbTest {
+
+  @Command(name = "users")
+  private static final class AnyCall extends AccessCall {}
+
+  @ParameterizedTest
+  @ValueSource(strings = {"LAST_ADMINISTRATOR: nobody else", "nobody else"})
+  void aRejectionNamesItsCodeOnce(String message) {
+    AnyCall call = new AnyCall();
+    StringWriter said = new StringWriter();
+    CommandLine line = new CommandLine(call).setErr(new PrintWriter(said, true));
+
+    call.tell(new Console(line), ResultCode.LAST_ADMINISTRATOR, message, "");
+
+    assertThat(said.toString().strip()).isEqualTo("users: LAST_ADMINISTRATOR: nobody else");
+  }
 
   @Test
   void anOlderNodesWordThatTheClusterIsOpenIsCheckedByARead() throws IOException {

@@ -36,6 +36,21 @@ class ClusterFileTest {
   }
 
   @Test
+  void aBundledStateMachineFollowsAMovedInstallation() throws IOException {
+    Path moved = Files.createDirectory(root.resolve("machines")).resolve("bookstore.jar");
+    Files.createFile(moved);
+    String gone = root.resolve("gone").toString();
+
+    for (String jar :
+        List.of("/machines/bookstore.jar", "/examples/bookstore/target/bookstore.jar")) {
+      assertThat(CLUSTER.withMachine(gone + jar).relocated(root).machine())
+          .isEqualTo(moved.toString());
+    }
+    ClusterFile own = CLUSTER.withMachine(gone + "/mine/bookstore.jar");
+    assertThat(own.relocated(root)).isEqualTo(own);
+  }
+
+  @Test
   void aFieldOfANewerVersionIsPassedOver() throws IOException {
     Files.writeString(
         root.resolve("cluster.json"),

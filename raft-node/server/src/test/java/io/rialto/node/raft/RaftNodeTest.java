@@ -12,6 +12,7 @@ import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.RaftSettings.UpkeepSettings;
+import io.rialto.node.raft.membership.Removal;
 import io.rialto.node.store.Directories;
 import io.rialto.proto.log.LogEntry;
 import java.io.IOException;
@@ -117,41 +118,50 @@ class RaftNodeTest {
       String down = cluster.follower();
       awaitObjection(cluster, down, false, ".*2 answer and 2 are needed: none could fail.*force");
       awaitObjection(cluster, down, true, "");
+      String third =
+          cluster.ids().stream()
+              .filter(id -> !id.equals(down) && !id.equals(cluster.leader()))
+              .findFirst()
+              .orElseThrow();
+      Removal stale = awaitObjection(cluster, third, true, "");
 
       cluster.stop(down);
       String up = cluster.follower();
 
       for (boolean isForced : new boolean[] {true, false}) {
-        assertThat(objection(cluster, up, isForced))
-            .contains("1 answer and 2 are needed: it would lose its quorum")
+        assertThat(check(cluster, up, isForced).objection().orElse(""))
+            .contains("1 answers and 2 are needed: it would lose its quorum")
             .doesNotContain("force");
       }
-      awaitObjection(cluster, down, true, "");
+      // Removing a node that is down gives up no spare.
+      Removal ofDown = awaitObjection(cluster, down, false, "");
+      assertThat(ofDown.heir()).isNotEqualTo(down);
 
-      cluster.node(cluster.leader()).members().remove(down).join();
       RaftNode leader = cluster.node(cluster.leader());
+      leader.members().remove(ofDown).join();
+      // With three members up this was harmless; it must not be applied to other members.
+      assertThatThrownBy(() -> leader.members().remove(stale).join())
+          .hasMessageContaining("current configuration");
+      awaitObjection(cluster, up, false, ".*has 1 node, of which 1 answers and 1 is needed.*");
       String other = cluster.follower();
       cluster.stop(other);
-      assertThat(leader.members().objectionToRemoving(other, true).join().orElse(""))
+      assertThat(leader.members().checkRemoval(other, true).join().objection().orElse(""))
           .contains("no majority of the 2 members answers");
     }
   }
 
-  private static String objection(InProcessCluster cluster, String id, boolean isForced) {
-    return cluster
-        .node(cluster.leader())
-        .members()
-        .objectionToRemoving(id, isForced)
-        .join()
-        .orElse("");
+  private static Removal check(InProcessCluster cluster, String id, boolean isForced) {
+    return cluster.node(cluster.leader()).members().checkRemoval(id, isForced).join();
   }
 
   /** A node that is slow counts as down for that one check. */
-  private static void awaitObjection(
+  private static Removal awaitObjection(
       InProcessCluster cluster, String id, boolean isForced, String pattern) {
-    await()
+    return await()
         .atMost(InProcessCluster.PATIENCE)
-        .untilAsserted(() -> assertThat(objection(cluster, id, isForced)).matches(pattern));
+        .until(
+            () -> check(cluster, id, isForced),
+            removal -> removal.objection().orElse("").matches(pattern));
   }
 
   @Test

@@ -55,7 +55,7 @@ final class ClusterAddVerb implements Callable<Integer> {
         out.println(JsonNodeFactory.instance.objectNode().put("node", id).put("action", "added"));
       } else {
         out.println("added " + id);
-        out.println("Next: ./rialto cluster status");
+        out.println("Next: ./rialto cluster status" + byHand.words());
       }
       out.flush();
       return ExitCodes.DONE;

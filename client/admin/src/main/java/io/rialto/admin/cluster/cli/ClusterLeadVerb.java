@@ -2,7 +2,6 @@ package io.rialto.admin.cluster.cli;
 
 import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.NodeOrders;
-import io.rialto.admin.cluster.ProcessCluster;
 import picocli.CommandLine.Command;
 
 /** {@code cluster lead}. */
@@ -12,7 +11,7 @@ import picocli.CommandLine.Command;
     description = "Has the leader hand over to a node; returns when that one leads.",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:done", "1:could not be done", "2:bad options"})
-final class ClusterLeadVerb extends MemberVerb {
+final class ClusterLeadVerb extends NodeOrderVerb {
 
   @Override
   String done() {
@@ -21,14 +20,11 @@ final class ClusterLeadVerb extends MemberVerb {
 
   @Override
   String next(String id) {
-    return "./rialto cluster status";
+    return status();
   }
 
   @Override
-  void act(ProcessCluster cluster, String id) throws ClusterException, InterruptedException {
-    requireNode(cluster, id);
-    try (NodeOrders orders = new NodeOrders(cluster.file())) {
-      orders.lead(id);
-    }
+  void order(NodeOrders orders, String id) throws ClusterException, InterruptedException {
+    orders.lead(id);
   }
 }

@@ -2,7 +2,6 @@ package io.rialto.admin.cluster.cli;
 
 import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.NodeOrders;
-import io.rialto.admin.cluster.ProcessCluster;
 import picocli.CommandLine.Command;
 
 /** {@code cluster snapshot}. */
@@ -12,7 +11,7 @@ import picocli.CommandLine.Command;
     description = "Has a node take a snapshot now; returns when it is on its disk.",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:done", "1:could not be done", "2:bad options"})
-final class ClusterSnapshotVerb extends MemberVerb {
+final class ClusterSnapshotVerb extends NodeOrderVerb {
 
   @Override
   String done() {
@@ -21,14 +20,11 @@ final class ClusterSnapshotVerb extends MemberVerb {
 
   @Override
   String next(String id) {
-    return "./rialto cluster status --json shows each node's snapshotLogIndex";
+    return status() + " --json shows each node's snapshotLogIndex";
   }
 
   @Override
-  void act(ProcessCluster cluster, String id) throws ClusterException, InterruptedException {
-    requireNode(cluster, id);
-    try (NodeOrders orders = new NodeOrders(cluster.file())) {
-      orders.takeSnapshot(id);
-    }
+  void order(NodeOrders orders, String id) throws ClusterException, InterruptedException {
+    orders.takeSnapshot(id);
   }
 }

@@ -119,6 +119,14 @@ final class ClusterUpVerb implements Callable<Integer> {
   @Mixin private MachineChoice machine;
 
   @Option(
+      names = "--recover-access",
+      paramLabel = "FILE",
+      description =
+          "If you are locked out: make root an administrator whose password is the first line of"
+              + " FILE. Log in, then start the cluster again without this option.")
+  private Path recoverAccess;
+
+  @Option(
       names = "--no-console",
       description = "Without the page in the browser, and the helper that it needs.")
   private boolean withoutConsole;
@@ -138,6 +146,9 @@ final class ClusterUpVerb implements Callable<Integer> {
     try {
       ProcessCluster cluster = lay(line -> ClusterChoice.say(error, line));
       prepare(new HealthPorts(cluster.directory()));
+      if (recoverAccess != null) {
+        cluster.setNodeOptions(List.of("--recover-access=" + recoverAccess.toAbsolutePath()));
+      }
       startWithMachine(cluster);
       print(cluster);
       return ExitCodes.DONE;
@@ -177,8 +188,8 @@ final class ClusterUpVerb implements Callable<Integer> {
       StoredCluster stored, Path place, Programs programs, Consumer<String> progress)
       throws IOException {
     refuseIfOther(stored.nodes().size());
-    ProcessCluster cluster =
-        ProcessCluster.create(plan(place, stored.nodes().size()), stored, programs, progress);
+    ClusterPlan plan = plan(place, stored.nodes().size()).withMachine(stored.machine(place));
+    ProcessCluster cluster = ProcessCluster.create(plan, stored, programs, progress);
     progress.accept(
         "starting the cluster "
             + stored.clusterId()
@@ -353,11 +364,11 @@ final class ClusterUpVerb implements Callable<Integer> {
           .forEach(
               (program, at) -> out.printf(Locale.ROOT, "%-15s http://%s/metrics%n", program, at));
       out.println(
-          Files.exists(password(cluster))
+          recoverAccess != null || Files.exists(password(cluster))
               ? "Next: ./rialto login "
                   + ClusterAccess.ADMINISTRATOR
                   + " --password-file "
-                  + password(cluster)
+                  + (recoverAccess == null ? password(cluster) : recoverAccess)
               : "Next: " + verbs(cluster.file()) + ", ./rialto cluster kill leader");
       page.ifPresent(address -> out.println("Or in a browser: " + address));
     }

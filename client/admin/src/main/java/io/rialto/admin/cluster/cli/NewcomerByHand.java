@@ -24,6 +24,10 @@ final class NewcomerByHand {
     return byHand.areMeant();
   }
 
+  String words() {
+    return byHand.words();
+  }
+
   DistantMembers members(PrintWriter progress) throws IOException, InterruptedException {
     return new DistantMembers(
         byHand.loggedIn(),

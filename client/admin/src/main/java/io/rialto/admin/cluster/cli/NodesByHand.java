@@ -42,6 +42,13 @@ final class NodesByHand {
     return !endpoints.isEmpty();
   }
 
+  /** These options again, each after a blank, for a command line that is printed. */
+  String words() {
+    return endpoints.isEmpty()
+        ? ""
+        : " --endpoints " + String.join(",", endpoints) + (tls == null ? "" : " --tls " + tls);
+  }
+
   /** How to reach them without a log-in. */
   ClientOptions options() {
     return ClientOptions.of(endpoints).withTls(tls);

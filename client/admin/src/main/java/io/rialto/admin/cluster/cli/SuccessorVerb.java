@@ -20,7 +20,7 @@ abstract class SuccessorVerb extends MemberVerb {
 
   @Override
   final String next(String id) {
-    return "./rialto cluster status shows " + successor + " in its place";
+    return "./rialto cluster status" + byHand.words() + " shows " + successor + " in its place";
   }
 
   @Override

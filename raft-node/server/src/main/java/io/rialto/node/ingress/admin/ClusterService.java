@@ -19,6 +19,7 @@ import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.RaftStatus;
 import io.rialto.node.raft.apply.ApplyFigures;
 import io.rialto.node.raft.election.Succession;
+import io.rialto.node.raft.membership.Removal;
 import io.rialto.node.raft.snapshot.SnapshotFigures;
 import io.rialto.node.sequencer.AnswerFigures;
 import io.rialto.node.sequencer.Refusal;
@@ -179,12 +180,14 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
       fail(replies, Status.FAILED_PRECONDITION, "no member " + id, null);
     } else {
       node.members()
-          .objectionToRemoving(id, request.getForce())
+          .checkRemoval(id, request.getForce())
           .thenAccept(
-              objection ->
-                  objection.ifPresentOrElse(
-                      reason -> fail(replies, Status.FAILED_PRECONDITION, reason, null),
-                      () -> remove(id, replies)))
+              removal ->
+                  removal
+                      .objection()
+                      .ifPresentOrElse(
+                          reason -> fail(replies, Status.FAILED_PRECONDITION, reason, null),
+                          () -> remove(id, removal, replies)))
           .exceptionally(
               failure -> {
                 answer(replies, null, failure);
@@ -193,9 +196,9 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
     }
   }
 
-  private void remove(String id, StreamObserver<RemoveMemberReply> replies) {
+  private void remove(String id, Removal removal, StreamObserver<RemoveMemberReply> replies) {
     if (id.equals(membership.nodeId())) {
-      node.transferLeadership(null)
+      node.transferLeadership(removal.heir())
           .whenComplete(
               (done, failure) ->
                   fail(
@@ -205,7 +208,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
                       failure));
     } else {
       node.members()
-          .remove(id)
+          .remove(removal)
           .whenComplete(
               (done, failure) -> answer(replies, RemoveMemberReply.getDefaultInstance(), failure));
     }

@@ -7,7 +7,6 @@ import io.rialto.node.raft.EngineOrders;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -122,33 +121,39 @@ public final class MemberChanges {
   }
 
   /**
-   * Why the cluster cannot do without a member; empty if it can.
+   * Finds out whether the cluster can do without a member; changes nothing.
    *
    * @param isForced gives up the spare node, but never the majority
+   * @return fails while a newcomer is being taken in
    */
-  public CompletableFuture<Optional<String>> objectionToRemoving(String id, boolean isForced) {
+  public CompletableFuture<Removal> checkRemoval(String id, boolean isForced) {
     try {
-      return new QuorumCheck(server.getDivision(group), id, isForced).objection();
+      RaftServer.Division engine = server.getDivision(group);
+      requireNoListener(engine.getRaftConf());
+      return new QuorumCheck(engine, id, isForced).verdict();
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
   }
 
   /**
-   * Lets another member go.
+   * Lets another member go. Two removals that each keep the quorum may lose it together, so this
+   * fails if the members have changed since the check.
    *
-   * @return ends when the others do without it; fails if this node does not lead, or if another
-   *     change is under way
+   * @return ends when the others do without it; also fails if the check has objected, if this node
+   *     does not lead, or if another change is in flight
    */
-  public CompletableFuture<Void> remove(String id) {
+  public CompletableFuture<Void> remove(Removal removal) {
     try {
-      RaftConfiguration now = server.getDivision(group).getRaftConf();
-      requireNoListener(now);
+      if (removal.objection().isPresent()) {
+        throw new IOException(removal.objection().get());
+      }
+      requireNoListener(removal.checked());
       List<RaftPeer> left =
-          now.getCurrentPeers().stream()
-              .filter(peer -> !peer.getId().toString().equals(id))
+          removal.checked().getCurrentPeers().stream()
+              .filter(peer -> !peer.getId().toString().equals(removal.leaving()))
               .toList();
-      return orders.change(now, left, List.of());
+      return orders.change(removal.checked(), left, List.of());
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }

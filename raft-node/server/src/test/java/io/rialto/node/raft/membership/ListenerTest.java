@@ -147,7 +147,7 @@ class ListenerTest {
     Member next = cluster.startNewcomer("n5");
 
     assertThatThrownBy(() -> ask(next)).hasMessageContaining("one change at a time: n4");
-    assertThatThrownBy(() -> leader().members().remove("n1").get())
+    assertThatThrownBy(() -> leader().members().checkRemoval("n1", true).get())
         .hasMessageContaining("one change at a time: n4");
 
     letTheListenerGo();
