@@ -44,8 +44,9 @@ public final class RestoreVerb implements Callable<Integer> {
       names = "--at",
       paramLabel = "INDEX|TIME",
       description =
-          "The last log index that counts, or the time, as 2026-12-19T18:02:11Z, or \"2026-12-19"
-              + " 18:02:11\" in this machine's time zone (default: the latest moment there is).")
+          "The last log index that counts, or the time: 2026-12-19T18:02:11Z, \"2026-12-19"
+              + " 18:02:11\" in this machine's time zone, @SECONDS, or what date prints (default:"
+              + " the latest moment there is).")
   private String at;
 
   @Option(
@@ -67,17 +68,7 @@ public final class RestoreVerb implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     try {
-      int exitCode = BackupProgram.run(words(), Map.of());
-      if (exitCode == ExitCodes.DONE && data != null) {
-        spec.commandLine()
-            .getOut()
-            .println(
-                "Next: ./rialto cluster up --data "
-                    + data
-                    + machine.path().map(jar -> " --machine " + jar).orElse("")
-                    + ", or docs/operating/backup.md for nodes on other machines");
-      }
-      return exitCode;
+      return BackupProgram.run(words(), Map.of());
     } catch (IOException e) {
       spec.commandLine().getErr().println("restore: " + Reason.of(e));
       return ExitCodes.FAILED;
@@ -92,6 +83,10 @@ public final class RestoreVerb implements Callable<Integer> {
     }
     if (data != null) {
       words.add("--data=" + data);
+      words.add(
+          "--next=./rialto cluster up --data "
+              + data
+              + machine.path().map(jar -> " --machine " + jar).orElse(""));
     }
     if (accounts != null) {
       words.add("--accounts=" + accounts);

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
 /** Where a password comes from: never from an argument, which every process can see. */
-final class PasswordOptions {
+public final class PasswordOptions {
 
   @Option(
       names = "--password-file",
@@ -37,6 +37,13 @@ final class PasswordOptions {
       throw new IOException("these are two different passwords");
     }
     return typed;
+  }
+
+  /** The password in a file, read as {@code --password-file} is. */
+  public static String in(Path file) throws IOException {
+    PasswordOptions named = new PasswordOptions();
+    named.file = file;
+    return named.read("Password", false);
   }
 
   private static String typed(String prompt) throws IOException {

@@ -1,191 +1,332 @@
 package io.rialto.node.backup;
 
-import io.rialto.node.backup.Nodes.Node;
+import com.google.common.collect.Lists;
+import io.grpc.Status;
+import io.rialto.node.backup.Download.NodeException;
+import io.rialto.node.backup.Sources.Node;
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.proto.cluster.BackupCheckpoint;
 import io.rialto.proto.cluster.BackupContents;
+import io.rialto.proto.cluster.BackupFile;
 import io.rialto.proto.cluster.BackupRecord;
-import io.rialto.proto.cluster.BackupTakenRequest;
+import io.rialto.proto.cluster.BackupRequest;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Role;
 import java.io.Closeable;
 import java.io.IOException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Takes one backup: fetches what is new, finds out whether it is good, and writes that down. */
+/**
+ * Takes one backup: fetches what is new and what the folder has lost, verifies it, and commits it.
+ * If no node has the log that would continue the folder, it starts a new chain.
+ */
 final class Backup {
+  /** As the entry to continue after, asks for a checkpoint and the log behind that. */
+  private static final long NEW_CHAIN = 0;
+
   private final BackupFolder folder;
   private final Blueprint machine;
-  private final Nodes nodes;
+  private final Sources sources;
+  private final FileChecks checks;
+  private final Clock clock;
   private final Consumer<String> remarks;
 
   /**
+   * Prepares one.
+   *
    * @param remarks for people: what went otherwise than wanted
    */
-  Backup(BackupFolder folder, Blueprint machine, Nodes nodes, Consumer<String> remarks) {
+  Backup(
+      BackupFolder folder,
+      Blueprint machine,
+      Sources sources,
+      FileChecks checks,
+      Clock clock,
+      Consumer<String> remarks) {
     this.folder = folder;
     this.machine = machine;
-    this.nodes = nodes;
+    this.sources = sources;
+    this.checks = checks;
+    this.clock = clock;
     this.remarks = remarks;
   }
 
   /**
    * What was taken.
    *
-   * @param bytes that were written
+   * @param previousMillis when the folder's backup before it was taken; 0 if there is none
+   * @param bytes that were fetched
+   * @param lost points between the folder's oldest backup and this one that cannot be restored
    */
-  record Taken(BackupRecord record, long bytes) {}
+  record Taken(BackupRecord record, long previousMillis, long bytes, Ranges lost) {}
 
-  /** What a node has sent. */
-  private record Sent(BackupContents contents, long bytes) {}
+  /** Every node has refused the token. */
+  static final class NotLoggedInException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    NotLoggedInException(String message) {
+      super(message);
+    }
+  }
 
   /**
-   * Blocks until it is found good.
+   * Blocks until it is verified and durable.
    *
-   * @param every how soon the next one is to follow; zero if nobody knows
    * @param keep for how long backups are of use; null for ever
-   * @throws IOException if there is no good one; the folder then holds what it held before
+   * @throws IOException if there is no good one; the folder then holds what it held before, less
+   *     what is too old to keep
    */
-  Taken take(Duration every, Duration keep) throws IOException {
+  Taken take(Duration keep) throws IOException {
     Closeable lock = folder.lock();
     try {
-      folder.tidy();
-      Optional<BackupRecord> before = BackupFolder.last(folder.backups());
-      List<Node> members =
-          nodes.toAsk(before.map(last -> last.getContents().getNodeId()).orElse(""));
-      Sent sent = fetch(members, before.map(BackupRecord::getContents).orElse(null));
-      Optional<BackupCheckpoint> earlier =
-          before
-              .map(BackupRecord::getContents)
-              .filter(last -> isNext(sent.contents(), last))
-              .map(BackupContents::getCheckpoint);
-      BackupContents contents = withNewerCheckpoint(sent.contents(), earlier.orElse(null));
-      new Verification(folder, machine).check(contents, earlier.orElse(null));
-      long now = System.currentTimeMillis();
-      BackupRecord record =
-          BackupRecord.newBuilder()
-              .setFormat(BackupFolder.FORMAT)
-              .setTakenMillis(now)
-              .setContents(contents)
-              .build();
-      folder.add(record);
-      if (keep != null) {
-        folder.forgetBefore(now - keep.toMillis());
+      Pruning pruning = new Pruning(folder);
+      pruning.tidy();
+      List<Node> members = sources.members();
+      Optional<BackupContents> last =
+          folder.records(BackupFolder.RECORD).last().map(BackupRecord::getContents);
+      if (last.isPresent()) {
+        requireSameCluster(members, last.get());
       }
-      tell(record, every, members);
-      return new Taken(record, sent.bytes());
+      if (keep != null) {
+        // Before anything needs space or a login, so that a full disk can recover.
+        pruning.forgetBefore(clock.millis() - keep.toMillis(), checks);
+      }
+      List<Node> ready = ready(members, last.map(BackupContents::getNodeId).orElse(""));
+      sources.logIn();
+      Taken taken = add(Inventory.of(folder, checks), ready);
+      prune(pruning, keep);
+      return taken;
     } finally {
       lock.close();
     }
   }
 
-  /** Whatever was acknowledged by now, the leader has applied; without one nobody knows. */
-  private static long acknowledged(List<Node> members) throws IOException {
-    return members.stream()
-        .map(Node::status)
-        .filter(status -> status.getRole() == Role.LEADER)
-        .mapToLong(NodeStatus::getAppliedLogIndex)
-        .max()
-        .orElseThrow(() -> new IOException("no node leads at the moment"));
+  private void prune(Pruning pruning, Duration keep) {
+    try {
+      pruning.tidy();
+      if (keep != null) {
+        pruning.forgetBefore(clock.millis() - keep.toMillis(), checks);
+      }
+    } catch (IOException e) {
+      remarks.accept("old files could not be deleted: " + BackupMain.reason(e));
+    }
   }
 
   /**
-   * From the first node that can; begins anew if all say that they lack the log that comes next.
+   * The follower that was asked last time comes first, since what it sends is mostly there already;
+   * then other followers, then the leader.
    */
-  private Sent fetch(List<Node> members, BackupContents before) throws IOException {
-    long acknowledged = acknowledged(members);
-    if (before != null) {
-      requireSameCluster(members.get(0), before);
-      List<IOException> reasons = new ArrayList<>();
-      Optional<Sent> sent = fetch(members, before, acknowledged, reasons);
-      if (sent.isPresent()) {
-        return sent.get();
-      }
-      // Who failed for another reason may still have it.
-      if (!reasons.stream().allMatch(Download.GapException.class::isInstance)) {
-        throw all(reasons);
-      }
-      remarks.accept(
-          "no node that is ready has the log behind entry "
-              + before.getLastLogIndex()
-              + " any more: this backup begins anew, and moments in between cannot be restored");
+  private static List<Node> ready(List<Node> members, String before) throws IOException {
+    List<Node> ready =
+        members.stream()
+            .filter(node -> node.status().getReady())
+            .sorted(
+                Comparator.comparing((Node node) -> node.status().getRole() == Role.LEADER)
+                    .thenComparing(node -> !node.status().getNodeId().equals(before)))
+            .toList();
+    if (ready.isEmpty()) {
+      throw new IOException(
+          members.stream()
+              .map(node -> node.status().getNodeId() + " is not ready")
+              .collect(Collectors.joining("; ", "no node is ready: ", "")));
     }
-    List<IOException> reasons = new ArrayList<>();
-    return fetch(members, null, acknowledged, reasons).orElseThrow(() -> all(reasons));
+    return ready;
   }
 
-  private Optional<Sent> fetch(
-      List<Node> members, BackupContents before, long acknowledged, List<IOException> reasons) {
-    for (Node member : members) {
-      try {
-        return Optional.of(fetch(member, before, acknowledged));
-      } catch (IOException failure) {
-        reasons.add(failure);
+  /** Tries the first hole in the log, then each later one, then the folder's end. */
+  private Taken add(Inventory before, List<Node> ready) throws IOException {
+    Damage found = Damage.in(before).sinceLastBackup(before);
+    found.sentences().forEach(remarks);
+    List<Long> starts = new ArrayList<>();
+    found.log().list().forEach(hole -> starts.add(hole.getFirstLogIndex() - 1));
+    before.records().last().ifPresent(last -> starts.add(before.lastRecorded()));
+    starts.add(NEW_CHAIN);
+    BackupRequest.Builder request = request(before, ready);
+    for (long after : starts) {
+      Optional<Taken> taken = add(before, ready, request.setAfterLogIndex(after).build());
+      if (taken.isPresent()) {
+        report(before, found, taken.get(), after);
+        return taken.get();
+      }
+    }
+    throw new IOException("the log that was sent does not continue its checkpoint");
+  }
+
+  private BackupRequest.Builder request(Inventory before, List<Node> ready) throws IOException {
+    // Whatever was acknowledged by now, the leader has applied; without one nobody knows.
+    long acknowledged =
+        ready.stream()
+            .map(Node::status)
+            .filter(status -> status.getRole() == Role.LEADER)
+            .mapToLong(NodeStatus::getAppliedLogIndex)
+            .max()
+            .orElseThrow(() -> new IOException("no node leads at the moment"));
+    // A record is named after its last entry and never replaced; the next tick is a second away.
+    BackupRequest.Builder request =
+        BackupRequest.newBuilder()
+            .setMinLogIndex(Math.max(acknowledged, before.lastRecorded() + 1));
+    BackupRecord last = before.records().last().orElse(BackupRecord.getDefaultInstance());
+    for (BackupFile file : last.getContents().getCheckpoint().getFilesList()) {
+      if (before.fault(file).isEmpty()) {
+        request.addHeldFiles(file.getSha256());
+      }
+    }
+    return request;
+  }
+
+  /** From the first node that can; empty if none has the log that this request needs. */
+  private Optional<Taken> add(Inventory before, List<Node> ready, BackupRequest request)
+      throws IOException {
+    List<NodeException> failures = new ArrayList<>();
+    for (Node node : ready) {
+      try (Staging staging = new Staging(before)) {
+        Download download = new Download(staging);
+        BackupContents sent = download.from(node, sources, request);
+        return commit(before, staging, sent, download.bytes());
+      } catch (NodeException failure) {
+        failures.add(failure);
+      }
+    }
+    // A node that failed for another reason may still have the log.
+    if (request.getAfterLogIndex() != NEW_CHAIN && all(failures, Status.Code.OUT_OF_RANGE)) {
+      return Optional.empty();
+    }
+    String reasons =
+        failures.stream().map(NodeException::getMessage).collect(Collectors.joining("; "));
+    throw all(failures, Status.Code.UNAUTHENTICATED)
+        ? new NotLoggedInException(reasons)
+        : new IOException(reasons);
+  }
+
+  private static boolean all(List<NodeException> failures, Status.Code code) {
+    return failures.stream().allMatch(failure -> failure.code() == code);
+  }
+
+  /** Empty if no intact checkpoint leads to the end of what was sent. */
+  private Optional<Taken> commit(Inventory before, Staging staging, BackupContents sent, long bytes)
+      throws IOException {
+    long end = sent.getLastLogIndex();
+    BackupRecord.Builder record = BackupRecord.newBuilder().setFormat(RecordFile.FORMAT);
+    record.setContents(sent).getContentsBuilder().setFirstLogIndex(firstNew(before, sent));
+    Inventory after = staging.plan(record.build(), sent.getFirstLogIndex());
+    Optional<BackupCheckpoint> earlier = newestLeadingTo(before.checkpoints(), after, end);
+    Optional<BackupCheckpoint> proven =
+        verify(
+            new Verification(after, machine, staging.scratch()),
+            earlier,
+            newestLeadingTo(List.of(sent.getCheckpoint()), after, end),
+            end);
+    if (proven.isEmpty()) {
+      return Optional.empty();
+    }
+    record.getContentsBuilder().setCheckpoint(proven.get());
+    after = staging.plan(record.build(), sent.getFirstLogIndex());
+    Damage left = Damage.in(after);
+    record.addAllLostFiles(left.files().keySet().stream().map(after::relative).toList());
+    record.addAllLostLog(left.log().list());
+    record.setTakenMillis(clock.millis());
+    staging.commit(record.build(), remarks);
+    Inventory committed = Inventory.of(folder, checks);
+    return Optional.of(
+        new Taken(
+            record.build(),
+            before.records().last().map(BackupRecord::getTakenMillis).orElse(0L),
+            bytes,
+            committed.span().minus(committed.restorable())));
+  }
+
+  /** Log that was fetched again belongs to the earlier backups. */
+  private static long firstNew(Inventory before, BackupContents sent) {
+    return Math.max(sent.getFirstLogIndex(), before.lastRecorded() + 1);
+  }
+
+  private static Optional<BackupCheckpoint> newestLeadingTo(
+      List<BackupCheckpoint> checkpoints, Inventory inventory, long end) throws IOException {
+    for (BackupCheckpoint checkpoint : Lists.reverse(checkpoints)) {
+      if (inventory.leadsTo(checkpoint, end)) {
+        return Optional.of(checkpoint);
       }
     }
     return Optional.empty();
   }
 
-  private static IOException all(List<IOException> reasons) {
-    return new IOException(
-        reasons.stream().map(IOException::getMessage).collect(Collectors.joining("; ")));
-  }
-
-  private Sent fetch(Node member, BackupContents before, long acknowledged) throws IOException {
-    long after = before == null ? 0 : before.getLastLogIndex();
-    Download download = new Download(folder);
-    BackupContents contents = download.from(member, nodes, after, acknowledged);
-    return new Sent(contents, download.bytes());
-  }
-
-  private void requireSameCluster(Node member, BackupContents before) throws IOException {
-    long life = member.status().getClusterLife();
-    boolean isSame =
-        member.status().getClusterId().equals(before.getClusterId())
-            && (before.getClusterLife() == 0 || before.getClusterLife() == life);
-    if (!isSame) {
-      throw new IOException(
-          folder.root()
-              + " holds backups of another cluster ("
-              + before.getClusterId()
-              + ", life "
-              + before.getClusterLife()
-              + "; this is "
-              + member.status().getClusterId()
-              + ", life "
-              + life
-              + "): name another folder");
+  /**
+   * Replays from the folder's checkpoint, and from the node's if that is newer; another node's can
+   * be older. Returns the checkpoint to record.
+   */
+  private Optional<BackupCheckpoint> verify(
+      Verification verification,
+      Optional<BackupCheckpoint> earlier,
+      Optional<BackupCheckpoint> sent,
+      long end)
+      throws IOException {
+    if (earlier.isPresent()) {
+      try {
+        verification.check(earlier.get(), end);
+        if (sent.isEmpty() || sent.get().getLogIndex() <= earlier.get().getLogIndex()) {
+          return earlier;
+        }
+      } catch (Verification.UnprovenException e) {
+        // If the earlier backups replay and this one does not, the fault is the node's.
+        if (e.index() == end || sent.equals(earlier)) {
+          throw e;
+        }
+        remarks.accept("earlier backups may not be restorable: " + e.getMessage());
+      }
     }
+    if (sent.isPresent()) {
+      verification.check(sent.get(), end);
+    }
+    return sent;
   }
 
-  private static boolean isNext(BackupContents contents, BackupContents before) {
-    return contents.getFirstLogIndex() == before.getLastLogIndex() + 1;
-  }
-
-  /** Another node's newest checkpoint can be older than the one that is here. */
-  private static BackupContents withNewerCheckpoint(
-      BackupContents contents, BackupCheckpoint before) {
-    return before != null && before.getLogIndex() >= contents.getCheckpoint().getLogIndex()
-        ? contents.toBuilder().setCheckpoint(before).build()
-        : contents;
-  }
-
-  private void tell(BackupRecord record, Duration every, List<Node> members) {
-    BackupTakenRequest taken =
-        BackupTakenRequest.newBuilder()
-            .setLastLogIndex(record.getContents().getLastLogIndex())
-            .setTimeMillis(record.getTakenMillis())
-            .setEveryMillis(every.toMillis())
-            .build();
-    List<String> deaf = nodes.tell(taken, members);
-    if (!deaf.isEmpty()) {
+  private void report(Inventory before, Damage found, Taken taken, long after) {
+    boolean isNewChain = after == NEW_CHAIN && !before.backups().isEmpty();
+    if (isNewChain) {
       remarks.accept(
-          String.join(", ", deaf) + " did not hear of it, and will with the next backup");
+          "no node that is ready has the log that continues "
+              + folder.root()
+              + ": this backup starts a new chain");
     }
+    if (!isNewChain && found.isEmpty()) {
+      return;
+    }
+    remarks.accept(
+        taken.lost().isEmpty()
+            ? "nothing is lost: every point from the oldest checkpoint on can be restored"
+            : "lost: log index " + taken.lost() + " cannot be restored");
+  }
+
+  private void requireSameCluster(List<Node> members, BackupContents before) throws IOException {
+    NodeStatus status =
+        members.stream()
+            .map(Node::status)
+            .max(Comparator.comparing(NodeStatus::getReady))
+            .orElseThrow();
+    long life = status.getClusterLife();
+    if (status.getClusterId().equals(before.getClusterId())
+        && (before.getClusterLife() == 0 || before.getClusterLife() == life)) {
+      return;
+    }
+    // A node that is still replaying may not know its incarnation yet.
+    ready(members, "");
+    throw new IOException(
+        folder.root()
+            + " holds backups of another cluster ("
+            + before.getClusterId()
+            + ", life "
+            + before.getClusterLife()
+            + "; this is "
+            + status.getClusterId()
+            + ", life "
+            + life
+            + "): name another folder");
   }
 }

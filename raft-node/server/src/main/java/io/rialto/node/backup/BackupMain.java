@@ -1,7 +1,10 @@
 package io.rialto.node.backup;
 
+import io.rialto.node.store.StoreException;
+import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -55,6 +58,13 @@ public final class BackupMain {
     };
   }
 
+  /** The same, with the place that was worked on if the failure names no path. */
+  static String reason(Exception failure, Path place) {
+    String reason = reason(failure);
+    boolean isBare = failure.getClass() == IOException.class && !reason.matches("(?s).*[/:].*");
+    return isBare || failure instanceof StoreException ? place + ": " + reason : reason;
+  }
+
   /** Of a file's failure the message may be no more than the file's name. */
   static String reason(Exception failure) {
     if (failure instanceof AccessDeniedException denied) {
@@ -62,6 +72,9 @@ public final class BackupMain {
     }
     if (failure instanceof FileSystemException ofFile && ofFile.getReason() != null) {
       return ofFile.getMessage();
+    }
+    if (failure instanceof StoreException && failure.getCause() != null) {
+      return failure.getMessage() + ": " + failure.getCause().getMessage();
     }
     return failure instanceof FileSystemException || failure.getMessage() == null
         ? failure.toString()

@@ -1,78 +1,82 @@
 package io.rialto.node.backup;
 
+import com.google.common.hash.Hashing;
+import com.google.common.hash.HashingOutputStream;
 import com.google.protobuf.ByteString;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.rialto.node.backup.Nodes.Node;
+import io.rialto.node.backup.Sources.Node;
+import io.rialto.node.store.Directories;
+import io.rialto.node.store.PrivateFiles;
 import io.rialto.proto.cluster.BackupContents;
 import io.rialto.proto.cluster.BackupFile;
 import io.rialto.proto.cluster.BackupPart;
 import io.rialto.proto.cluster.BackupRequest;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Iterator;
 
 /** Fetches from one node what a folder lacks. Used once. */
 final class Download {
-  private final BackupFolder folder;
+  private final Staging staging;
   private long bytes;
 
   private BackupFile file;
-  private Path part;
-  private OutputStream out;
-  private MessageDigest digest;
+  private Path place;
+  private HashingOutputStream out;
   private long written;
 
-  Download(BackupFolder folder) {
-    this.folder = folder;
+  Download(Staging staging) {
+    this.staging = staging;
   }
 
-  /** The node's log does not go back to where the backup ends. */
-  static final class GapException extends IOException {
+  /** The node did not send the backup; another one may. */
+  static final class NodeException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    GapException(String message, Throwable cause) {
-      super(message, cause);
+    private final Status.Code code;
+
+    NodeException(Node node, StatusRuntimeException cause) {
+      super(node.status().getNodeId() + ": " + Nodes.reason(cause), cause);
+      this.code = cause.getStatus().getCode();
+    }
+
+    /** {@code OUT_OF_RANGE} if its log does not go back far enough. */
+    Status.Code code() {
+      return code;
     }
   }
 
   /**
-   * Writes the files that the folder lacks into it; blocks until all are there.
+   * Blocks until all files are staged and durable.
    *
-   * @param after the last entry whose log the folder holds; 0 to begin anew
-   * @param least an entry that must be in it
-   * @return what was sent
-   * @throws IOException with the node's id and words, or if the folder cannot be written
+   * @throws NodeException with the node's id and words
+   * @throws IOException if a file cannot be written; names it
    */
-  BackupContents from(Node node, Nodes nodes, long after, long least) throws IOException {
-    BackupRequest request =
-        BackupRequest.newBuilder()
-            .setAfterLogIndex(after)
-            .setMinLogIndex(least)
-            .addAllHeldFiles(folder.held())
-            .build();
+  BackupContents from(Node node, Sources sources, BackupRequest request) throws IOException {
     Context.CancellableContext call = Context.current().withCancellation();
     Context outside = call.attach();
     try {
-      Iterator<BackupPart> parts = nodes.calls(node.endpoint()).backup(request);
+      Iterator<BackupPart> parts = sources.backup(node, request);
       BackupContents contents = parts.next().getContents();
-      folder.setAsideUnrecordedLog(contents);
+      if (!RecordFile.isPlausible(contents)) {
+        throw unusable("what it sent describes no backup");
+      }
       while (parts.hasNext()) {
         take(parts.next());
       }
       finishFile();
       return contents;
     } catch (StatusRuntimeException e) {
-      String message = node.status().getNodeId() + ": " + Nodes.reason(e);
-      throw e.getStatus().getCode() == Status.Code.OUT_OF_RANGE
-          ? new GapException(message, e)
-          : new IOException(message, e);
+      throw new NodeException(node, e);
+    } catch (IOException e) {
+      // A failed write does not say which file it was to.
+      throw e instanceof FileSystemException || place == null
+          ? e
+          : new IOException(place + ": " + e.getMessage(), e);
     } finally {
       call.detach(outside);
       // Else a call that is given up would go on, and the node would serve no other.
@@ -83,6 +87,10 @@ final class Download {
     }
   }
 
+  private static StatusRuntimeException unusable(String why) {
+    return Status.DATA_LOSS.withDescription(why).asRuntimeException();
+  }
+
   private void take(BackupPart part) throws IOException {
     switch (part.getPartCase()) {
       case FILE -> {
@@ -91,25 +99,22 @@ final class Download {
       }
       case BYTES -> {
         if (out == null) {
-          throw new IOException("a node sent bytes that belong to no file");
+          throw unusable("it sent bytes that belong to no file");
         }
         part.getBytes().writeTo(out);
         written += part.getBytes().size();
       }
-      case CONTENTS, PART_NOT_SET -> throw new IOException("a node sent parts out of order");
+      case CONTENTS, PART_NOT_SET -> throw unusable("it sent parts out of order");
     }
   }
 
   private void begin(BackupFile next) throws IOException {
     file = next;
-    part = folder.begin(next);
+    place = staging.place(next);
     written = 0;
-    try {
-      digest = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java platform has SHA-256", impossible);
-    }
-    out = new DigestOutputStream(Files.newOutputStream(part), digest);
+    // Two files of a checkpoint can have the same contents.
+    Files.deleteIfExists(place);
+    out = new HashingOutputStream(Hashing.sha256(), PrivateFiles.create(place));
   }
 
   private void finishFile() throws IOException {
@@ -117,13 +122,13 @@ final class Download {
       return;
     }
     out.close();
+    ByteString hash = ByteString.copyFrom(out.hash().asBytes());
     out = null;
-    boolean same =
-        file.getSha256().isEmpty() || file.getSha256().equals(ByteString.copyFrom(digest.digest()));
-    if (written != file.getLengthBytes() || !same) {
-      throw new IOException(file.getName() + " arrived damaged");
+    if (written != file.getLengthBytes()
+        || !(file.getSha256().isEmpty() || file.getSha256().equals(hash))) {
+      throw unusable(file.getName() + " arrived damaged");
     }
-    BackupFolder.finish(part, folder.place(file));
+    Directories.sync(place);
     bytes += written;
   }
 

@@ -1,16 +1,9 @@
 package io.rialto.node.backup;
 
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A moment of a cluster's history: after a log entry, or at a log time.
@@ -23,52 +16,38 @@ record Moment(long logIndex, long logTimeMillis) {
   static final Moment LATEST = new Moment(Long.MAX_VALUE, Long.MAX_VALUE);
 
   private static final Pattern INDEX = Pattern.compile("[0-9]{1,18}");
-  private static final List<DateTimeFormatter> LOCAL =
-      List.of(
-          DateTimeFormatter.ISO_LOCAL_DATE_TIME,
-          DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm[:ss[.SSS]]"));
+
+  /** Not the comma after a weekday ({@code date -R}) or before nanoseconds ({@code date -Ins}). */
+  private static final Pattern SEPARATOR =
+      Pattern.compile("(?<!Mon|Tue|Wed|Thu|Fri|Sat|Sun),(?!\\d{9}[-+Z])");
+
+  /** Reads moments that are separated by commas, each as {@link #parse} does. */
+  static List<Moment> parseAll(String text, ZoneId zone) {
+    return SEPARATOR.splitAsStream(text).map(one -> parse(one, zone)).toList();
+  }
 
   /**
-   * Reads a log index, or a time: with an offset from UTC (2026-12-19T18:02:11Z), or in a zone.
+   * Reads a log index, or a time as {@link Times} does.
    *
-   * @throws IllegalArgumentException if it is neither
+   * @throws IllegalArgumentException if it is neither, or ambiguous
    */
   static Moment parse(String text, ZoneId zone) {
-    if (INDEX.matcher(text).matches()) {
-      long index = Long.parseLong(text);
+    if (INDEX.matcher(text.strip()).matches()) {
+      long index = Long.parseLong(text.strip());
       if (index == 0) {
         throw new IllegalArgumentException("log indexes begin with 1");
       }
       return new Moment(index, Long.MAX_VALUE);
     }
-    return time(text, zone)
+    return Times.parse(text, zone)
         .map(time -> new Moment(Long.MAX_VALUE, time.toEpochMilli()))
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
                     "\""
                         + text
-                        + "\" is neither a log index nor a time, such as 2026-12-19T18:02:11Z or"
-                        + " \"2026-12-19 18:02:11\""));
-  }
-
-  private static Optional<Instant> time(String text, ZoneId zone) {
-    return Stream.concat(
-            instant(() -> OffsetDateTime.parse(text).toInstant()).stream(),
-            LOCAL.stream()
-                .map(
-                    format ->
-                        instant(() -> LocalDateTime.parse(text, format).atZone(zone).toInstant()))
-                .flatMap(Optional::stream))
-        .findFirst();
-  }
-
-  private static Optional<Instant> instant(Supplier<Instant> reading) {
-    try {
-      return Optional.of(reading.get());
-    } catch (DateTimeException notSo) {
-      return Optional.empty();
-    }
+                        + "\" is neither a log index nor a time, such as 2026-12-19T18:02:11Z,"
+                        + " \"2026-12-19 18:02:11\", or what `LC_ALL=C date` prints"));
   }
 
   /** Whether an entry, with log time after it, is not later than this moment. */

@@ -11,7 +11,10 @@ import io.rialto.node.ops.Limits;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.CertificateRequest;
 import io.rialto.proto.access.LogInReply;
+import io.rialto.proto.access.LogInRequest;
 import io.rialto.proto.access.LogOutRequest;
+import io.rialto.proto.cluster.BackupPart;
+import io.rialto.proto.cluster.BackupRequest;
 import io.rialto.proto.cluster.BackupTakenRequest;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.ClusterGrpc.ClusterBlockingStub;
@@ -24,17 +27,18 @@ import io.rialto.tls.TlsFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The cluster's nodes, as an administrator reaches them. For one thread. */
-final class Nodes implements AutoCloseable {
+final class Nodes implements Sources, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Nodes.class);
   private static final long ANSWER_MILLIS_MAX = 5_000;
   private static final Metadata.Key<String> AUTHORIZATION =
@@ -43,6 +47,7 @@ final class Nodes implements AutoCloseable {
   private final List<String> endpoints;
   private final ChannelCredentials credentials;
   private final boolean hasCertificate;
+  private final LogInRequest password;
   private final Metadata logIn = new Metadata();
 
   /** Where this has logged in by itself; null if it has not. */
@@ -50,27 +55,31 @@ final class Nodes implements AutoCloseable {
 
   private final Map<String, ManagedChannel> channels = new LinkedHashMap<>();
 
+  /** Null until they were asked. */
+  private List<Node> members;
+
   /**
+   * Connects to none of them yet.
+   *
    * @param endpoints public addresses of some of them, host:port
    * @param tls where their authority's certificate is; null if they speak plain text. With a
    *     client's certificate there, its user logs in for as long as this is open
    * @param token of a log-in that is used where there is no such certificate; null or empty for
    *     none
+   * @param password to log in with for as long as this is open, before both of those; null for none
    */
-  Nodes(List<String> endpoints, Path tls, String token) throws IOException {
+  Nodes(List<String> endpoints, Path tls, String token, LogInRequest password) throws IOException {
+    this.password = password;
     this.endpoints = endpoints;
     this.credentials =
         tls == null ? InsecureChannelCredentials.create() : new TlsFolder(tls).ofClient();
     this.hasCertificate = tls != null && new TlsFolder(tls).hasClient();
-    if (token != null && !token.isEmpty() && !hasCertificate) {
+    if (token != null && !token.isEmpty() && !hasCertificate && password == null) {
       logIn.put(AUTHORIZATION, "Bearer " + token);
     }
   }
 
-  /** A node, and where it is. */
-  record Node(String endpoint, NodeStatus status) {}
-
-  ClusterBlockingStub calls(String endpoint) {
+  private ClusterBlockingStub calls(String endpoint) {
     return ClusterGrpc.newBlockingStub(channel(endpoint))
         .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(logIn));
   }
@@ -89,15 +98,16 @@ final class Nodes implements AutoCloseable {
     return channel;
   }
 
-  /**
-   * The members that answer and are ready: the one that was asked last time first, if it follows,
-   * since what it sends is mostly there already; then other followers, then the leader.
-   *
-   * @param before that node's id, or empty
-   * @throws IOException if none is ready; says why
-   */
-  List<Node> toAsk(String before) throws IOException {
-    Map<String, Node> ready = new LinkedHashMap<>();
+  @Override
+  public List<Node> members() throws IOException {
+    if (members == null) {
+      members = ask();
+    }
+    return members;
+  }
+
+  private List<Node> ask() throws IOException {
+    Map<String, Node> answering = new LinkedHashMap<>();
     List<String> reasons = new ArrayList<>();
     List<String> known = new ArrayList<>(endpoints);
     for (int i = 0; i < known.size(); i++) {
@@ -108,42 +118,37 @@ final class Nodes implements AutoCloseable {
             .map(Member::getEndpoint)
             .filter(member -> !known.contains(member))
             .forEach(known::add);
-        if (status.getReady()) {
-          ready.putIfAbsent(status.getNodeId(), new Node(endpoint, status));
-        } else {
-          reasons.add(status.getNodeId() + " is not ready");
-        }
+        answering.putIfAbsent(status.getNodeId(), new Node(endpoint, status));
       } catch (StatusRuntimeException silent) {
         reasons.add(endpoint + ": " + reason(silent));
       }
     }
-    if (ready.isEmpty()) {
+    if (answering.isEmpty()) {
       throw new IOException("no node is ready: " + String.join("; ", reasons));
     }
-    if (hasCertificate && loggedInAt == null) {
-      logInAtLeader(ready.values());
-    }
-    return ready.values().stream()
-        .sorted(
-            Comparator.comparing((Node node) -> node.status().getRole() == Role.LEADER)
-                .thenComparing(node -> !node.status().getNodeId().equals(before)))
-        .toList();
+    return List.copyOf(answering.values());
   }
 
   /** Only the leader can say who has shown a certificate. */
-  private void logInAtLeader(Collection<Node> members) throws IOException {
+  @Override
+  public void logIn() throws IOException {
+    if (loggedInAt != null || (!hasCertificate && password == null)) {
+      return;
+    }
     String leader =
-        members.stream()
-            .filter(node -> node.status().getRole() == Role.LEADER)
+        members().stream()
+            .filter(node -> node.status().getRole() == Role.LEADER && node.status().getReady())
             .map(Node::endpoint)
             .findFirst()
-            .orElseThrow(
-                () -> new IOException("no node leads, and a certificate is for the leader"));
+            .orElseThrow(() -> new IOException("no node leads, and a login needs the leader"));
+    AccessGrpc.AccessBlockingStub access =
+        AccessGrpc.newBlockingStub(channel(leader))
+            .withDeadlineAfter(ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS);
     try {
       LogInReply reply =
-          AccessGrpc.newBlockingStub(channel(leader))
-              .withDeadlineAfter(ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS)
-              .logInWithCertificate(CertificateRequest.getDefaultInstance());
+          password == null
+              ? access.logInWithCertificate(CertificateRequest.getDefaultInstance())
+              : access.logIn(password);
       if (reply.getCode() != ResultCode.OK) {
         throw new IOException("the log-in was refused: " + reply.getMessage());
       }
@@ -152,6 +157,16 @@ final class Nodes implements AutoCloseable {
     } catch (StatusRuntimeException e) {
       throw new IOException(leader + " answers no log-in: " + reason(e), e);
     }
+  }
+
+  /** Whether {@link #logIn} has got a token of its own. */
+  boolean hasLoggedIn() {
+    return loggedInAt != null;
+  }
+
+  @Override
+  public Iterator<BackupPart> backup(Node node, BackupRequest request) {
+    return calls(node.endpoint()).backup(request);
   }
 
   private void logOut() {
@@ -171,22 +186,23 @@ final class Nodes implements AutoCloseable {
         .status(StatusRequest.getDefaultInstance());
   }
 
-  /**
-   * Tells the nodes of a good backup; returns those that did not hear of it, which keep more log
-   * than they need.
-   */
-  List<String> tell(BackupTakenRequest taken, List<Node> members) {
-    List<String> deaf = new ArrayList<>();
-    for (Node member : members) {
+  /** Tells all members; returns the ids of those that did not hear it. */
+  List<String> tell(BackupTakenRequest taken) throws IOException {
+    Set<String> deaf = new TreeSet<>();
+    for (Node node : members()) {
+      node.status().getMembersList().forEach(member -> deaf.add(member.getNodeId()));
+    }
+    for (Node node : members()) {
       try {
-        calls(member.endpoint())
+        calls(node.endpoint())
             .withDeadlineAfter(ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS)
             .backupTaken(taken);
+        deaf.remove(node.status().getNodeId());
       } catch (StatusRuntimeException e) {
-        deaf.add(member.status().getNodeId());
+        LOG.debug("{} was not told", node.endpoint(), e);
       }
     }
-    return deaf;
+    return List.copyOf(deaf);
   }
 
   /** Why a node did not do what it was asked for, in words. */

@@ -1,133 +1,202 @@
 package io.rialto.node.backup;
 
+import com.google.common.collect.Lists;
+import io.rialto.node.backup.Inventory.Chain;
+import io.rialto.node.backup.Verification.Use;
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.raft.backup.ReplayedState;
-import io.rialto.node.store.Directories;
+import io.rialto.node.raft.ratis.LogSegment;
 import io.rialto.proto.cluster.BackupCheckpoint;
 import io.rialto.proto.cluster.BackupContents;
-import io.rialto.proto.cluster.BackupRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
- * Brings back the state of any moment that a folder's backups hold, and proves it: the log is
- * applied on until the hash chain meets a value that a node has reported, which no other state
- * behind that moment leads to.
+ * Brings back the state of exactly one point that a folder's backups hold, and proves it: the log
+ * is applied on until the hash chain meets a value that a node has reported, which no other state
+ * at that point leads to.
  */
 final class Restoration {
-  private final BackupFolder folder;
+  /** No log is this long, and any time since 2001 is as many seconds after 1970. */
+  private static final long LIKE_A_TIME = 1_000_000_000;
+
+  private final Inventory inventory;
   private final Blueprint machine;
-  private final List<BackupRecord> backups;
+  private final Consumer<String> remarks;
 
-  Restoration(BackupFolder folder, Blueprint machine) throws IOException {
-    this.folder = folder;
+  /**
+   * Reads a folder's records.
+   *
+   * @param remarks for people: damage that does not prevent the restore
+   */
+  Restoration(BackupFolder folder, Blueprint machine, Consumer<String> remarks) throws IOException {
+    this.inventory = Inventory.of(folder, new FileChecks());
     this.machine = machine;
-    this.backups = folder.backups();
-    if (backups.isEmpty()) {
-      throw new IOException(folder.root() + " holds no backup");
+    this.remarks = remarks;
+    if (inventory.backups().isEmpty()) {
+      List<String> reasons = new ArrayList<>(List.of(folder.root() + " holds no backup"));
+      reasons.addAll(new Damage(inventory.records().damaged(), new Ranges()).sentences());
+      throw new IOException(String.join("; ", reasons));
     }
-  }
-
-  /** What is done with a state while it is the wanted one. */
-  @FunctionalInterface
-  interface Use<T> {
-    T of(ReplayedState state) throws IOException;
   }
 
   /** The latest backup. */
   BackupContents latest() {
-    return backups.get(backups.size() - 1).getContents();
+    return inventory.records().last().orElseThrow().getContents();
   }
 
   /**
    * Blocks as long as it takes to read a checkpoint and to apply the log behind it.
    *
-   * @param work an empty directory, whose contents are deleted in the end
+   * @param work a directory that is made, and deleted in the end
    * @return what was made of the state; proven
-   * @throws IOException if no backup holds the moment, or if the state cannot be proven; says why
+   * @throws IOException if the point cannot be restored; says what is missing and what can be
    */
   <T> T at(Moment moment, Path work, Use<T> use) throws IOException {
-    BackupCheckpoint checkpoint = checkpoint(moment);
-    NativeCode.load(work);
-    Path files = work.resolve("checkpoint");
-    folder.layOut(checkpoint, files);
-    try (ReplayedState state =
-        ReplayedState.open(
-            machine,
-            work.resolve("state"),
-            files,
-            checkpoint.getTerm(),
-            checkpoint.getLogIndex())) {
-      // An unfinished backup may have left log behind the latest record.
-      state.replay(folder.log(), latest().getLastLogIndex(), moment::includes);
-      T made = use.of(state);
-      prove(state);
-      return made;
-    } finally {
-      Directories.deleteFully(files);
-      Directories.deleteFully(work.resolve("state"));
+    Optional<BackupContents> end =
+        inventory.backups().stream().filter(backup -> reaches(backup, moment)).findFirst();
+    if (end.isEmpty() && (moment.equals(Moment.LATEST) || inventory.top() == lastRecorded())) {
+      throw beyond(moment);
     }
+    long bound = end.map(BackupContents::getLastLogIndex).orElse(inventory.top());
+    BackupCheckpoint checkpoint = checkpoint(moment);
+    Chain chain = inventory.chain(checkpoint.getLogIndex(), bound);
+    if (moment.equals(Moment.LATEST)) {
+      FolderCheck.unrecordedLog(inventory).ifPresent(remarks);
+    }
+    return new Verification(inventory, machine, work)
+        .open(
+            checkpoint,
+            state -> {
+              state.replay(chain.files(), chain.end(), moment::includes);
+              boolean isCutShort =
+                  state.index() == chain.end()
+                      && moment.includes(chain.end() + 1, state.applied().logTimeMillis());
+              if (isCutShort && chain.end() < bound) {
+                throw missing(moment, chain, bound);
+              }
+              if (isCutShort && end.isEmpty()) {
+                throw beyond(moment);
+              }
+              T made = use.of(state);
+              if (!isProven(state, checkpoint, chain, bound)) {
+                throw unproven(moment, chain, bound, end);
+              }
+              return made;
+            });
   }
 
+  private long lastRecorded() {
+    return inventory.lastRecorded();
+  }
+
+  /** Entries share milliseconds, so a time ends within a backup only if that one goes past it. */
+  private boolean reaches(BackupContents backup, Moment moment) {
+    boolean isLast = backup.getLastLogIndex() == inventory.top();
+    if (moment.equals(Moment.LATEST)) {
+      return isLast;
+    }
+    return backup.getLastLogIndex() >= moment.logIndex()
+        || backup.getLogTimeMillis() > moment.logTimeMillis()
+        || (isLast && backup.getLogTimeMillis() == moment.logTimeMillis());
+  }
+
+  /** The newest intact one that is not later. */
   private BackupCheckpoint checkpoint(Moment moment) throws IOException {
-    BackupContents last = latest();
-    boolean isBeyond =
-        moment.logIndex() == Long.MAX_VALUE
-            ? moment.logTimeMillis() != Long.MAX_VALUE
-                && moment.logTimeMillis() > last.getLogTimeMillis()
-            : moment.logIndex() > last.getLastLogIndex();
-    Optional<BackupCheckpoint> best = Optional.empty();
-    for (BackupRecord backup : backups) {
-      BackupCheckpoint checkpoint = backup.getContents().getCheckpoint();
+    Map<Path, String> faults = new LinkedHashMap<>();
+    for (BackupCheckpoint checkpoint : Lists.reverse(inventory.checkpoints())) {
       if (moment.includes(checkpoint.getLogIndex(), checkpoint.getLogTimeMillis())) {
-        best = Optional.of(checkpoint);
+        Map<Path, String> own = inventory.faults(checkpoint);
+        if (own.isEmpty()) {
+          faults.forEach(
+              (file, fault) -> remarks.accept(file + " " + fault + "; using an older checkpoint"));
+          return checkpoint;
+        }
+        faults.putAll(own);
       }
     }
-    if (isBeyond || best.isEmpty()) {
-      BackupCheckpoint first = backups.get(0).getContents().getCheckpoint();
-      throw new IOException(
-          "no backup holds "
-              + moment
-              + ": they go from "
-              + describe(first.getLogIndex(), first.getLogTimeMillis())
-              + " to "
-              + describe(last.getLastLogIndex(), last.getLogTimeMillis()));
+    throw faults.isEmpty() ? beyond(moment) : failure(moment, new Damage(faults, new Ranges()));
+  }
+
+  /** Goes on to the next value of the chain that is known, at the latest that of a backup's end. */
+  private boolean isProven(ReplayedState state, BackupCheckpoint from, Chain chain, long bound)
+      throws IOException {
+    long index = state.index();
+    long restored = state.applied().index();
+    if (index == from.getLogIndex() && chain.end() < bound) {
+      // Its files have the checksums that they had on the node.
+      return true;
     }
-    return best.get();
+    Optional<BackupContents> end =
+        inventory.backups().stream()
+            .filter(backup -> backup.getLastLogIndex() >= index)
+            .filter(backup -> backup.getLastLogIndex() <= chain.end())
+            .findFirst();
+    long last = end.map(BackupContents::getLastLogIndex).orElse(chain.end());
+    state.replay(chain.files(), last, (next, time) -> state.provenIndex() < restored);
+    return state.provenIndex() >= restored
+        || (end.isPresent()
+            && Arrays.equals(state.applied().hash(), end.get().getHash().toByteArray()));
+  }
+
+  private IOException unproven(Moment moment, Chain chain, long bound, Optional<BackupContents> end)
+      throws IOException {
+    if (chain.end() < bound) {
+      return missing(moment, chain, bound);
+    }
+    if (end.isEmpty()) {
+      return beyond(moment);
+    }
+    return new IOException(
+        "the hash chain does not lead from "
+            + moment
+            + " to what "
+            + end.get().getNodeId()
+            + " had at "
+            + bound
+            + ": the backup is damaged, or was taken with other state-machine code. `rialto backup "
+            + inventory.folder().root()
+            + " --verify` lists what can be restored");
+  }
+
+  private IOException missing(Moment moment, Chain chain, long bound) throws IOException {
+    long last = bound;
+    for (LogSegment segment : inventory.log()) {
+      if (segment.start() > chain.end() && segment.start() <= last) {
+        last = inventory.fault(segment).isEmpty() ? segment.start() - 1 : last;
+      }
+    }
+    Ranges hole = new Ranges().add(chain.end() + 1, last);
+    return failure(moment, new Damage(Damage.logFaults(inventory, hole), hole));
+  }
+
+  private IOException beyond(Moment moment) throws IOException {
+    if (!inventory.records().damaged().isEmpty()) {
+      return failure(moment, new Damage(inventory.records().damaged(), new Ranges()));
+    }
+    boolean mayBeATime = moment.logIndex() >= LIKE_A_TIME && moment.logIndex() < Long.MAX_VALUE;
+    String hint = mayBeATime ? " (for seconds since 1970, write @" + moment.logIndex() + ")" : "";
+    return new IOException("no backup holds " + moment + hint + available());
+  }
+
+  private IOException failure(Moment moment, Damage damage) throws IOException {
+    return new IOException(
+        moment + " cannot be restored: " + String.join("; ", damage.sentences()) + available());
+  }
+
+  private String available() throws IOException {
+    return ". Restorable with --at: " + inventory.describe(inventory.restorable());
   }
 
   static String describe(long logIndex, long logTimeMillis) {
     return "log index " + logIndex + " (" + Instant.ofEpochMilli(logTimeMillis) + ")";
-  }
-
-  /** Goes on to the next value of the chain that is known, at the latest that of a backup's end. */
-  private void prove(ReplayedState state) throws IOException {
-    long index = state.index();
-    long restored = state.applied().index();
-    BackupContents end =
-        backups.stream()
-            .map(BackupRecord::getContents)
-            .filter(backup -> backup.getLastLogIndex() >= index)
-            .findFirst()
-            .orElseThrow();
-    state.replay(
-        folder.log(), end.getLastLogIndex(), (next, time) -> state.provenIndex() < restored);
-    boolean isAtEnd =
-        state.index() == end.getLastLogIndex()
-            && Arrays.equals(state.applied().hash(), end.getHash().toByteArray());
-    if (state.provenIndex() < restored && !isAtEnd) {
-      throw new IOException(
-          "the hash chain does not lead from log index "
-              + restored
-              + " to what "
-              + end.getNodeId()
-              + " had at "
-              + end.getLastLogIndex()
-              + ": the backup is damaged");
-    }
   }
 }

@@ -1,19 +1,18 @@
 package io.rialto.node.backup;
 
 import io.rialto.node.plugged.MachineOption;
-import io.rialto.node.raft.ratis.StoredReplica;
 import io.rialto.node.store.Directories;
-import io.rialto.proto.cluster.BackupContents;
+import io.rialto.node.store.PrivateFiles;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -25,9 +24,6 @@ import picocli.CommandLine.Spec;
 /** Makes data directories for a new life of a cluster out of a backup. */
 @Command(name = "restore", mixinStandardHelpOptions = true, sortOptions = false)
 final class RestoreCommand implements Callable<Integer> {
-  /** What a restore works in; {@code cluster up} knows the name. */
-  private static final String WORK = ".restore-";
-
   @Spec private CommandSpec spec;
 
   @Mixin private MachineOption machine;
@@ -38,7 +34,6 @@ final class RestoreCommand implements Callable<Integer> {
   @Option(
       names = "--at",
       paramLabel = "INDEX|TIME",
-      split = ",",
       description = "The moment; the latest if there is none. Several only with --accounts.")
   private List<String> at = List.of();
 
@@ -50,6 +45,12 @@ final class RestoreCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description = "Write every account at that moment instead.")
   private Path accounts;
+
+  @Option(
+      names = "--next",
+      hidden = true,
+      description = "The command that starts the restored cluster, to be printed.")
+  private String next;
 
   @Override
   public Integer call() {
@@ -65,7 +66,7 @@ final class RestoreCommand implements Callable<Integer> {
       if (e instanceof ParameterException bad) {
         throw bad;
       }
-      spec.commandLine().getErr().println("restore: " + BackupMain.reason(e));
+      remark(BackupMain.reason(e, data == null ? accounts : data));
       return BackupMain.FAILED;
     }
   }
@@ -74,89 +75,85 @@ final class RestoreCommand implements Callable<Integer> {
     if ((data == null) == (accounts == null)) {
       throw new ParameterException(spec.commandLine(), "say either --data or --accounts");
     }
-    if (at.size() > 1 && accounts == null) {
-      throw new ParameterException(spec.commandLine(), "--data takes one moment");
-    }
+    List<Moment> moments;
     try {
-      return at.isEmpty()
-          ? List.of(Moment.LATEST)
-          : at.stream().map(text -> Moment.parse(text, ZoneId.systemDefault())).toList();
+      moments =
+          at.stream()
+              .flatMap(text -> Moment.parseAll(text, ZoneId.systemDefault()).stream())
+              .toList();
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), "--at: " + e.getMessage(), e);
     }
+    if (moments.size() > 1 && accounts == null) {
+      throw new ParameterException(spec.commandLine(), "--data takes one moment");
+    }
+    return moments.isEmpty() ? List.of(Moment.LATEST) : moments;
+  }
+
+  private void remark(String text) {
+    spec.commandLine().getErr().println("restore: " + text);
   }
 
   private void restore(Moment moment) throws IOException {
-    if (Files.exists(data) && !isEmpty(data)) {
-      throw new IOException(data + " is not empty" + unfinishedIn(data));
-    }
-    Restoration restoration = new Restoration(new BackupFolder(from), machine.blueprint());
-    BackupContents latest = restoration.latest();
-    NewIncarnation life = NewIncarnation.of(latest.getClusterId());
-    Files.createDirectories(data);
-    Path work = Files.createTempDirectory(data, WORK);
-    try {
-      StoredReplica state =
-          restoration.at(moment, work, found -> found.save(work.resolve("group")));
-      life.begin(latest.getMembersList(), state, data);
-      say(state, life, latest.getMembersList());
-    } finally {
-      Directories.deleteFully(work);
-    }
-  }
-
-  private void say(StoredReplica state, NewIncarnation life, List<String> members) {
+    RestoreTarget target = new RestoreTarget(data);
+    Restoration restoration =
+        new Restoration(new BackupFolder(from), machine.blueprint(), this::remark);
+    RestoreTarget.Restored restored = target.fill(restoration, moment);
     PrintWriter out = spec.commandLine().getOut();
     out.println(
         "restored "
-            + Restoration.describe(state.index(), state.timeMillis())
+            + Restoration.describe(restored.state().index(), restored.state().timeMillis())
             + ", proven by the hash chain");
     out.println(
         "cluster id "
-            + life.clusterId()
+            + restored.clusterId()
             + ", data of "
-            + String.join(", ", members)
+            + String.join(", ", restoration.latest().getMembersList())
             + " in "
             + data);
+    if (restored.hasAuthentication()) {
+      out.println(
+          "authentication is enabled, and a backup holds no certificates: start the nodes with TLS,"
+              + " or passwords travel in plain text");
+    }
+    if (next != null) {
+      out.println(
+          "Next: "
+              + next
+              + (restored.hasAuthentication() ? " --secure" : "")
+              + ", or docs/operating/backup.md for nodes on other machines");
+    }
     out.flush();
   }
 
   private void writeAccounts(List<Moment> moments) throws IOException {
-    Restoration restoration = new Restoration(new BackupFolder(from), machine.blueprint());
+    Restoration restoration =
+        new Restoration(new BackupFolder(from), machine.blueprint(), this::remark);
     Path work = Files.createTempDirectory(accounts.toAbsolutePath().getParent(), ".accounts-");
     // A state is written down before the log behind it has proven it.
     Path unproven = work.resolve("accounts");
     try {
-      try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(unproven))) {
+      try (OutputStream out = new BufferedOutputStream(PrivateFiles.create(unproven))) {
         for (Moment moment : moments) {
           restoration.at(
               moment,
-              Files.createDirectories(work.resolve("moment")),
+              work.resolve("moment"),
               state -> {
                 Accounts.write(state, out);
                 return null;
               });
         }
       }
-      try (OutputStream out = Files.newOutputStream(accounts)) {
-        Files.copy(unproven, out);
+      if (Files.exists(accounts, LinkOption.NOFOLLOW_LINKS)) {
+        // It may be a pipe or a link, and it keeps its mode.
+        try (OutputStream out = Files.newOutputStream(accounts)) {
+          Files.copy(unproven, out);
+        }
+      } else {
+        Files.move(unproven, accounts);
       }
     } finally {
       Directories.deleteFully(work);
-    }
-  }
-
-  private static String unfinishedIn(Path directory) throws IOException {
-    try (Stream<Path> inside = Files.list(directory)) {
-      return inside.anyMatch(file -> file.getFileName().toString().startsWith(WORK))
-          ? ": a restore into it has not finished. If none is running, delete it and restore again"
-          : "";
-    }
-  }
-
-  private static boolean isEmpty(Path directory) throws IOException {
-    try (Stream<Path> inside = Files.list(directory)) {
-      return inside.findAny().isEmpty();
     }
   }
 }

@@ -1,29 +1,45 @@
 package io.rialto.node.backup;
 
+import com.google.protobuf.ByteString;
+import io.rialto.node.ops.Limits;
 import io.rialto.node.plugged.MachineOption;
+import io.rialto.node.store.Directories;
+import io.rialto.proto.access.LogInRequest;
 import io.rialto.proto.cluster.BackupContents;
+import io.rialto.proto.cluster.BackupTakenRequest;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Takes backups of a running cluster, one or one after the other. */
+/** Takes backups of a running cluster, one or one after the other, or checks a folder. */
 @Command(name = "backup", mixinStandardHelpOptions = true, sortOptions = false)
 final class TakeCommand implements Callable<Integer> {
+  private static final Logger LOG = LoggerFactory.getLogger(TakeCommand.class);
+
   /** What an administrator's log-in is handed over in; arguments are for all to see. */
   private static final String TOKEN = "RIALTO_TOKEN";
+
+  /** The same for the password of {@code --log-in}: UTF-8, in Base64. */
+  private static final String PASSWORD = "RIALTO_BACKUP_PASSWORD";
 
   @Spec private CommandSpec spec;
 
@@ -32,11 +48,20 @@ final class TakeCommand implements Callable<Integer> {
   @Parameters(paramLabel = "TO", description = "The backup's folder.")
   private Path to;
 
-  @Option(names = "--endpoints", split = ",", required = true, paramLabel = "HOST:PORT")
+  @Option(names = "--endpoints", split = ",", paramLabel = "HOST:PORT")
   private List<String> endpoints;
 
   @Option(names = "--tls", paramLabel = "DIR")
   private Path tls;
+
+  @Option(names = "--log-in", paramLabel = "USER")
+  private String user;
+
+  @Option(names = "--verify")
+  private boolean verify;
+
+  @Option(names = "--forget")
+  private boolean forget;
 
   @Option(names = "--every", paramLabel = "DURATION")
   private String every;
@@ -47,35 +72,170 @@ final class TakeCommand implements Callable<Integer> {
   @Option(names = "--json")
   private boolean json;
 
+  private FileChecks checks = new FileChecks();
+  private long checksNanos = System.nanoTime();
+
+  private enum Outcome {
+    TAKEN,
+    FAILED,
+    /** No later attempt can succeed. */
+    HOPELESS
+  }
+
   @Override
   public Integer call() throws InterruptedException {
-    PrintWriter error = spec.commandLine().getErr();
     Duration interval = BackupMain.duration(spec, "--every", every);
     Duration kept = BackupMain.duration(spec, "--keep", keep);
+    if ((verify && forget) || ((verify || forget) && (every != null || keep != null))) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "--verify and --forget take no backup: they go with neither each other, --every nor"
+              + " --keep");
+    }
+    if (!verify && endpoints == null) {
+      throw new ParameterException(spec.commandLine(), "--endpoints is missing");
+    }
+    if (!verify && !forget) {
+      return takeAll(interval, kept);
+    }
+    try {
+      return (verify ? verify() : forget()) ? BackupMain.DONE : BackupMain.FAILED;
+    } catch (IOException | RuntimeException e) {
+      remark(BackupMain.reason(e));
+      return BackupMain.FAILED;
+    }
+  }
+
+  private void remark(String text) {
+    spec.commandLine().getErr().println("backup: " + text);
+  }
+
+  private boolean verify() throws IOException {
+    Path work = Files.createTempDirectory("rialto-verify-");
+    try {
+      FolderCheck check =
+          FolderCheck.of(new BackupFolder(to), machine.blueprint(), work.resolve("replay"));
+      PrintWriter out = spec.commandLine().getOut();
+      if (json) {
+        CheckReport.json(check, out);
+      } else {
+        CheckReport.text(check, out);
+      }
+      out.flush();
+      return check.findings().isEmpty();
+    } finally {
+      Directories.deleteFully(work);
+    }
+  }
+
+  private boolean forget() throws IOException {
+    try (Nodes nodes = nodes()) {
+      nodes.logIn();
+      BackupTakenRequest request = FolderName.of(to).setForget(true).build();
+      List<String> deaf = nodes.tell(request);
+      if (!deaf.isEmpty()) {
+        remark(
+            String.join(", ", deaf)
+                + " did not take it: repeat this as an administrator when all nodes are up");
+      } else if (!json) {
+        spec.commandLine()
+            .getOut()
+            .println("the nodes no longer keep log or raise alarms for " + request.getFolder());
+      }
+      return deaf.isEmpty();
+    }
+  }
+
+  private Nodes nodes() throws IOException {
+    LogInRequest password =
+        user == null
+            ? null
+            : LogInRequest.newBuilder()
+                .setUser(user)
+                .setPasswordBytes(
+                    ByteString.copyFrom(
+                        Base64.getDecoder().decode(System.getenv().getOrDefault(PASSWORD, ""))))
+                .build();
+    return new Nodes(endpoints, tls, System.getenv(TOKEN), password);
+  }
+
+  private int takeAll(Duration interval, Duration kept) throws InterruptedException {
     while (true) {
       long begun = System.nanoTime();
-      boolean good = take(interval == null ? Duration.ZERO : interval, kept, error);
-      if (interval == null) {
+      Outcome outcome = take(interval == null ? Duration.ZERO : interval, kept);
+      boolean good = outcome == Outcome.TAKEN;
+      if (interval == null || outcome == Outcome.HOPELESS) {
         return good ? BackupMain.DONE : BackupMain.FAILED;
+      }
+      if (!good || begun - checksNanos > TimeUnit.HOURS.toNanos(Limits.BACKUP_RECHECK_HOURS)) {
+        checks = new FileChecks();
+        checksNanos = begun;
       }
       long pause = interval.toNanos() - (System.nanoTime() - begun);
       TimeUnit.NANOSECONDS.sleep(good ? pause : Math.min(pause, BackupMain.AGAIN.toNanos()));
     }
   }
 
-  private boolean take(Duration interval, Duration kept, PrintWriter error) {
-    try (Nodes nodes = new Nodes(endpoints, tls, System.getenv(TOKEN))) {
-      Backup backup =
-          new Backup(
-              new BackupFolder(to),
-              machine.blueprint(),
-              nodes,
-              remark -> error.println("backup: " + remark));
-      say(backup.take(interval, kept));
-      return true;
+  private Outcome take(Duration interval, Duration kept) {
+    try (Nodes nodes = nodes()) {
+      return take(nodes, FolderName.of(to).setEveryMillis(interval.toMillis()), kept);
     } catch (IOException | RuntimeException e) {
-      error.println("backup: " + Instant.now() + ": none was taken: " + BackupMain.reason(e));
-      return false;
+      failed(BackupMain.reason(e));
+      return Outcome.FAILED;
+    }
+  }
+
+  private Outcome take(Nodes nodes, BackupTakenRequest.Builder mark, Duration kept)
+      throws IOException {
+    Backup.Taken taken;
+    try {
+      taken =
+          new Backup(
+                  new BackupFolder(to),
+                  machine.blueprint(),
+                  nodes,
+                  checks,
+                  Clock.systemUTC(),
+                  this::remark)
+              .take(kept);
+    } catch (IOException | RuntimeException e) {
+      failed(BackupMain.reason(e, to));
+      if (mark.getEveryMillis() == 0) {
+        return Outcome.FAILED;
+      }
+      if (e instanceof Backup.NotLoggedInException && !nodes.hasLoggedIn()) {
+        remark(
+            "stopping, since this login cannot be renewed. With --as USER --password-file FILE, or"
+                + " a client certificate in --tls, each backup logs in by itself");
+        return Outcome.HOPELESS;
+      }
+      announceFailure(nodes, mark.build());
+      return Outcome.FAILED;
+    }
+    List<String> deaf =
+        nodes.tell(
+            mark.setLastLogIndex(taken.record().getContents().getLastLogIndex())
+                .setTimeMillis(taken.record().getTakenMillis())
+                .setPreviousTimeMillis(taken.previousMillis())
+                .build());
+    if (!deaf.isEmpty()) {
+      remark(String.join(", ", deaf) + " did not hear of it, and will with the next backup");
+    }
+    say(taken);
+    return Outcome.TAKEN;
+  }
+
+  private void failed(String reason) {
+    remark(Instant.now() + ": none was taken: " + reason);
+  }
+
+  /** Otherwise the nodes would never learn of a schedule whose first backup fails. */
+  private static void announceFailure(Nodes nodes, BackupTakenRequest schedule) {
+    try {
+      nodes.logIn();
+      nodes.tell(schedule);
+    } catch (IOException unreachable) {
+      LOG.debug("the nodes were not told that a scheduled backup has failed", unreachable);
     }
   }
 
@@ -87,13 +247,14 @@ final class TakeCommand implements Callable<Integer> {
       out.printf(
           Locale.ROOT,
           "{\"logIndex\":%d,\"logTimeMillis\":%d,\"hash\":\"%s\",\"node\":\"%s\","
-              + "\"checkpointLogIndex\":%d,\"bytes\":%d}%n",
+              + "\"checkpointLogIndex\":%d,\"bytes\":%d,\"lost\":%s}%n",
           contents.getLastLogIndex(),
           contents.getLogTimeMillis(),
           hash,
           contents.getNodeId(),
           contents.getCheckpoint().getLogIndex(),
-          taken.bytes());
+          taken.bytes(),
+          taken.lost().json());
     } else {
       out.printf(
           Locale.ROOT,

@@ -1,9 +1,9 @@
 package io.rialto.node.backup;
 
-import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.raft.backup.ReplayedState;
 import io.rialto.node.store.Directories;
+import io.rialto.node.store.SnapshotDamagedException;
 import io.rialto.proto.cluster.BackupCheckpoint;
 import io.rialto.proto.cluster.BackupContents;
 import java.io.IOException;
@@ -12,72 +12,121 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * Finds out whether a backup is good, by doing what a restore does: the log is applied from the
- * checkpoint before, and must lead to the new checkpoint; and from there to the end, where the hash
- * must be the one that the node had.
+ * Does what a restore does, to find out whether backups are good: it applies the log to a
+ * checkpoint, and at the end of each backup the hash must be the one that the node had.
  */
 final class Verification {
-  private final BackupFolder folder;
+  private final Inventory inventory;
   private final Blueprint machine;
-
-  Verification(BackupFolder folder, Blueprint machine) {
-    this.folder = folder;
-    this.machine = machine;
-  }
+  private final Path work;
 
   /**
-   * Blocks as long as it takes to read the checkpoint and to apply the log.
+   * Verifies the backups of an inventory.
    *
-   * @param before of the backup that this one goes on from; null if it begins anew
-   * @throws IOException if the backup is not good; says why
+   * @param work a directory that is made when needed, and deleted after each use
    */
-  void check(BackupContents taken, BackupCheckpoint before) throws IOException {
-    Path work = folder.work();
+  Verification(Inventory inventory, Blueprint machine, Path work) {
+    this.inventory = inventory;
+    this.machine = machine;
+    this.work = work;
+  }
+
+  /** Files with the right checksums do not give the recorded state. */
+  static final class UnprovenException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private final long index;
+
+    UnprovenException(long index, String message, Throwable cause) {
+      super(message, cause);
+      this.index = index;
+    }
+
+    /** The end of the backup that was not reached, or the checkpoint that did not open. */
+    long index() {
+      return index;
+    }
+  }
+
+  /** What is done with a state while it is open. */
+  @FunctionalInterface
+  interface Use<T> {
+    T of(ReplayedState state) throws IOException;
+  }
+
+  /** Opens an intact checkpoint for as long as it is used. */
+  <T> T open(BackupCheckpoint checkpoint, Use<T> use) throws IOException {
     try {
+      Path files = work.resolve("checkpoint");
+      inventory.layOut(checkpoint, files);
       NativeCode.load(work);
-      BackupCheckpoint own = taken.getCheckpoint();
-      try (ReplayedState state = open(own, work.resolve("own"))) {
-        if (before != null && before.getLogIndex() < own.getLogIndex()) {
-          try (ReplayedState earlier = open(before, work.resolve("before"))) {
-            earlier.replay(folder.log(), own.getLogIndex(), (index, time) -> true);
-            require(earlier, own.getLogIndex(), state.applied());
-          }
-        }
-        state.replay(folder.log(), taken.getLastLogIndex(), (index, time) -> true);
-        require(
-            state,
-            taken.getLastLogIndex(),
-            new AppliedMark(
-                taken.getLastLogIndex(),
-                taken.getLastTerm(),
-                taken.getLogTimeMillis(),
-                taken.getHash().toByteArray()));
+      try (ReplayedState state =
+          ReplayedState.open(
+              machine,
+              work.resolve("state"),
+              files,
+              checkpoint.getTerm(),
+              checkpoint.getLogIndex())) {
+        return use.of(state);
       }
+    } catch (SnapshotDamagedException e) {
+      // Its own message is about a node's snapshot, and a full disk ends here too.
+      Throwable first = e;
+      while (first.getCause() != null) {
+        first = first.getCause();
+      }
+      throw new UnprovenException(
+          checkpoint.getLogIndex(),
+          "the checkpoint at log index "
+              + checkpoint.getLogIndex()
+              + " cannot be opened: "
+              + first.getMessage(),
+          e);
     } finally {
       Directories.deleteFully(work);
     }
   }
 
-  private ReplayedState open(BackupCheckpoint checkpoint, Path work) throws IOException {
-    Path files = work.resolve("checkpoint");
-    folder.layOut(checkpoint, files);
-    return ReplayedState.open(
-        machine, work.resolve("state"), files, checkpoint.getTerm(), checkpoint.getLogIndex());
+  /**
+   * Blocks as long as it takes to read the checkpoint and to apply the log up to an entry.
+   *
+   * @throws UnprovenException if a backup that ends on the way has another hash
+   */
+  void check(BackupCheckpoint from, long last) throws IOException {
+    Inventory.Chain chain = inventory.chain(from.getLogIndex(), last);
+    open(
+        from,
+        state -> {
+          for (BackupContents backup : inventory.backups()) {
+            long end = backup.getLastLogIndex();
+            if (end >= from.getLogIndex() && end <= last) {
+              state.replay(chain.files(), end, (index, time) -> true);
+              require(state, from, backup);
+            }
+          }
+          return null;
+        });
   }
 
-  private static void require(ReplayedState replayed, long index, AppliedMark wanted)
-      throws IOException {
-    AppliedMark found = replayed.applied();
-    if (replayed.index() != index || !Arrays.equals(found.hash(), wanted.hash())) {
-      throw new IOException(
-          "the log leads to hash "
-              + HexFormat.of().formatHex(found.hash(), 0, 8)
+  private static void require(ReplayedState state, BackupCheckpoint from, BackupContents backup)
+      throws UnprovenException {
+    byte[] found = state.applied().hash();
+    byte[] wanted = backup.getHash().toByteArray();
+    if (!Arrays.equals(found, wanted)) {
+      throw new UnprovenException(
+          backup.getLastLogIndex(),
+          "from the checkpoint at log index "
+              + from.getLogIndex()
+              + " the log leads to hash "
+              + HexFormat.of().formatHex(found, 0, 8)
               + " at entry "
-              + replayed.index()
+              + state.index()
               + ", and not to "
-              + HexFormat.of().formatHex(wanted.hash(), 0, 8)
-              + " at entry "
-              + index);
+              + HexFormat.of().formatHex(wanted, 0, 8)
+              + ", which "
+              + backup.getNodeId()
+              + " had",
+          null);
     }
   }
 }

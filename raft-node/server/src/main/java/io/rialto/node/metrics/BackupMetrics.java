@@ -39,7 +39,7 @@ final class BackupMetrics implements MeterBinder {
         registry,
         "rialto.backup.alarm",
         null,
-        "1 while backups are overdue or have a gap, else 0.",
+        "1 while backups are overdue, have a gap, or are scheduled and have never succeeded, else 0.",
         known -> known.alarm() == null ? 0 : 1);
   }
 

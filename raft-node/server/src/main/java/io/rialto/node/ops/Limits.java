@@ -373,6 +373,21 @@ public final class Limits {
   /** How long a backup waits for a node that lags, and as long for its disk. */
   public static final int BACKUP_WAIT_MILLIS_MAX = 10_000;
 
+  /** Backup folders that a node keeps a mark for. */
+  public static final int BACKUP_FOLDERS_MAX = 16;
+
+  /** Characters of a backup folder's path, and of its host's name, that a mark holds. */
+  public static final int BACKUP_FOLDER_CHARS_MAX = 1_024;
+
+  /** How long log is kept for a folder that has had one backup, without a schedule. */
+  public static final int BACKUP_TRIAL_DAYS = 8;
+
+  /** The same for a folder that has had several. */
+  public static final int BACKUP_UNSCHEDULED_DAYS = 35;
+
+  /** How long a backup service trusts a file that it has checked and that looks unchanged. */
+  public static final int BACKUP_RECHECK_HOURS = 24;
+
   /** An alarm about backups is repeated in the log after so long. */
   public static final int BACKUP_ALARM_MILLIS = 10 * 60_000;
 

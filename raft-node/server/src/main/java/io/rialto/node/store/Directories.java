@@ -2,6 +2,7 @@ package io.rialto.node.store;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,16 @@ public final class Directories {
   public static void sync(Path path) throws IOException {
     try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
       channel.force(true);
+    }
+  }
+
+  /** For files that never change: exFAT and some network file systems have no hard links. */
+  public static void linkOrCopy(Path link, Path existing) throws IOException {
+    try {
+      Files.createLink(link, existing);
+    } catch (FileSystemException | UnsupportedOperationException noLinks) {
+      Files.copy(existing, link);
+      sync(link);
     }
   }
 

@@ -43,7 +43,7 @@ public final class LiveDirectory {
     for (Path file : snapshot.files()) {
       Path target = next.resolve(file.getFileName());
       if (file.getFileName().toString().endsWith(".sst")) {
-        Files.createLink(target, file);
+        Directories.linkOrCopy(target, file);
       } else {
         Files.copy(file, target);
         Directories.sync(target);

@@ -1,136 +1,146 @@
 package io.rialto.node.backup;
 
+import static io.rialto.node.backup.RecordedCluster.LAST;
+import static io.rialto.node.backup.RecordedCluster.SNAPSHOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.ByteString;
-import io.rialto.proto.cluster.BackupCheckpoint;
+import io.rialto.node.store.Directories;
+import io.rialto.node.store.FragileDisk;
 import io.rialto.proto.cluster.BackupContents;
 import io.rialto.proto.cluster.BackupFile;
 import io.rialto.proto.cluster.BackupRecord;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What stays in a folder of backups, and what goes. */
+/** What stays in a folder of backups, and what goes. A backup at entry n is taken on day n. */
 class BackupFolderTest {
-  private static final int HASH_BYTES = 32;
+  private static RecordedCluster cluster;
 
-  @TempDir Path root;
+  private Path root;
+  private TestFolder folder;
 
-  private BackupFolder folder;
+  @BeforeAll
+  static void replay(@TempDir(factory = TestFolder.InMemory.class) Path work) throws IOException {
+    cluster = new RecordedCluster(work);
+  }
 
   @BeforeEach
-  void prepare() throws IOException {
-    folder = new BackupFolder(root);
-    folder.lock().close();
+  void prepare(@TempDir(factory = TestFolder.InMemory.class) Path work) {
+    root = work.resolve("folder");
+    folder = new TestFolder(root);
   }
 
-  /** Backup n is taken at n, ends with entry 10 n, and has the file n and one that all have. */
-  private void add(int number) throws IOException {
-    add(number, 10L * number - 5);
-  }
-
-  private void add(int number, long checkpointIndex) throws IOException {
-    BackupCheckpoint.Builder checkpoint =
-        BackupCheckpoint.newBuilder().setLogIndex(checkpointIndex);
-    for (int content : new int[] {0, number}) {
-      BackupFile file = file(content);
-      Files.write(folder.place(file), new byte[content]);
-      checkpoint.addFiles(file);
+  private void backUpAt(long... ends) throws IOException {
+    for (long end : ends) {
+      folder.backUp(cluster.at(end));
     }
-    Files.writeString(folder.place(log((number - 1) * 10 + 1, number * 10)), "RaftLog1");
-    folder.add(
-        BackupRecord.newBuilder()
-            .setFormat(BackupFolder.FORMAT)
-            .setTakenMillis(number)
-            .setContents(
-                BackupContents.newBuilder()
-                    .setFirstLogIndex(10L * number - 9)
-                    .setLastLogIndex(10L * number)
-                    .setCheckpoint(checkpoint))
-            .build());
   }
 
-  private static BackupFile file(int content) {
-    byte[] hash = new byte[HASH_BYTES];
-    hash[0] = (byte) content;
-    return BackupFile.newBuilder()
-        .setName("file-" + content)
-        .setLengthBytes(content)
-        .setSha256(ByteString.copyFrom(hash))
-        .build();
+  private List<Long> ends() throws IOException {
+    return folder.inventory().backups().stream().map(BackupContents::getLastLogIndex).toList();
   }
 
-  private static BackupFile log(int first, int last) {
-    return BackupFile.newBuilder().setName("log_" + first + "-" + last).build();
+  private List<String> names(String directory) throws IOException {
+    return BackupFolder.inside(root.resolve(directory)).stream()
+        .map(file -> file.getFileName().toString())
+        .toList();
   }
 
-  private List<Long> taken() throws IOException {
-    return folder.backups().stream().map(BackupRecord::getTakenMillis).toList();
-  }
-
-  private List<String> logFiles() throws IOException {
-    try (Stream<Path> files = Files.list(folder.log())) {
-      return files.map(file -> file.getFileName().toString()).sorted().toList();
-    }
+  private String restorable() throws IOException {
+    FolderCheck check = folder.verify();
+    assertThat(check.findings()).isEmpty();
+    return check.restorable().toString();
   }
 
   @Test
   void anyMomentOfTheTimeThatIsKeptCanStillBeRestored() throws IOException {
-    for (int number = 1; number <= 4; number++) {
-      add(number);
-    }
+    backUpAt(100, 230, 240);
 
-    folder.forgetBefore(3);
+    folder.backUp(cluster.at(250), Duration.ofDays(15));
 
-    assertThat(taken()).as("the moment 3 begins from backup 2").containsExactly(2L, 3L, 4L);
-    assertThat(logFiles()).containsExactly("log_11-20", "log_21-30", "log_31-40");
-    assertThat(folder.held()).containsExactlyInAnyOrder(file(0).getSha256(), file(4).getSha256());
-    assertThat(folder.place(file(1))).doesNotExist();
-    folder.layOut(folder.backups().get(0).getContents().getCheckpoint(), root.resolve("out"));
-    assertThat(root.resolve("out").resolve("file-2")).hasSize(2);
+    assertThat(ends()).as("day 235 begins from backup 230").containsExactly(230L, 240L, 250L);
+    assertThat(names("log")).containsExactly("log_200-230", "log_231-240", "log_241-250");
+    assertThat(names("files")).hasSize(folder.inventory().checkpoints().get(0).getFilesCount());
+    assertThat(restorable()).isEqualTo("226 to 250");
   }
 
   @Test
   void logThatOutlivedItsRecordGoesWithTheLastBackupThatNeededIt() throws IOException {
-    add(1);
-    add(2, 5);
-    add(3);
+    backUpAt(100, 110);
 
-    folder.forgetBefore(3);
-    assertThat(logFiles()).containsExactly("log_1-10", "log_11-20", "log_21-30");
-    folder.forgetBefore(4);
-    assertThat(logFiles()).containsExactly("log_21-30");
+    folder.backUp(cluster.at(230), Duration.ofDays(100));
+    assertThat(ends()).containsExactly(110L, 230L);
+    assertThat(names("log")).contains("log_56-100");
+    folder.backUp(cluster.at(240), Duration.ofDays(1));
+    assertThat(names("log")).containsExactly("log_200-230", "log_231-240");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFullDiskRecoversThroughKeep(boolean renamesNeedSpace) throws IOException {
+    backUpAt(100, 230);
+    FragileDisk full = FragileDisk.fullAfter(0);
+
+    assertThatThrownBy(
+            () ->
+                folder
+                    .on(renamesNeedSpace ? full.whereRenamesNeedSpace() : full)
+                    .backUp(cluster.at(240), Duration.ofSeconds(1)))
+        .hasMessageContainingAll(root.toString(), FragileDisk.FULL);
+
+    assertThat(names("backups")).containsExactly("0000000000000000230.txt");
+    assertThat(names("log")).containsExactly("log_200-230");
+    assertThat(restorable()).isEqualTo("226 to 230");
   }
 
   @Test
-  void whatAnInterruptedBackupLeftGoesAndAllElseStays() throws IOException {
-    add(1);
-    for (BackupFile file : List.of(file(9), log(11, 14))) {
-      BackupFolder.finish(Files.write(folder.begin(file), new byte[9]), folder.place(file));
-    }
-    Path half = Files.write(folder.begin(file(8)), new byte[1]);
-    Files.createDirectory(folder.work().resolve("state"));
+  void aDamagedBackupDoesNotDisplaceTheLastGoodOne() throws IOException {
+    backUpAt(100, 230);
+    Files.delete(root.resolve("log/log_200-230"));
 
-    folder.tidy();
+    assertThatThrownBy(() -> folder.backUp(cluster.at(230), Duration.ofMillis(-1)))
+        .hasMessageContaining("lags");
 
-    assertThat(folder.place(file(1))).exists();
-    assertThat(folder.place(file(9))).doesNotExist();
-    assertThat(half).doesNotExist();
-    assertThat(logFiles()).containsExactly("log_1-10");
-    try (Stream<Path> left = Files.list(root)) {
-      assertThat(left.map(path -> path.getFileName().toString()))
-          .containsExactlyInAnyOrder("backups", "files", "log", "lock");
+    assertThat(folder.restore(100).hash()).isEqualTo(cluster.stateAt(100).hash());
+  }
+
+  @Test
+  void aBackupOfAnotherClusterPrunesNothing() throws IOException {
+    backUpAt(100, 230);
+    SortedMap<String, String> before = folder.files();
+
+    assertThatThrownBy(() -> folder.backUp(cluster.other(), Duration.ofSeconds(1)))
+        .hasMessageContaining("holds backups of another cluster");
+
+    assertThat(folder.files()).isEqualTo(before);
+  }
+
+  @Test
+  void aFirstBackupThatKeepsFailingLeavesNothing() throws IOException {
+    for (int steps = 20; steps < 50; steps += 10) {
+      FragileDisk disk = FragileDisk.fullAfter(steps);
+      assertThatThrownBy(() -> folder.on(disk).backUp(cluster.at(100)))
+          .isInstanceOf(IOException.class);
     }
+
+    assertThat(folder.files()).containsOnlyKeys("lock");
+    assertThat(names("")).containsExactly("backups", "files", "lock", "log");
   }
 
   @ParameterizedTest
@@ -141,78 +151,148 @@ class BackupFolderTest {
         "log/log_2025-12",
         "log/log_2-3",
         "log/log_2024-2025",
-        "files/e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855",
+        "log/log_inprogress_60",
+        "log/log_20261226033000000000-1",
+        "files/0000c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855",
         "backups/README.txt",
+        "backups/0000000000000000001.txt",
+        "backups/0000000000000000001.del",
         "log/nginx/access.log",
         "files/contract.pdf",
         "files/2026/contract.pdf",
         "work-2026/thesis/chapter1.tex",
-        "work-1798229665123456789/notes"
+        "work-1798229665123456789/notes",
+        "lock"
       })
   void otherPeoplesFilesStay(String name) throws IOException {
-    Path theirs = root.resolve(name);
-    Files.createDirectories(theirs.getParent());
-    Files.writeString(theirs, "mine");
+    folder.write(Map.of(name, "mine"));
 
-    folder.tidy();
-    for (int number = 1; number <= 3; number++) {
-      add(number);
-    }
-    folder.forgetBefore(3);
+    backUpAt(100, 230);
+    folder.backUp(cluster.at(240), Duration.ofDays(1));
 
-    assertThat(taken()).containsExactly(2L, 3L);
-    assertThat(theirs).hasContent("mine");
+    assertThat(ends()).containsExactly(230L, 240L);
+    assertThat(root.resolve(name)).hasContent("mine");
+    assertThat(restorable()).isEqualTo("226 to 240");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "log/log_56-100",
+        "log/log_60-70",
+        "backups/0000000000000000100.txt",
+        "files/e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855"
+      })
+  void otherPeoplesFilesThatAreInTheWayAreMovedAside(String name) throws IOException {
+    folder.write(Map.of(name, "mine"));
+
+    backUpAt(100);
+
+    Path aside = root.resolve(names("").get(4));
+    assertThat(aside.resolve(Path.of(name).getFileName())).hasContent("mine");
+    assertThat(folder.remarks).anyMatch(remark -> remark.endsWith("moved it to " + aside));
+    assertThat(restorable()).isEqualTo("55 to 100");
   }
 
   @Test
   void nothingIsDeletedFromACopyWhoseRecordsHaveNotArrived() throws IOException {
-    add(1);
-    Files.delete(root.resolve("backups/0000000000000000010.txt"));
+    backUpAt(100);
+    Directories.deleteFully(root.resolve("backups"));
+    SortedMap<String, String> copied = folder.files();
 
-    folder.tidy();
+    backUpAt(230);
+    folder.backUp(cluster.at(240), Duration.ofDays(1));
 
-    assertThat(folder.place(file(1))).exists();
-    assertThat(logFiles()).containsExactly("log_1-10");
-
-    add(3);
-    folder.forgetBefore(3);
-
-    assertThat(folder.place(file(1))).as("nor by a later backup").exists();
-    assertThat(logFiles()).containsExactly("log_1-10", "log_21-30");
+    assertThat(folder.files()).containsAllEntriesOf(copied);
   }
 
   @Test
-  void logThatAnEarlierVersionLeftUnfinishedIsMovedOutOfTheWay() throws IOException {
-    add(1);
-    Files.writeString(folder.place(log(11, 14)), "RaftLog1");
+  void logThatAnEarlierReleaseLeftUnfinishedIsMovedAside() throws IOException {
+    backUpAt(100, 120);
+    Files.delete(root.resolve("backups/0000000000000000120.txt"));
 
-    folder.setAsideUnrecordedLog(
-        BackupContents.newBuilder().setFirstLogIndex(11).setLastLogIndex(20).build());
+    backUpAt(130);
 
-    assertThat(logFiles()).containsExactly("log_1-10");
-    assertThat(root).isDirectoryRecursivelyContaining("glob:**/unrecorded-log-*/log_11-14");
+    assertThat(names("log")).containsExactly("log_101-130", "log_56-100");
+    assertThat(root).isDirectoryRecursivelyContaining("glob:**/set-aside-*/log_101-120");
   }
 
   @Test
-  void unrecordedLogThatOverlapsTheFirstBackupIsKeptButNotReplayed() throws IOException {
-    for (BackupFile file : List.of(log(1, 10), log(11, 20), log(21, 30))) {
-      Files.write(folder.place(file), new byte[1]);
+  void aGapIsReportedOnceAndStaysVisible() throws IOException {
+    backUpAt(100);
+
+    folder.backUp(cluster.at(230, SNAPSHOT + 1));
+    assertThat(folder.remarks).last().isEqualTo("lost: log index 101 to 225 cannot be restored");
+    folder.remarks.clear();
+
+    assertThat(folder.backUp(cluster.at(LAST)).lost()).hasToString("101 to 225");
+    assertThat(folder.remarks).isEmpty();
+    assertThat(restorable()).isEqualTo("55 to 100, 226 to 256");
+    assertThatThrownBy(() -> folder.restore(150))
+        .hasMessageContaining("the log from entry 101 to 226 is missing");
+  }
+
+  @Test
+  void aRecordWithAWrongHashIsFoundByReplayAndStopsNoBackup() throws IOException {
+    backUpAt(100, 120);
+    BackupFolder layout = new BackupFolder(root);
+    BackupRecord.Builder wrong = layout.backups().get(1).toBuilder();
+    wrong.getContentsBuilder().setHash(layout.backups().get(0).getContents().getHash());
+    Files.write(layout.place(wrong.build(), BackupFolder.RECORD), RecordFile.bytes(wrong.build()));
+
+    FolderCheck check = folder.verify();
+    assertThat(check.findings()).singleElement().asString().contains("at entry 120");
+    assertThat(check.restorable()).hasToString("55 to 100");
+    backUpAt(230);
+    assertThat(folder.remarks).singleElement().asString().contains("earlier backups");
+  }
+
+  @Test
+  void noFlippedBitOfARecordChangesWhatItSays() throws IOException {
+    backUpAt(100);
+    Path file = root.resolve("backups/0000000000000000100.txt");
+    BackupRecord record = RecordFile.read(file);
+    byte[] bytes = Files.readAllBytes(file);
+
+    for (int i = 0; i < bytes.length; i++) {
+      byte[] flipped = bytes.clone();
+      flipped[i] ^= 1;
+      Files.write(file, flipped);
+      assertThat(new BackupFolder(root).backups())
+          .as(new String(flipped, StandardCharsets.UTF_8))
+          .isSubsetOf(record);
     }
+  }
 
-    folder.setAsideUnrecordedLog(
-        BackupContents.newBuilder().setFirstLogIndex(11).setLastLogIndex(20).build());
+  @Test
+  void aDiskWithoutHardLinksTakesBackups() throws IOException {
+    folder.on(FragileDisk.withoutLinks()).backUp(cluster.at(100));
+    folder.on(FragileDisk.withoutLinks()).backUp(cluster.at(230));
 
-    assertThat(logFiles()).containsExactly("log_1-10", "log_21-30");
-    assertThat(root).isDirectoryRecursivelyContaining("glob:**/unrecorded-log-*/log_11-20");
+    assertThat(restorable()).isEqualTo("55 to 230");
+  }
+
+  @Test
+  void onlyTheOwnerCanReadBackups() throws IOException {
+    backUpAt(100);
+
+    try (Stream<Path> paths = Files.walk(root)) {
+      for (Path path : paths.toList()) {
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
+            .as("%s", path)
+            .isEqualTo(Files.isDirectory(path) ? "rwx------" : "rw-------");
+      }
+    }
   }
 
   @Test
   void oneBackupIsTakenAtATime() throws IOException {
-    try (Closeable held = folder.lock()) {
+    BackupFolder layout = new BackupFolder(root);
+    try (Closeable held = layout.lock()) {
       assertThat(held).isNotNull();
-      assertThatThrownBy(folder::lock).hasMessageContaining("another backup");
+      assertThatThrownBy(layout::lock).hasMessageContaining("another backup");
     }
-    folder.lock().close();
+    layout.lock().close();
   }
 
   @ParameterizedTest
@@ -220,15 +300,15 @@ class BackupFolderTest {
   void aNodeCannotNameAFileElsewhere(String name) {
     BackupFile file = BackupFile.newBuilder().setName(name).build();
 
-    assertThatThrownBy(() -> folder.place(file)).isInstanceOf(IOException.class);
+    assertThatThrownBy(() -> new BackupFolder(root).place(file)).isInstanceOf(IOException.class);
   }
 
   @Test
   void aDamagedOrNewerRecordIsNamed() throws IOException {
-    Path record = root.resolve("backups").resolve("0000000000000000001.txt");
-    Files.writeString(record, "format: 2");
-    assertThatThrownBy(folder::backups).hasMessageContaining("has format 2");
-    Files.writeString(record, "format: {");
-    assertThatThrownBy(folder::backups).hasMessageContaining("1.txt is damaged");
+    folder.write(Map.of("backups/0000000000000000001.txt", "format: 2"));
+    assertThatThrownBy(folder::restoration).hasMessageContaining("has format 2");
+    assertThatThrownBy(() -> backUpAt(100)).hasMessageContaining("has format 2");
+    folder.write(Map.of("backups/0000000000000000001.txt", "format: {"));
+    assertThatThrownBy(folder::restoration).hasMessageContaining("1.txt is damaged");
   }
 }

@@ -8,6 +8,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,11 +41,12 @@ class RestorationTest {
     if (at != null) {
       arguments.add("--at=" + at);
     }
+    return run(arguments.toArray(String[]::new));
+  }
+
+  private int run(String... arguments) {
     PrintWriter writer = new PrintWriter(output, true);
-    return BackupMain.commandLine()
-        .setOut(writer)
-        .setErr(writer)
-        .execute(arguments.toArray(String[]::new));
+    return BackupMain.commandLine().setOut(writer).setErr(writer).execute(arguments);
   }
 
   @ParameterizedTest
@@ -83,5 +85,68 @@ class RestorationTest {
 
     assertThat(restore(null)).as("%s", output).isZero();
     assertThat(output.toString()).contains("restored log index 151 (");
+  }
+
+  @Test
+  void aNewVolumeCountsAsEmptyAndOnlyTheOwnerCanReadTheNodesData() throws IOException {
+    Path data = work.resolve("data");
+    Files.createDirectories(data.resolve("lost+found"));
+
+    assertThat(restore(null)).as("%s", output).isZero();
+
+    assertThat(data.resolve("lost+found")).exists();
+    assertThat(Files.getPosixFilePermissions(data.resolve("n1.2")))
+        .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"55, 'Next: up,'", "256, 'Next: up --secure,'"})
+  void aClusterWithAuthenticationIsToBeStartedWithTls(String at, String next) {
+    String data = "--data=" + work.resolve("data");
+
+    assertThat(run("restore", folder.toString(), data, "--at", at, "--next=up")).isZero();
+
+    assertThat(output.toString()).contains(next);
+  }
+
+  @Test
+  void aTimeWithACommaIsOneMoment() {
+    assertThat(restore("Fri, 25 Dec 2026 21:28:50 +0100")).as("%s", output).isZero();
+    assertThat(output.toString()).contains("(2026-12-25T20:28:49.");
+  }
+
+  @Test
+  void secondsSince1970WithoutTheirSignGetAHint() {
+    assertThat(restore("1798230530")).isEqualTo(1);
+    assertThat(output.toString()).contains("write @1798230530", "--at: log index 55 (");
+  }
+
+  @Test
+  void verifyPrintsTheRestorableRangesWithoutACluster() throws IOException {
+    assertThat(run("backup", folder.toString(), "--verify")).as("%s", output).isZero();
+    assertThat(output.toString().lines())
+        .containsExactly(
+            "restorable: log index 55 (2026-12-25T20:26:09.486Z) to 256 (2026-12-25T20:28:58.923Z)",
+            "3 backups verified");
+
+    Files.delete(folder.resolve("log/log_152-199"));
+    output.getBuffer().setLength(0);
+
+    assertThat(run("backup", folder.toString(), "--verify", "--json")).isEqualTo(1);
+    assertThat(output.toString().strip())
+        .isEqualTo(
+            "{'backups':3,'restorable':[[55,151],[226,256]],'lost':[[152,225]],".replace('\'', '"')
+                + "'damage':['the log from entry 152 to 199 is missing'],'knownDamage':[]}"
+                    .replace('\'', '"'));
+  }
+
+  @Test
+  void verifyFailsWhereThereIsNoBackupAndMakesNoFolder() {
+    Path typo = work.resolve("typo");
+
+    assertThat(run("backup", typo.toString(), "--verify")).isEqualTo(1);
+
+    assertThat(output.toString()).contains("holds no backup");
+    assertThat(typo).doesNotExist();
   }
 }

@@ -16,14 +16,14 @@ final class FragileChannel implements SeekableByteChannel {
 
   @Override
   public int write(ByteBuffer source) throws IOException {
-    disk.step();
+    disk.grow(null);
     int length = source.remaining();
     int end = source.limit();
     source.limit(source.position() + length / 2);
     while (source.hasRemaining()) {
       file.write(source);
     }
-    disk.step();
+    disk.grow(null);
     source.limit(end);
     while (source.hasRemaining()) {
       file.write(source);

@@ -13,6 +13,7 @@ import java.nio.file.CopyOption;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileStore;
 import java.nio.file.FileSystem;
+import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -33,12 +34,20 @@ import java.util.Set;
  * The real disk as a process sees it that is killed after so many changes: each file made, written,
  * moved, linked, synced or deleted is a step, a write and a copy are two. From the fatal step on
  * nothing works any more, so that no clean-up of the dying code reaches the disk.
+ *
+ * <p>{@link #fullAfter} gives a disk that fills up instead, {@link #withoutLinks} one like exFAT.
  */
 public final class FragileDisk extends FileSystemProvider {
+  public static final String FULL = "No space left on device";
+
   private final FileSystemProvider disk = FileSystems.getDefault().provider();
   private final FileSystem fileSystem = new FragileFileSystem(this);
   private final int stepsBeforeDeath;
   private int steps;
+  private int stepsBeforeFull = Integer.MAX_VALUE;
+  private int growingSteps;
+  private boolean renamesNeedSpace;
+  private boolean hasLinks = true;
 
   /** The process is no more. */
   public static final class KilledError extends Error {
@@ -55,6 +64,30 @@ public final class FragileDisk extends FileSystemProvider {
 
   public FragileDisk(int stepsBeforeDeath) {
     this.stepsBeforeDeath = stepsBeforeDeath;
+  }
+
+  /** From some step on, nothing can be made or written; deleting and renaming still work. */
+  public static FragileDisk fullAfter(int steps) {
+    FragileDisk disk = new FragileDisk(Integer.MAX_VALUE);
+    disk.stepsBeforeFull = steps;
+    return disk;
+  }
+
+  /** Once it is full, renaming fails too, as it does when a directory would have to grow. */
+  public FragileDisk whereRenamesNeedSpace() {
+    renamesNeedSpace = true;
+    return this;
+  }
+
+  public static FragileDisk withoutLinks() {
+    FragileDisk disk = new FragileDisk(Integer.MAX_VALUE);
+    disk.hasLinks = false;
+    return disk;
+  }
+
+  /** Whether a step has failed. */
+  public boolean hasFailed() {
+    return steps > stepsBeforeDeath || growingSteps > stepsBeforeFull;
   }
 
   /** The same path; all that is done with it, and with what is reached from it, counts. */
@@ -111,15 +144,41 @@ public final class FragileDisk extends FileSystemProvider {
     alive();
   }
 
+  /**
+   * Called before each change that needs space.
+   *
+   * @param path null for a write, whose failure names no file
+   */
+  void grow(Path path) throws IOException {
+    step();
+    if (++growingSteps > stepsBeforeFull) {
+      throw path == null
+          ? new IOException(FULL)
+          : new FileSystemException(path.toString(), null, FULL);
+    }
+  }
+
+  private void stepOrGrow(Path path) throws IOException {
+    if (Files.exists(onDisk(path))) {
+      step();
+    } else {
+      grow(path);
+    }
+  }
+
   @Override
   public void createDirectory(Path directory, FileAttribute<?>... attributes) throws IOException {
-    step();
+    stepOrGrow(directory);
     disk.createDirectory(onDisk(directory), attributes);
   }
 
   @Override
   public void createLink(Path link, Path existing) throws IOException {
-    step();
+    grow(link);
+    if (!hasLinks) {
+      throw new FileSystemException(
+          link.toString(), existing.toString(), "Operation not permitted");
+    }
     disk.createLink(onDisk(link), onDisk(existing));
   }
 
@@ -131,20 +190,24 @@ public final class FragileDisk extends FileSystemProvider {
 
   @Override
   public void move(Path source, Path target, CopyOption... options) throws IOException {
-    step();
+    if (renamesNeedSpace) {
+      grow(target);
+    } else {
+      step();
+    }
     disk.move(onDisk(source), onDisk(target), options);
   }
 
   @Override
   public void copy(Path source, Path target, CopyOption... options) throws IOException {
-    step();
+    grow(target);
     byte[] contents = Files.readAllBytes(onDisk(source));
     Files.write(
         onDisk(target),
         Arrays.copyOf(contents, contents.length / 2),
         StandardOpenOption.CREATE_NEW,
         StandardOpenOption.WRITE);
-    step();
+    grow(target);
     disk.copy(onDisk(source), onDisk(target), StandardCopyOption.REPLACE_EXISTING);
   }
 
@@ -156,16 +219,16 @@ public final class FragileDisk extends FileSystemProvider {
       alive();
       return disk.newByteChannel(onDisk(path), options, attributes);
     }
-    step();
+    stepOrGrow(path);
     return new FragileChannel(this, disk.newByteChannel(onDisk(path), options, attributes));
   }
 
-  /** Only used to sync. */
+  /** Only used to sync and to lock. */
   @Override
   public FileChannel newFileChannel(
       Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
       throws IOException {
-    step();
+    stepOrGrow(path);
     return disk.newFileChannel(onDisk(path), options, attributes);
   }
 

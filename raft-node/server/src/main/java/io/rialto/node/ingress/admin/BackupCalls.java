@@ -58,10 +58,17 @@ final class BackupCalls {
     Thread thread =
         new Thread(
             () -> {
+              Status status;
               try {
-                send(request, readiness, out);
+                status = send(request, readiness, out);
               } finally {
+                // Before the call ends: after a gap the caller asks again at once.
                 busy.set(false);
+              }
+              if (status.isOk()) {
+                out.onCompleted();
+              } else {
+                out.onError(status.asRuntimeException());
               }
             },
             "rialto-backup");
@@ -69,29 +76,27 @@ final class BackupCalls {
     thread.start();
   }
 
-  private void send(
+  private Status send(
       BackupRequest request, Readiness readiness, ServerCallStreamObserver<BackupPart> out) {
     try (BackupSource source = backups.open(request.getAfterLogIndex(), request.getMinLogIndex())) {
       BackupContents contents = contents(source);
       out.onNext(BackupPart.newBuilder().setContents(contents).build());
       Set<ByteString> held = Set.copyOf(request.getHeldFilesList());
-      if (sendCheckpoint(source, held, readiness, out)
-          && source.readLog(piece -> send(piece, readiness, out))) {
-        out.onCompleted();
-      } else {
-        out.onError(Readiness.stalled().asException());
-      }
+      boolean isSent =
+          sendCheckpoint(source, held, readiness, out)
+              && source.readLog(piece -> send(piece, readiness, out));
+      return isSent ? Status.OK : Readiness.stalled();
     } catch (BackupSource.GapException e) {
-      fail(out, Status.OUT_OF_RANGE, e.getMessage(), e);
+      return Status.OUT_OF_RANGE.withDescription(e.getMessage()).withCause(e);
     } catch (IOException | NotOpenException e) {
       LOG.warn("a backup could not be served", e);
-      fail(out, Status.UNAVAILABLE, e.getMessage(), e);
+      return Status.UNAVAILABLE.withDescription(e.getMessage()).withCause(e);
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();
-      fail(out, Status.UNAVAILABLE, "this node is stopping", stopping);
+      return Status.UNAVAILABLE.withDescription("this node is stopping").withCause(stopping);
     } catch (RuntimeException e) {
       LOG.warn("a backup failed", e);
-      fail(out, Status.INTERNAL, e.toString(), e);
+      return Status.INTERNAL.withDescription(e.toString()).withCause(e);
     }
   }
 
@@ -179,14 +184,27 @@ final class BackupCalls {
 
   void taken(BackupTakenRequest request, StreamObserver<BackupTakenReply> out) {
     try {
-      backups.taken(
-          new BackupMark(
-              request.getLastLogIndex(), request.getTimeMillis(), request.getEveryMillis()));
+      if (request.getForget()) {
+        backups.forget(bounded(request.getFolder()));
+      } else {
+        backups.taken(
+            new BackupMark(
+                bounded(request.getHost()),
+                bounded(request.getFolder()),
+                request.getLastLogIndex(),
+                request.getTimeMillis(),
+                request.getEveryMillis(),
+                request.getPreviousTimeMillis()));
+      }
       out.onNext(BackupTakenReply.getDefaultInstance());
       out.onCompleted();
     } catch (IOException | NotOpenException e) {
       fail(out, Status.UNAVAILABLE, e.getMessage(), e);
     }
+  }
+
+  private static String bounded(String name) {
+    return name.substring(Math.max(0, name.length() - Limits.BACKUP_FOLDER_CHARS_MAX));
   }
 
   /** Throws {@link NotOpenException} while the node starts or stops. */

@@ -1,46 +1,59 @@
 package io.rialto.node.raft.backup;
 
-import java.io.IOException;
-import java.io.Reader;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Properties;
+import io.rialto.node.ops.Limits;
+import java.util.concurrent.TimeUnit;
 
 /**
- * How far the latest good backup of the cluster goes.
+ * How far the latest good backup in one folder goes.
  *
+ * @param folder its path on the host; both are empty for backups by releases that name no folder
  * @param logIndex of its last entry; 0 if there never was one
  * @param timeMillis when it was taken, in milliseconds since 1970
  * @param everyMillis how soon the next one was to follow; 0 if nobody said
+ * @param previousMillis when the folder's backup before it was taken; 0 if there was none
  */
-public record BackupMark(long logIndex, long timeMillis, long everyMillis) {
-  static final BackupMark NONE = new BackupMark(0, 0, 0);
-
-  static BackupMark read(Path file) throws IOException {
-    if (!Files.exists(file)) {
-      return NONE;
-    }
-    Properties properties = new Properties();
-    try (Reader reader = Files.newBufferedReader(file)) {
-      properties.load(reader);
-    }
-    return new BackupMark(
-        number(properties, "logIndex"),
-        number(properties, "timeMillis"),
-        number(properties, "everyMillis"));
-  }
-
-  /** A damaged file is one of the disk's, and costs no more than the next backup. */
-  private static long number(Properties properties, String name) {
-    String text = properties.getProperty(name, "");
-    return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
-  }
+public record BackupMark(
+    String host,
+    String folder,
+    long logIndex,
+    long timeMillis,
+    long everyMillis,
+    long previousMillis) {
+  static final BackupMark NONE = new BackupMark("", "", 0, 0, 0, 0);
 
   BackupMark every(long millis) {
-    return new BackupMark(logIndex, timeMillis, millis);
+    return new BackupMark(host, folder, logIndex, timeMillis, millis, previousMillis);
   }
 
-  String text() {
-    return "logIndex=" + logIndex + "\ntimeMillis=" + timeMillis + "\neveryMillis=" + everyMillis;
+  boolean isScheduled() {
+    return everyMillis > 0;
+  }
+
+  /** A single backup by hand promises no other, so its gaps are no alarm. */
+  boolean isTrial() {
+    return !isScheduled() && previousMillis == 0 && !folder.isEmpty();
+  }
+
+  /** A schedule never expires: that its backups have stopped is an alarm. */
+  boolean hasExpired(long nowMillis) {
+    int days = isTrial() ? Limits.BACKUP_TRIAL_DAYS : Limits.BACKUP_UNSCHEDULED_DAYS;
+    return !isScheduled() && nowMillis - timeMillis > TimeUnit.DAYS.toMillis(days);
+  }
+
+  boolean isOfSameFolder(BackupMark other) {
+    return host.equals(other.host) && folder.equals(other.folder);
+  }
+
+  /** What an alarm ends with. */
+  String advice() {
+    return folder.isEmpty()
+        ? ""
+        : " (folder "
+            + folder
+            + " on "
+            + host
+            + "; if it is no longer in use: rialto backup "
+            + folder
+            + " --forget)";
   }
 }

@@ -106,9 +106,14 @@ public final class NodeBackups {
     return host.keptLog().latest();
   }
 
-  /** A good backup has been taken, of whichever node. */
+  /** A backup has been taken, of whichever node, or a scheduled one has failed. */
   public void taken(BackupMark mark) throws IOException {
     host.keptLog().backedUp(mark);
+  }
+
+  /** No more backups go to a folder. */
+  public void forget(String folder) throws IOException {
+    host.keptLog().forget(folder);
   }
 
   /** Bytes of log that wait for a backup, beyond the log that is kept anyway. */
@@ -118,7 +123,7 @@ public final class NodeBackups {
 
   /** What is wrong with the cluster's backups, in words; null while nothing is. */
   public String alarm() {
-    return host.keptLog().alarm(System.currentTimeMillis());
+    return host.keptLog().alarm();
   }
 
   /** To be called now and then, by one thread: says in the log what is wrong. */

@@ -88,8 +88,13 @@ public final class ReplayedState implements AutoCloseable {
    * @throws IOException also if the log is damaged, or lacks an entry that may be wanted
    */
   public void replay(Path log, long last, Wish wanted) throws IOException {
+    replay(LogSegment.in(log), last, wanted);
+  }
+
+  /** The same with chosen files of the log, in order. They may overlap. */
+  public void replay(List<LogSegment> log, long last, Wish wanted) throws IOException {
     Wish wish = (next, time) -> next <= last && wanted.wants(next, time);
-    for (LogSegment segment : LogSegment.in(log)) {
+    for (LogSegment segment : log) {
       if (segment.end() <= index) {
         continue;
       }

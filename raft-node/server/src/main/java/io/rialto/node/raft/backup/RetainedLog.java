@@ -1,6 +1,5 @@
 package io.rialto.node.raft.backup;
 
-import io.rialto.node.ops.DurableFile;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ratis.LogSegment;
 import io.rialto.node.store.Directories;
@@ -15,13 +14,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Log files that the next backup needs: linked aside before the engine deletes them, and let go
- * once a backup has them. A cluster that was never backed up keeps none.
+ * Log files that the next backup into some folder needs: linked aside before the engine deletes
+ * them, and let go once each folder that has a {@link BackupMark} has them. Without a mark none is
+ * kept.
  *
  * <p>Only files whose entries are all applied are linked: the engine may still cut others short, in
  * place. What is kept beyond the engine's own log has a bound; what is let go for it is a gap that
@@ -39,7 +40,8 @@ public final class RetainedLog {
   private final Path engineLog;
   private final Path directory;
   private final long bytesMax;
-  private BackupMark latest;
+  private final BackupMarks marks;
+  private final LongSupplier nowMillis;
 
   /** The last entry that was let go before a backup had it; 0 if there is none. */
   private long lostIndex;
@@ -47,12 +49,14 @@ public final class RetainedLog {
   /**
    * @param group the engine's directory of a group
    * @param bytesMax kept beyond the engine's own log
+   * @param nowMillis milliseconds since 1970
    */
-  RetainedLog(Path group, long bytesMax) throws IOException {
+  RetainedLog(Path group, long bytesMax, LongSupplier nowMillis) throws IOException {
     this.engineLog = group.resolve("current");
     this.directory = group.resolve(DIRECTORY);
     this.bytesMax = bytesMax;
-    this.latest = BackupMark.read(directory.resolve(MARK));
+    this.nowMillis = nowMillis;
+    this.marks = new BackupMarks(directory.resolve(MARK));
     deleteSent();
   }
 
@@ -61,7 +65,8 @@ public final class RetainedLog {
     long diskBytes = Files.getFileStore(group).getTotalSpace();
     return new RetainedLog(
         group,
-        Math.min(Limits.BACKUP_LOG_BYTES_MAX, diskBytes / 100 * Limits.BACKUP_LOG_PERCENT_MAX));
+        Math.min(Limits.BACKUP_LOG_BYTES_MAX, diskBytes / 100 * Limits.BACKUP_LOG_PERCENT_MAX),
+        System::currentTimeMillis);
   }
 
   /** What a call was sending when the node died. */
@@ -83,7 +88,7 @@ public final class RetainedLog {
   }
 
   synchronized BackupMark latest() {
-    return latest;
+    return marks.latest();
   }
 
   /**
@@ -93,16 +98,15 @@ public final class RetainedLog {
    * @param appliedIndex the last entry that this node has applied
    */
   public synchronized void keep(long appliedIndex) {
-    if (latest.logIndex() == 0) {
-      return;
-    }
     try {
+      long held = heldByAll();
       for (LogSegment segment : LogSegment.in(engineLog)) {
-        if (!segment.open() && segment.end() <= appliedIndex && segment.end() > latest.logIndex()) {
+        if (!segment.open() && segment.end() <= appliedIndex && segment.end() > held) {
           link(segment);
         }
       }
       letGoOfTooMuch();
+      letGoOfUnneeded();
     } catch (IOException e) {
       LOG.warn("backup: log files could not be kept for the next one", e);
     }
@@ -153,24 +157,34 @@ public final class RetainedLog {
     }
   }
 
-  /** A good backup has all up to an entry: what only that one needed is let go. */
-  synchronized void backedUp(BackupMark taken) throws IOException {
-    if (taken.logIndex() < latest.logIndex()) {
-      return;
-    }
-    // One by hand, in between, ends no rhythm.
-    BackupMark mark = taken.everyMillis() == 0 ? taken.every(latest.everyMillis()) : taken;
-    Files.createDirectories(directory);
-    DurableFile.write(directory.resolve(MARK), mark.text() + "\n");
-    latest = mark;
-    if (lostIndex <= mark.logIndex()) {
-      lostIndex = 0;
-    }
+  /** The last entry that no folder waits for. A trial that has a gap already waits no longer. */
+  private long heldByAll() {
+    return marks.current(nowMillis.getAsLong()).stream()
+        .filter(mark -> mark.logIndex() > 0 && !(mark.isTrial() && lostIndex > mark.logIndex()))
+        .mapToLong(BackupMark::logIndex)
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  private void letGoOfUnneeded() throws IOException {
+    long held = heldByAll();
     for (LogSegment kept : LogSegment.in(directory)) {
-      if (kept.end() <= mark.logIndex()) {
+      if (kept.end() <= held) {
         Files.delete(kept.file());
       }
     }
+  }
+
+  /** Notes how a backup ended: what only its folder needed is let go. */
+  synchronized void backedUp(BackupMark taken) throws IOException {
+    marks.put(taken, nowMillis.getAsLong());
+    letGoOfUnneeded();
+  }
+
+  /** No more backups go to a folder. */
+  synchronized void forget(String folder) throws IOException {
+    marks.forget(folder);
+    letGoOfUnneeded();
   }
 
   /**
@@ -185,27 +199,38 @@ public final class RetainedLog {
   }
 
   /** What is wrong with the cluster's backups, in words; null while nothing is. */
-  synchronized String alarm(long nowMillis) {
-    if (lostIndex > latest.logIndex()) {
-      return "backup: the log up to entry "
-          + lostIndex
-          + " was let go before a backup had it, since more than "
-          + bytesMax
-          + " bytes waited: no moment between entry "
-          + latest.logIndex()
-          + " and the next backup can be restored";
+  synchronized String alarm() {
+    long now = nowMillis.getAsLong();
+    return marks.current(now).stream()
+        .flatMap(mark -> alarm(mark, now).map(text -> "backup: " + text + mark.advice()).stream())
+        .findFirst()
+        .orElse(null);
+  }
+
+  private Optional<String> alarm(BackupMark mark, long now) {
+    String every =
+        Duration.ofMillis(mark.everyMillis()).toString().substring(2).toLowerCase(Locale.ROOT);
+    if (mark.logIndex() == 0) {
+      return Optional.of("none has succeeded yet, and one was to be made every " + every);
     }
-    long ageMillis = nowMillis - latest.timeMillis();
-    if (latest.everyMillis() > 0 && ageMillis > 2 * latest.everyMillis()) {
-      return "backup: the last good one is of "
-          + Instant.ofEpochMilli(latest.timeMillis()).truncatedTo(ChronoUnit.SECONDS)
-          + ", and one was to be made every "
-          + Duration.ofMillis(latest.everyMillis())
-              .toString()
-              .substring(2)
-              .toLowerCase(Locale.ROOT);
+    if (lostIndex > mark.logIndex() && !mark.isTrial()) {
+      return Optional.of(
+          "the log up to entry "
+              + lostIndex
+              + " was let go before a backup had it, since more than "
+              + bytesMax
+              + " bytes waited: no moment between entry "
+              + mark.logIndex()
+              + " and the next backup can be restored");
     }
-    return null;
+    if (mark.isScheduled() && now - mark.timeMillis() > 2 * mark.everyMillis()) {
+      return Optional.of(
+          "the last good one is of "
+              + Instant.ofEpochMilli(mark.timeMillis()).truncatedTo(ChronoUnit.SECONDS)
+              + ", and one was to be made every "
+              + every);
+    }
+    return Optional.empty();
   }
 
   /** The bytes of a file of the log; empty if it has another name or place by now. */

@@ -2,6 +2,7 @@ package io.rialto.node.raft.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ratis.LogSegment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ class RetainedLogTest {
   @TempDir Path group;
 
   private Path current;
+  private long nowMillis;
 
   @BeforeEach
   void prepare() throws IOException {
@@ -27,6 +29,23 @@ class RetainedLogTest {
       Files.write(current.resolve(LogSegment.name(10L * i, 10L * i + 9)), new byte[FILE_BYTES]);
     }
     Files.write(current.resolve("log_inprogress_50"), new byte[FILE_BYTES]);
+  }
+
+  private RetainedLog open(long bytesMax) throws IOException {
+    return new RetainedLog(group, bytesMax, () -> nowMillis);
+  }
+
+  /** Of a folder that has had backups before. */
+  private static BackupMark mark(String folder, long index, long timeMillis, long everyMillis) {
+    return new BackupMark("host", folder, index, timeMillis, everyMillis, Long.MAX_VALUE / 100);
+  }
+
+  private static BackupMark trial(String folder, long index) {
+    return new BackupMark("host", folder, index, 1, 0, 0);
+  }
+
+  private static BackupMark failure(String folder) {
+    return new BackupMark("host", folder, 0, 0, HOUR_MILLIS, 0);
   }
 
   private void engineDeletesAllBut(String... kept) throws IOException {
@@ -39,20 +58,20 @@ class RetainedLogTest {
 
   @Test
   void aClusterThatWasNeverBackedUpKeepsNothing() throws IOException {
-    RetainedLog log = new RetainedLog(group, Long.MAX_VALUE);
+    RetainedLog log = open(Long.MAX_VALUE);
 
     log.keep(50);
     engineDeletesAllBut("log_inprogress_50");
 
     assertThat(log.holding(12)).isEmpty();
     assertThat(log.bytes()).isZero();
-    assertThat(log.alarm(0)).isNull();
+    assertThat(log.alarm()).isNull();
   }
 
   @Test
   void whatTheLatestBackupLacksStaysUntilTheNextHasItAlsoOverARestart() throws IOException {
-    new RetainedLog(group, Long.MAX_VALUE).backedUp(new BackupMark(15, 1, 0));
-    RetainedLog log = new RetainedLog(group, Long.MAX_VALUE);
+    open(Long.MAX_VALUE).backedUp(mark("/b", 15, 1, 0));
+    RetainedLog log = open(Long.MAX_VALUE);
 
     log.keep(45);
     engineDeletesAllBut("log_inprogress_50");
@@ -64,7 +83,7 @@ class RetainedLogTest {
     assertThat(log.holding(50)).isPresent();
     assertThat(log.bytes()).isEqualTo(3 * FILE_BYTES);
 
-    log.backedUp(new BackupMark(29, 2, 0));
+    log.backedUp(mark("/b", 29, 2, 0));
 
     assertThat(log.holding(29)).isEmpty();
     assertThat(log.holding(30)).isPresent();
@@ -73,26 +92,138 @@ class RetainedLogTest {
 
   @Test
   void beyondTheBoundTheOldestGoesWithAnAlarmUntilABackupIsBehindIt() throws IOException {
-    RetainedLog log = new RetainedLog(group, 2 * FILE_BYTES);
-    log.backedUp(new BackupMark(5, 1, 0));
+    RetainedLog log = open(2 * FILE_BYTES);
+    log.backedUp(mark("/b", 5, 1, 0));
     log.keep(50);
-    assertThat(log.alarm(1)).as("the engine has them all").isNull();
+    assertThat(log.alarm()).as("the engine has them all").isNull();
     engineDeletesAllBut("log_inprogress_50");
 
     log.keep(50);
 
     assertThat(log.bytes()).isEqualTo(2 * FILE_BYTES);
-    assertThat(log.alarm(1)).contains("up to entry 29", "between entry 5");
-    log.backedUp(new BackupMark(50, 2, 0));
-    assertThat(log.alarm(2)).isNull();
+    assertThat(log.alarm()).contains("up to entry 29", "between entry 5");
+    log.backedUp(mark("/b", 50, 2, 0));
+    assertThat(log.alarm()).isNull();
   }
 
   @Test
   void aBackupThatIsOverdueIsAnAlarm() throws IOException {
-    RetainedLog log = new RetainedLog(group, Long.MAX_VALUE);
-    log.backedUp(new BackupMark(5, HOUR_MILLIS, HOUR_MILLIS));
+    RetainedLog log = open(Long.MAX_VALUE);
+    log.backedUp(mark("/b", 5, HOUR_MILLIS, HOUR_MILLIS));
 
-    assertThat(log.alarm(3 * HOUR_MILLIS)).isNull();
-    assertThat(log.alarm(3 * HOUR_MILLIS + 1)).contains("1970-01-01T01:00:00Z", "every 1h");
+    nowMillis = 3 * HOUR_MILLIS;
+    assertThat(log.alarm()).isNull();
+    nowMillis++;
+    assertThat(log.alarm()).contains("1970-01-01T01:00:00Z", "every 1h");
+  }
+
+  @Test
+  void aBackupIntoAnotherFolderTakesNoLogFromTheRegularOne() throws IOException {
+    RetainedLog log = open(Long.MAX_VALUE);
+    log.backedUp(mark("/regular", 15, 1, 0));
+    log.keep(50);
+    engineDeletesAllBut("log_inprogress_50");
+
+    log.backedUp(trial("/one-off", 50));
+    log.backedUp(new BackupMark("host", "/copy-of-regular", 51, 3, 0, 1));
+    log.backedUp(new BackupMark("other-host", "/regular", 52, 4, 0, 0));
+    log = open(Long.MAX_VALUE);
+    log.keep(52);
+
+    assertThat(log.holding(16)).isPresent();
+    assertThat(log.latest().logIndex()).isEqualTo(52);
+    log.backedUp(mark("/regular", 53, 5, 0));
+    assertThat(log.bytes()).isZero();
+  }
+
+  @Test
+  void aTrialKeepsLogForSomeDaysOnly() throws IOException {
+    RetainedLog log = open(Long.MAX_VALUE);
+    log.backedUp(trial("/trial", 5));
+    log.keep(50);
+    engineDeletesAllBut("log_inprogress_50");
+    assertThat(log.holding(6)).isPresent();
+
+    nowMillis = (24L * Limits.BACKUP_TRIAL_DAYS + 1) * HOUR_MILLIS;
+    log.keep(50);
+
+    assertThat(log.bytes()).isZero();
+    assertThat(log.alarm()).isNull();
+    assertThat(log.latest().logIndex()).isEqualTo(5);
+  }
+
+  @Test
+  void aTrialThatOutgrowsTheBoundEndsWithoutAnAlarm() throws IOException {
+    RetainedLog log = open(2 * FILE_BYTES);
+    log.backedUp(trial("/trial", 5));
+    log.keep(50);
+    engineDeletesAllBut("log_inprogress_50");
+
+    log.keep(50);
+
+    assertThat(log.bytes()).isZero();
+    assertThat(log.alarm()).isNull();
+  }
+
+  @Test
+  void aScheduleThatHasNeverSucceededIsAnAlarmAlsoOverARestart() throws IOException {
+    open(Long.MAX_VALUE).backedUp(failure("/b"));
+    RetainedLog log = open(Long.MAX_VALUE);
+
+    assertThat(log.alarm()).contains("none has succeeded yet", "/b on host");
+    assertThat(log.latest().timeMillis()).isZero();
+    log.backedUp(mark("/another", 5, 1, HOUR_MILLIS));
+    assertThat(log.alarm()).isNull();
+    log.backedUp(failure("/another"));
+    assertThat(log.alarm()).as("one failure is not overdue yet").isNull();
+    assertThat(log.latest().logIndex()).isEqualTo(5);
+  }
+
+  @Test
+  void aFolderThatIsForgottenKeepsNoLogAndRaisesNoAlarm() throws IOException {
+    RetainedLog log = open(Long.MAX_VALUE);
+    log.backedUp(mark("/b", 5, 1, HOUR_MILLIS));
+    log.keep(50);
+    engineDeletesAllBut("log_inprogress_50");
+    nowMillis = 1_000 * 24 * HOUR_MILLIS;
+    log.backedUp(mark("/new", 50, nowMillis, HOUR_MILLIS));
+    assertThat(log.alarm()).contains("rialto backup /b --forget");
+
+    log.forget("/b");
+
+    assertThat(log.bytes()).isZero();
+    assertThat(log.alarm()).isNull();
+  }
+
+  @Test
+  void theSingleMarkOfAnEarlierReleaseCountsUntilItsScheduleGoesOn() throws IOException {
+    Files.writeString(
+        Files.createDirectory(group.resolve("backup")).resolve("latest"),
+        "logIndex=15\ntimeMillis=1\neveryMillis=3600000\n");
+    RetainedLog log = open(Long.MAX_VALUE);
+    log.keep(50);
+    engineDeletesAllBut("log_inprogress_50");
+    log.backedUp(trial("/one-off", 50));
+    assertThat(log.holding(16)).isPresent();
+
+    nowMillis = 3 * HOUR_MILLIS;
+    log.backedUp(new BackupMark("host", "/b", 51, nowMillis, HOUR_MILLIS, 1));
+
+    assertThat(log.bytes()).isZero();
+    assertThat(log.alarm()).isNull();
+  }
+
+  @Test
+  void manyOneOffFoldersDoNotDisplaceASchedule() throws IOException {
+    RetainedLog log = open(Long.MAX_VALUE);
+    log.backedUp(mark("/b", 5, 0, HOUR_MILLIS));
+    for (int i = 0; i <= Limits.BACKUP_FOLDERS_MAX; i++) {
+      log.backedUp(trial("/trial-" + i, 50));
+    }
+
+    log.keep(50);
+    engineDeletesAllBut("log_inprogress_50");
+
+    assertThat(log.holding(6)).isPresent();
   }
 }
