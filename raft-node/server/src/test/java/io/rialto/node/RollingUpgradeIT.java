@@ -82,7 +82,7 @@ class RollingUpgradeIT {
     nodes.awaitSameHash();
     for (String node : NodeProcesses.IDS) {
       NodeStatus status = nodes.status(node);
-      assertThat(status.getRowForm()).isEqualTo(5);
+      assertThat(status.getRowForm()).isEqualTo(6);
       assertThat(status.getClusterLife()).isPositive();
     }
     assertThat(nodes.awaitCashCents("n1")).isEqualTo((added.get() + 1L) * ADDED_CENTS);

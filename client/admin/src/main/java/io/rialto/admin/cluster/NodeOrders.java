@@ -4,6 +4,7 @@ import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.cli.LogInFile;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.UpgradeRowsReply;
 import java.io.IOException;
 import java.util.List;
@@ -98,12 +99,17 @@ public final class NodeOrders implements AutoCloseable {
     }
   }
 
-  /** A leader of 0.1.0 does not know the order, and could not say so in words that help. */
+  /**
+   * A leader of an earlier release would answer that its own newest format is in force; that of
+   * 0.1.0 does not know the call.
+   */
   private static void requireNewVersion(NodeStatuses statuses)
       throws ClusterException, InterruptedException {
+    Map<String, NodeStatus> all = statuses.all();
+    int newest = all.values().stream().mapToInt(NodeStatus::getNewestRowForm).reduce(1, Math::max);
     List<String> old =
-        statuses.all().entrySet().stream()
-            .filter(node -> node.getValue().getNewestRowForm() == 0)
+        all.entrySet().stream()
+            .filter(node -> node.getValue().getNewestRowForm() < newest)
             .map(Map.Entry::getKey)
             .toList();
     if (!old.isEmpty()) {

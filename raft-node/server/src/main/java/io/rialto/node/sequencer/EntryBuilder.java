@@ -1,6 +1,7 @@
 package io.rialto.node.sequencer;
 
 import io.rialto.node.machine.chassis.MachineMark;
+import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.ops.Limits;
 import io.rialto.proto.log.ClusterLife;
 import io.rialto.proto.log.HashReport;
@@ -19,6 +20,7 @@ import java.util.Map;
 final class EntryBuilder {
   private static final int FOURTH_FORM_VERSION = 1;
   private static final int FIFTH_FORM_VERSION = 2;
+  private static final int SIXTH_FORM_VERSION = 3;
 
   /** More than any checked operation takes: a call, 64 + 255 + 64 characters, numbers and tags. */
   private static final int OPERATION_BYTES_MAX = ShapeLimits.CALL_BYTES_MAX + 1_024;
@@ -48,12 +50,24 @@ final class EntryBuilder {
         && entry.getQuotesCount() == 0
         && entry.getHashReportsCount() == 0
         && !entry.hasLife()
+        && entry.getRowForm() == 0
         && entry.getMachineVersion() == 0;
   }
 
-  /** Rows have the fifth form when the entry is applied, or get it with this one. */
-  void forFifthForm() {
-    entry.setFormatVersion(FIFTH_FORM_VERSION);
+  /** The storage format once the entry is applied. A release that lacks it halts at the entry. */
+  void forFormat(int rowForm) {
+    entry.setFormatVersion(
+        switch (rowForm) {
+          case Rows.FOURTH_FORM -> FOURTH_FORM_VERSION;
+          case Rows.FIFTH_FORM -> FIFTH_FORM_VERSION;
+          case Rows.SIXTH_FORM -> SIXTH_FORM_VERSION;
+          default -> throw new IllegalArgumentException("storage format " + rowForm);
+        });
+  }
+
+  /** The storage format is this one from the entry on. */
+  void raiseFormat(int rowForm) {
+    entry.setRowForm(rowForm);
   }
 
   /** A life of the cluster begins with the entry. */

@@ -1,7 +1,9 @@
 package io.rialto.node.sequencer;
 
+import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.MachineMark;
+import io.rialto.node.machine.chassis.Rows;
 import io.rialto.proto.log.ClusterLife;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +14,8 @@ import java.util.random.RandomGenerator;
 /**
  * Which entry begins a life of the cluster: the first in an empty log, the first after a recovery,
  * and the one that is to bring rows of the fourth form into the fifth. Which one names a machine
- * that is plugged in: the first, and that of its upgrade. Used by the sequencer's thread.
+ * that is plugged in: the first, and that of its upgrade. Those two also name the storage format,
+ * which a recovery never raises beyond 5. Used by the sequencer's thread.
  */
 public final class Lives {
   private final RandomGenerator chance;
@@ -26,8 +29,13 @@ public final class Lives {
 
   private boolean isMarkDue;
 
-  /** Whether rows have the fifth form, or will have it once this node's entries are applied. */
-  private boolean fifthForm;
+  private boolean isFormatDue;
+
+  /** The storage format once this node's entries are applied. */
+  private int rowForm;
+
+  /** The storage format of the applied state. */
+  private int appliedRowForm;
 
   /**
    * @param chance nobody else draws the same numbers from it
@@ -43,25 +51,29 @@ public final class Lives {
    *
    * @param logIsEmpty whether the machine has seen no entry yet
    * @param clusterLife the machine's
+   * @param applied the storage format of its state
    */
-  void elected(boolean logIsEmpty, long clusterLife, Optional<MachineMark> newer) {
+  void elected(boolean logIsEmpty, long clusterLife, int applied, Optional<MachineMark> newer) {
     newerMark = newer;
     isMarkDue = logIsEmpty;
+    isFormatDue = logIsEmpty;
     endsSessions = recoveredFor != 0 && clusterLife != recoveredFor;
     due = logIsEmpty || endsSessions;
-    fifthForm = clusterLife != 0;
+    rowForm = applied;
+    appliedRowForm = applied;
   }
 
   /**
-   * Brings the rows into the fifth form, or the machine's newest version, with the next entry.
+   * Brings the rows into the newest format, and the machine's newest version, with the next entry.
    *
    * @param upgraded completes with that entry's log index, or with 0 if the rows have that form
    */
   void upgrade(CompletableFuture<Long> upgraded) {
-    if (fifthForm && newerMark.isEmpty()) {
+    if (isUpToDate()) {
       upgraded.complete(0L);
     } else {
-      due |= !fifthForm;
+      due |= rowForm < Rows.FIFTH_FORM;
+      isFormatDue |= rowForm < Chassis.NEWEST_FORM;
       isMarkDue = true;
       upgrades.add(upgraded);
     }
@@ -71,7 +83,7 @@ public final class Lives {
   void mark(EntryBuilder entry) {
     if (due) {
       due = false;
-      fifthForm = true;
+      rowForm = Math.max(rowForm, Rows.FIFTH_FORM);
       entry.begin(
           ClusterLife.newBuilder()
               .setId(
@@ -85,9 +97,12 @@ public final class Lives {
               .setEndsSessions(endsSessions)
               .build());
     }
-    if (fifthForm) {
-      entry.forFifthForm();
+    if (isFormatDue) {
+      isFormatDue = false;
+      rowForm = Chassis.NEWEST_FORM;
+      entry.raiseFormat(rowForm);
     }
+    entry.forFormat(rowForm);
     if (isMarkDue) {
       isMarkDue = false;
       newerMark.ifPresent(entry::name);
@@ -97,7 +112,8 @@ public final class Lives {
   /** An entry of this node has been applied. */
   void applied(EntryResult result) {
     newerMark = newerMark.filter(mark -> mark.version() > result.machineVersion());
-    if (result.clusterLife() != 0 && newerMark.isEmpty()) {
+    appliedRowForm = result.rowForm();
+    if (isUpToDate()) {
       takeUpgrades().forEach(upgraded -> upgraded.complete(result.index()));
     }
   }
@@ -105,6 +121,10 @@ public final class Lives {
   /** Whoever ordered an upgrade has to ask again: its entry is lost, or was never written. */
   void lost(RefusedException why) {
     takeUpgrades().forEach(upgraded -> upgraded.completeExceptionally(why));
+  }
+
+  private boolean isUpToDate() {
+    return appliedRowForm == Chassis.NEWEST_FORM && newerMark.isEmpty();
   }
 
   private List<CompletableFuture<Long>> takeUpgrades() {

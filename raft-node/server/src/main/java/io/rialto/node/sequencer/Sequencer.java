@@ -314,6 +314,7 @@ public final class Sequencer implements AutoCloseable {
     lives.elected(
         machine.withMachine(state -> state.applied().index() == 0),
         machine.withMachine(Chassis::clusterLife),
+        machine.withMachine(Chassis::rowForm),
         machine.withMachine(Chassis::newerMark));
   }
 

@@ -5,6 +5,7 @@ import static io.rialto.node.ingress.TestNode.add;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.proto.log.LogEntry;
@@ -44,7 +45,8 @@ class ClusterLifeTest {
     assertThat(opened.getSession())
         .isBetween(ClusterLife.FIRST_SESSION_MIN, ClusterLife.FIRST_SESSION_MAX);
     assertThat(read(0).getClusterLife()).isEqualTo(opened.getClusterLife());
-    assertThat(node.machine.log()).allMatch(entry -> entry.getFormatVersion() == 2);
+    assertThat(node.machine.log()).allMatch(entry -> entry.getFormatVersion() == 3);
+    assertThat(rowForm()).isEqualTo(6);
     assertThat(node.machine.log().stream().filter(LogEntry::hasLife)).hasSize(1);
   }
 
@@ -90,6 +92,7 @@ class ClusterLifeTest {
     node.machine.elect("n1", true);
     assertThat(read(0).getClusterLife()).isEqualTo(4711);
     assertThat(node.machine.log().stream().filter(LogEntry::hasLife)).hasSize(2);
+    assertThat(rowForm()).isEqualTo(6);
   }
 
   @Test
@@ -106,8 +109,47 @@ class ClusterLifeTest {
     long index = node.ingress.upgradeRows().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
 
     assertThat(index).isPositive();
+    assertThat(rowForm()).isEqualTo(6);
     assertThat(open().getSession()).isGreaterThanOrEqualTo(ClusterLife.FIRST_SESSION_MIN);
     assertThat(node.ingress.upgradeRows().get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isZero();
+  }
+
+  @Test
+  void formatFiveStaysUntilTheUpgradeWhichKeepsSessionsAndTheIncarnation() throws Exception {
+    node =
+        new TestNode("n1", new ConcurrentHashMap<>(), NodeClock.SYSTEM, TestNode.formatFiveLog());
+    TestStream stream = node.openStream();
+    stream.send(1, 0, add("alice", 5));
+    assertThat(stream.reply(1).getCode()).isEqualTo(ResultCode.OK);
+    long life = read(0).getClusterLife();
+    assertThat(rowForm()).isEqualTo(5);
+    assertThat(node.machine.log())
+        .allMatch(entry -> entry.getFormatVersion() == 2 && entry.getRowForm() == 0);
+
+    long index = node.ingress.upgradeRows().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+
+    assertThat(index).isPositive();
+    assertThat(rowForm()).isEqualTo(6);
+    stream.send(2, 0, add("alice", 5));
+    assertThat(stream.reply(2).getCode()).isEqualTo(ResultCode.OK);
+    assertThat(read(0).getClusterLife()).isEqualTo(life);
+    assertThat(node.machine.log())
+        .filteredOn(entry -> entry.getRowForm() > 0)
+        .singleElement()
+        .matches(entry -> entry.getFormatVersion() == 3 && !entry.hasLife());
+    assertThat(node.ingress.upgradeRows().get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isZero();
+  }
+
+  @Test
+  void recoveryKeepsFormatFive() {
+    node =
+        new TestNode(
+            "n1", new ConcurrentHashMap<>(), NodeClock.SYSTEM, TestNode.formatFiveLog(), 4711);
+
+    assertThat(open().getClusterLife()).isEqualTo(4711);
+
+    assertThat(rowForm()).isEqualTo(5);
+    assertThat(node.machine.log()).allMatch(entry -> entry.getFormatVersion() == 2);
   }
 
   @Test
@@ -127,6 +169,10 @@ class ClusterLifeTest {
             .setStampMillis(System.currentTimeMillis())
             .build();
     return new TestNode("n1", endpoints, NodeClock.SYSTEM, List.of(tick));
+  }
+
+  private int rowForm() {
+    return node.machine.withMachine(Chassis::rowForm);
   }
 
   private OpenSessionReply open() {

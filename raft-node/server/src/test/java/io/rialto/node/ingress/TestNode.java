@@ -7,6 +7,7 @@ import io.rialto.node.ops.NodeClock;
 import io.rialto.node.quotes.QuoteKeys;
 import io.rialto.node.quotes.ScriptedQuoteProxy;
 import io.rialto.node.raft.LocalMachine;
+import io.rialto.proto.log.ClusterLife;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
@@ -174,5 +175,16 @@ public final class TestNode implements AutoCloseable {
     ingress.close();
     machine.close();
     proxy.close();
+  }
+
+  /** The first entry of a cluster of 9b0dc7b. */
+  public static List<LogEntry> formatFiveLog() {
+    return List.of(
+        LogEntry.newBuilder()
+            .setFormatVersion(2)
+            .setServer("n1")
+            .setStampMillis(System.currentTimeMillis())
+            .setLife(ClusterLife.newBuilder().setId(77).setFirstSession(1L << 40))
+            .build());
   }
 }

@@ -38,6 +38,7 @@ class PluggedMachineTest {
           1,
           1,
           new ClusterLife(7, SESSION, false),
+          0,
           new MachineMark("board", 1),
           "n1",
           0,
@@ -169,7 +170,7 @@ class PluggedMachineTest {
     assertThat(new Chassis(new InMemoryState(), Board.plugged(3)).apply(FIRST, false).hash())
         .isEqualTo(chassis.applied().hash());
     Entry upgrade =
-        new Entry(2, 1, null, new MachineMark("board", 3), "n1", 0, List.of(), List.of());
+        new Entry(2, 1, null, 0, new MachineMark("board", 3), "n1", 0, List.of(), List.of());
     assertThatThrownBy(() -> chassis.apply(upgrade, false))
         .isInstanceOf(OtherMachineException.class);
 

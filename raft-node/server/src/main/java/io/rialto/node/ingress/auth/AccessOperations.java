@@ -5,6 +5,7 @@ import io.grpc.stub.StreamObserver;
 import io.rialto.node.ingress.Failures;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.sequencer.Caller;
 import io.rialto.node.sequencer.Operations;
@@ -66,11 +67,12 @@ public final class AccessOperations {
       StreamObserver<R> out,
       R kind,
       Function<Result, R> settled) {
-    if (machine.withMachine(Chassis::rowForm) < Chassis.NEWEST_FORM) {
+    if (machine.withMachine(Chassis::rowForm) < Rows.FIFTH_FORM) {
       refuse(
           out,
           kind,
-          Refusal.unavailable("users come with the new form of rows: ./rialto cluster upgrade"));
+          Refusal.unavailable(
+              "authentication needs storage format 5 or later: ./rialto cluster upgrade"));
       return;
     }
     ReplyTo replyTo =

@@ -5,6 +5,7 @@ import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.chassis.Role;
+import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.User;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
@@ -58,7 +59,7 @@ public final class AccessRecovery implements Runnable {
   public void run() {
     if (progress == Progress.DUE
         && sequencer.leading()
-        && machine.withMachine(Chassis::rowForm) == Chassis.NEWEST_FORM) {
+        && machine.withMachine(Chassis::rowForm) >= Rows.FIFTH_FORM) {
       progress = Progress.UNDER_WAY;
       passwords
           .matches(password, passwordNow())

@@ -19,7 +19,7 @@ import java.util.function.Function;
 public final class Chassis {
 
   /** The newest form of rows that this version can write. */
-  public static final int NEWEST_FORM = Rows.FIFTH_FORM;
+  public static final int NEWEST_FORM = Rows.SIXTH_FORM;
 
   private final Rows rows;
   private final Machine machine;
@@ -75,6 +75,7 @@ public final class Chassis {
     newestMark.requireFitFor(next);
     Step step = new Step(moment, next.version(), new AuditBlock.Writer());
     begin(entry.life(), step);
+    raiseFormat(entry);
     become(next, step);
     numbering.beginEntry(entry);
     machine.timePassed(step);
@@ -96,6 +97,7 @@ public final class Chassis {
         results,
         acceptedFacts,
         clusterLife,
+        rowForm(),
         mark.version(),
         machine.isMoreDue(),
         changes);
@@ -129,9 +131,9 @@ public final class Chassis {
     return sessions.count();
   }
 
-  /** The form of the rows: 4 or 5. */
+  /** The form of the rows: 4, 5 or 6. */
   public int rowForm() {
-    return rows.haveFifthForm() ? Rows.FIFTH_FORM : Rows.FOURTH_FORM;
+    return Math.max(Rows.FOURTH_FORM, rows.form());
   }
 
   /** Log time never runs back; the very first entry takes its stamp as it is. */
@@ -154,7 +156,7 @@ public final class Chassis {
   private void begin(ClusterLife life, Step step) {
     if (life != null) {
       boolean hasEarlierRows = applied.index() > 0 && !rows.haveFifthForm();
-      rows.have(Rows.FIFTH_FORM);
+      rows.have(Math.max(Rows.FIFTH_FORM, rows.form()));
       clusterLife = life.id();
       rows.put(Table.META, Keys.LIFE, new RowEncoder().number(clusterLife).toBytes());
       sessions.begin(life);
@@ -163,6 +165,18 @@ public final class Chassis {
       }
     } else if (applied.index() == 0) {
       rows.have(Rows.FOURTH_FORM);
+    }
+  }
+
+  /** Formats after 5 need no migration of stored rows, and keep the cluster incarnation. */
+  private void raiseFormat(Entry entry) {
+    if (entry.rowForm() > rows.form()) {
+      if (entry.rowForm() > NEWEST_FORM || !rows.haveFifthForm()) {
+        throw new IllegalStateException(
+            "entry %d raises storage format %d to %d; this version knows formats up to %d"
+                .formatted(entry.index(), rows.form(), entry.rowForm(), NEWEST_FORM));
+      }
+      rows.have(entry.rowForm());
     }
   }
 
@@ -205,7 +219,7 @@ public final class Chassis {
   private void checkFormat(StateReader reader) {
     long form = Rows.formOf(reader);
     boolean known =
-        applied.index() == 0 ? form == 0 : form >= Rows.FOURTH_FORM && form <= Rows.FIFTH_FORM;
+        applied.index() == 0 ? form == 0 : form >= Rows.FOURTH_FORM && form <= NEWEST_FORM;
     if (!known) {
       throw new IllegalStateException(
           "rows of form " + form + ", this machine knows " + NEWEST_FORM);

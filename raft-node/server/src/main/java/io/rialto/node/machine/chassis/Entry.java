@@ -6,6 +6,7 @@ import java.util.List;
  * One entry of the replicated log.
  *
  * @param life the life of the cluster that begins before anything else in the entry, or null
+ * @param rowForm the storage format from this entry on, or 0 if the entry names none
  * @param machine whose the rows are from this entry on, or null if they stay what they are
  * @param server the node that was leader for it
  * @param stampMillis that leader's clock; log time is the maximum of this and the log time before
@@ -14,13 +15,14 @@ public record Entry(
     long index,
     long term,
     ClusterLife life,
+    int rowForm,
     MachineMark machine,
     String server,
     long stampMillis,
     List<? extends Fact> facts,
     List<Operation> operations) {
 
-  /** An entry that names no machine. */
+  /** An entry that names no machine and no storage format. */
   public Entry(
       long index,
       long term,
@@ -29,7 +31,7 @@ public record Entry(
       long stampMillis,
       List<? extends Fact> facts,
       List<Operation> operations) {
-    this(index, term, life, null, server, stampMillis, facts, operations);
+    this(index, term, life, 0, null, server, stampMillis, facts, operations);
   }
 
   /** An entry of the life that goes on. */
@@ -40,6 +42,6 @@ public record Entry(
       long stampMillis,
       List<? extends Fact> facts,
       List<Operation> operations) {
-    this(index, term, null, null, server, stampMillis, facts, operations);
+    this(index, term, null, 0, null, server, stampMillis, facts, operations);
   }
 }

@@ -11,6 +11,7 @@ import java.util.List;
  * @param acceptedFacts the facts of the entry that are now in force: not ignored as old
  * @param clusterLife the id of the life of the cluster that the entry belongs to; 0 while the rows
  *     have the fourth form
+ * @param rowForm the storage format after the entry
  * @param machineVersion of the machine's own rows after the entry
  * @param moreIsDue whether something is due that the next entry has to end
  */
@@ -22,6 +23,7 @@ public record EntryResult(
     List<Result> results,
     List<? extends Fact> acceptedFacts,
     long clusterLife,
+    int rowForm,
     int machineVersion,
     boolean moreIsDue,
     Changes changes) {}

@@ -19,8 +19,11 @@ public final class Rows implements StateReader, RowSink {
   /** That of the first release. */
   public static final int FOURTH_FORM = 4;
 
-  /** The newest that this version can write. */
+  /** That of the second release. */
   public static final int FIFTH_FORM = 5;
+
+  /** The newest that this version can write. */
+  public static final int SIXTH_FORM = 6;
 
   private final StateReader reader;
   private final EnumMap<Table, TreeMap<byte[], byte[]>> changed = new EnumMap<>(Table.class);
@@ -46,6 +49,11 @@ public final class Rows implements StateReader, RowSink {
    */
   public boolean haveFifthForm() {
     return form >= FIFTH_FORM;
+  }
+
+  /** The storage format. Whatever computes other results than an earlier release checks it. */
+  public int form() {
+    return (int) form;
   }
 
   /** From now on the rows have this form: on all replicas, since an entry says so. */

@@ -21,8 +21,8 @@ import java.util.Map;
 
 /** Turns what is in the log into what the machine takes. One thread at a time. */
 public final class EntryDecoder {
-  /** Since the fifth form of rows; entries of version 1 mean the same in it. */
-  private static final int NEWEST_VERSION = 2;
+  /** Since storage format 6; entries of earlier versions mean the same in it. */
+  private static final int NEWEST_VERSION = 3;
 
   /** So many symbols are shared; the names of others are kept by each who needs them. */
   private static final int SYMBOLS_MAX = 4_096;
@@ -51,6 +51,7 @@ public final class EntryDecoder {
         index,
         term,
         logged.hasLife() ? life(logged.getLife()) : null,
+        logged.getRowForm(),
         logged.getMachineVersion() == 0
             ? null
             : new MachineMark(logged.getMachine(), logged.getMachineVersion()),

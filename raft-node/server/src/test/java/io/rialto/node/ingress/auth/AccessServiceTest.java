@@ -54,7 +54,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Log-ins as callers see them, at a node that is closed. */
+/**
+ * Log-ins as callers see them, at a node that is closed. In storage format 5, the first with users.
+ */
 class AccessServiceTest {
 
   private static final String PASSWORD = "correct horse battery";
@@ -64,7 +66,7 @@ class AccessServiceTest {
 
   @BeforeAll
   static void closeTheCluster() {
-    node = new TestNode("n1", new ConcurrentHashMap<>(), CLOCK);
+    node = new TestNode("n1", new ConcurrentHashMap<>(), CLOCK, TestNode.formatFiveLog());
     assertThat(node.execute(add("alice", 5)).getCode()).isEqualTo(ResultCode.OK);
     CloseRequest close = CloseRequest.newBuilder().setUser("root").setPassword(PASSWORD).build();
     assertThat(access("").close(close).getCode()).isEqualTo(ResultCode.OK);

@@ -1,6 +1,7 @@
 package io.rialto.node.machine.trading;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rialto.node.machine.chassis.ChassisLimits;
 import io.rialto.node.machine.chassis.ClusterLife;
@@ -168,6 +169,15 @@ class LivesTest {
     assertThat(request("r2", "bob").duplicate()).isTrue();
     floor.pass(ChassisLimits.REQUEST_LIFE_MILLIS + 1);
     assertThat(floor.state.count(Table.REQUESTS)).isZero();
+  }
+
+  @Test
+  void aFormatThatThisVersionLacksIsNeverGuessedAt() {
+    begin(new ClusterLife(77, FIRST, false));
+    Entry raising =
+        new Entry(floor.index() + 1, 1, null, 7, null, "n1", floor.now(), List.of(), List.of());
+
+    assertThatThrownBy(() -> floor.apply(raising)).hasMessageContaining("storage format 5 to 7");
   }
 
   private void begin(ClusterLife life) {

@@ -23,7 +23,8 @@ public final class EntryEncoder {
   public static LogEntry encode(Entry entry) {
     LogEntry.Builder logged =
         LogEntry.newBuilder()
-            .setFormatVersion(entry.life() == null ? 1 : 2)
+            .setFormatVersion(entry.rowForm() > 0 ? 3 : entry.life() == null ? 1 : 2)
+            .setRowForm(entry.rowForm())
             .setServer(entry.server())
             .setStampMillis(entry.stampMillis());
     if (entry.life() != null) {

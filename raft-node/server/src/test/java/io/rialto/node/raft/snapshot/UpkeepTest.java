@@ -90,6 +90,7 @@ class UpkeepTest {
         Collections.nCopies(commands, none),
         Collections.emptyList(),
         0,
+        4,
         1,
         false,
         writer -> {});
