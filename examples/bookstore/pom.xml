@@ -16,6 +16,7 @@
 
   <properties>
     <spotless.check.skip>false</spotless.check.skip>
+    <rialto.determinism.strict>true</rialto.determinism.strict>
   </properties>
 
   <dependencies>

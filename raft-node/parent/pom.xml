@@ -19,6 +19,8 @@
     <!-- A machine has a version of its own, and its authors format as they like. -->
     <rialto.version>0.1.0-SNAPSHOT</rialto.version>
     <spotless.check.skip>true</spotless.check.skip>
+    <!-- Whether a clock, randomness or I/O in the rules fails the build. Otherwise it is a warning. -->
+    <rialto.determinism.strict>false</rialto.determinism.strict>
   </properties>
 
   <dependencies>
@@ -41,6 +43,141 @@
           <plugins combine.self="override"/>
           <failOnMissingSources>false</failOnMissingSources>
         </configuration>
+      </plugin>
+      <!-- Finds calls whose results differ between nodes, in the project's own classes. -->
+      <plugin>
+        <groupId>de.thetaphi</groupId>
+        <artifactId>forbiddenapis</artifactId>
+        <version>3.11</version>
+        <executions>
+          <execution>
+            <id>determinism</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>check</goal>
+            </goals>
+            <configuration>
+              <failOnViolation>${rialto.determinism.strict}</failOnViolation>
+              <failOnMissingClasses>false</failOnMissingClasses>
+              <suppressAnnotations>
+                <annotation>io.rialto.machine.OutsideRules</annotation>
+              </suppressAnnotations>
+              <!-- The default locale, charset and time zone. -->
+              <bundledSignatures>
+                <signature>jdk-unsafe-17</signature>
+              </bundledSignatures>
+              <signatures>
+                @defaultMessage Clocks differ between nodes: use Context.timeMillis()
+                java.lang.System#currentTimeMillis()
+                java.lang.System#nanoTime()
+                java.time.Clock
+                java.time.InstantSource#system()
+                java.time.Instant#now(**)
+                java.time.LocalDate#now(**)
+                java.time.LocalDateTime#now(**)
+                java.time.LocalTime#now(**)
+                java.time.MonthDay#now(**)
+                java.time.OffsetDateTime#now(**)
+                java.time.OffsetTime#now(**)
+                java.time.Year#now(**)
+                java.time.YearMonth#now(**)
+                java.time.ZonedDateTime#now(**)
+                java.util.Calendar#getInstance(**)
+                java.util.Date#&lt;init&gt;()
+
+                @defaultMessage Random values differ between nodes: count in a row, or let the client send the value
+                java.lang.Math#random()
+                java.lang.StrictMath#random()
+                java.lang.System#identityHashCode(java.lang.Object)
+                java.security.SecureRandom
+                java.util.Collections#shuffle(java.util.List)
+                java.util.Random#&lt;init&gt;()
+                java.util.SplittableRandom#&lt;init&gt;()
+                java.util.UUID#randomUUID()
+                java.util.concurrent.ThreadLocalRandom
+                java.util.random.RandomGenerator#getDefault()
+                java.util.random.RandomGenerator#of(java.lang.String)
+
+                @defaultMessage Rules do no I/O and do not look at the host: send what they need in a command
+                java.io.File
+                java.io.FileInputStream
+                java.io.FileOutputStream
+                java.io.FileReader
+                java.io.FileWriter
+                java.io.RandomAccessFile
+                java.lang.ProcessBuilder
+                java.lang.Runtime
+                java.lang.System#getProperties()
+                java.lang.System#getProperty(**)
+                java.lang.System#getenv(**)
+                java.net.DatagramSocket
+                java.net.InetAddress
+                java.net.ServerSocket
+                java.net.Socket
+                java.net.URL#openConnection(**)
+                java.net.URL#openStream()
+                java.net.http.**
+                java.nio.channels.**
+                java.nio.file.Files
+                java.sql.DriverManager
+
+                @defaultMessage Threads finish in a different order on each node
+                java.lang.Thread
+                java.util.Collection#parallelStream()
+                java.util.Timer
+                java.util.concurrent.Executors
+                java.util.stream.BaseStream#parallel()
+              </signatures>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Otherwise the next build would bundle into a jar that still holds the previous libraries. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <forceCreation>true</forceCreation>
+        </configuration>
+      </plugin>
+      <!-- A node has only the jar, so the jar holds its libraries. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <version>3.6.2</version>
+        <executions>
+          <execution>
+            <id>bundle</id>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <excludes>
+                  <exclude>io.rialto:machine</exclude>
+                  <exclude>com.google.protobuf:protobuf-java</exclude>
+                </excludes>
+              </artifactSet>
+              <filters>
+                <filter>
+                  <artifact>*:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/*.DSA</exclude>
+                    <exclude>META-INF/*.EC</exclude>
+                    <exclude>META-INF/*.RSA</exclude>
+                    <exclude>META-INF/*.SF</exclude>
+                    <exclude>**/module-info.class</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer"/>
+              </transformers>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

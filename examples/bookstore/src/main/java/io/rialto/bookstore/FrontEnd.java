@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpHandler;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.Commands;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.machine.OutsideRules;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.QueryReply;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * The shop over HTTP, for one customer. Its header Server-Timing says where the time went. Any
  * thread.
  */
+@OutsideRules
 record FrontEnd(RialtoClient client, Cache cache, String customer) implements HttpHandler {
 
   private record Page(int status, String text, long nodesNanos) {}

@@ -5,6 +5,7 @@ import io.rialto.client.cli.ClusterPlace;
 import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.sdk.RejectedException;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.machine.OutsideRules;
 import io.rialto.proto.trading.WatchRequest;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -24,6 +25,7 @@ import picocli.CommandLine.Spec;
     name = "front-end",
     mixinStandardHelpOptions = true,
     description = "Serves the shop over HTTP, on loopback, until it is interrupted.")
+@OutsideRules
 public final class FrontEndVerb implements ToolProvider, Callable<Integer> {
   private static final int THREADS = 16;
 
