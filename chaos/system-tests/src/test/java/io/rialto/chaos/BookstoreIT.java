@@ -17,6 +17,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -109,10 +110,10 @@ class BookstoreIT {
       throws IOException, InterruptedException {
     rialto("restock 1 5");
     assertThat(rialto("backup kept")).contains("replayed");
-    assertThat(checkout.run("rialto", "restore", "kept", "--data", "restored").words())
-        .contains("name its jar with --machine");
-    assertThat(rialto("restore kept --data restored --machine bookstore"))
-        .contains("proven by the hash chain");
+    assertThat(rialto("restore kept --data restored")).contains("proven by the hash chain");
+    Path jar = checkout.path("restored").resolve("machine.jar");
+    assertThat(jar).hasSameBinaryContentAs(BuiltPrograms.find().machine("bookstore").path());
+    Files.delete(jar);
     assertThat(checkout.run("rialto", "cluster", "up", "--data", "restored").words())
         .contains("(IDENTITY)", "the cluster's machine is bookstore");
   }

@@ -14,6 +14,8 @@ import io.rialto.node.ingress.admin.MemberProtos;
 import io.rialto.node.ingress.admin.MembershipService;
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.metrics.NodeMetrics;
+import io.rialto.node.offline.JarAdoption;
+import io.rialto.node.offline.JarAdoption.RefusedJarException;
 import io.rialto.node.ops.AddressException;
 import io.rialto.node.ops.Advice;
 import io.rialto.node.ops.DirectoryMark;
@@ -32,10 +34,12 @@ import io.rialto.node.ops.NodeOptions;
 import io.rialto.node.ops.Reasons;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.plugged.MachineOption;
+import io.rialto.node.plugged.Plugged;
 import io.rialto.node.quotes.QuoteKeys;
 import io.rialto.node.raft.LogDamagedException;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.RaftSettings;
+import io.rialto.node.raft.jars.TakeoverGate;
 import io.rialto.node.store.NativeLibrary;
 import io.rialto.node.store.StoreException;
 import io.rialto.node.store.StoreOptions;
@@ -100,7 +104,7 @@ public final class NodeMain implements Callable<Integer> {
       return ExitCode.OK.number();
     } catch (IllegalArgumentException e) {
       return refuse(ExitCode.USAGE, e);
-    } catch (ForeignDirectoryException e) {
+    } catch (ForeignDirectoryException | RefusedJarException e) {
       return refuse(ExitCode.IDENTITY, e);
     } catch (DivergedException e) {
       return refuse(ExitCode.DIVERGED, e);
@@ -174,6 +178,16 @@ public final class NodeMain implements Callable<Integer> {
     refuseIfDiverged(directory);
     refuseIfRemoved(directory);
     loadDatabase(directory.resolve("native"));
+    if (blueprint instanceof Plugged plugged) {
+      Optional<String> unfit =
+          Identity.isUnused(directory) && joined.isEmpty()
+              ? plugged.whyUnfitFor(plugged.mark())
+              : Optional.empty();
+      if (unfit.isPresent()) {
+        throw new IllegalArgumentException("--machine: " + unfit.get());
+      }
+      JarAdoption.require(directory, plugged);
+    }
     RaftNode node =
         new RaftNode(
             directory,
@@ -191,7 +205,11 @@ public final class NodeMain implements Callable<Integer> {
         new JoinRequester(
             membership, MemberProtos.of(membership.self()), node::appliedIndex, transport);
     Supplier<String> waits =
-        () -> bootstrap.reason() == null ? joining.reason() : bootstrap.reason();
+        () ->
+            node.takeoverGate()
+                .map(TakeoverGate::waits)
+                .orElseGet(
+                    () -> bootstrap.reason() == null ? joining.reason() : bootstrap.reason());
     ClusterService status =
         new ClusterService(node, membership, bootstrap, waits, new HostReader(directory));
     MembershipService members =
@@ -399,6 +417,12 @@ public final class NodeMain implements Callable<Integer> {
         .addShutdownHook(
             new Thread(
                 () -> {
+                  if (node.blueprint() instanceof Plugged plugged
+                      && plugged.watch().blocksTheLog()) {
+                    FailStop.process()
+                        .halt(
+                            ExitCode.APPLY, "a rule hangs, so the node cannot stop cleanly", null);
+                  }
                   bootstrap.close();
                   ingress.close();
                   try {

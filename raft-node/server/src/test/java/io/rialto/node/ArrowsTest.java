@@ -169,6 +169,8 @@ class ArrowsTest {
     };
     noClasses()
         .that(not(resideInAnyPackage(offline)))
+        // It tries a new jar on the stopped directory.
+        .and(not(belongToAnyOf(NodeMain.class)))
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(offline)

@@ -5,6 +5,7 @@ import io.grpc.Status;
 import io.rialto.node.backup.Download.NodeException;
 import io.rialto.node.backup.Sources.Node;
 import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.plugged.Takeovers;
 import io.rialto.proto.cluster.BackupCheckpoint;
 import io.rialto.proto.cluster.BackupContents;
 import io.rialto.proto.cluster.BackupFile;
@@ -226,7 +227,7 @@ final class Backup {
     if (proven.isEmpty()) {
       return Optional.empty();
     }
-    record.getContentsBuilder().setCheckpoint(proven.get());
+    record.getContentsBuilder().setCheckpoint(withTakeovers(proven.get(), sent.getCheckpoint()));
     after = staging.plan(record.build(), sent.getFirstLogIndex());
     Damage left = Damage.in(after);
     record.addAllLostFiles(left.files().keySet().stream().map(after::relative).toList());
@@ -240,6 +241,15 @@ final class Backup {
             before.records().last().map(BackupRecord::getTakenMillis).orElse(0L),
             bytes,
             committed.span().minus(committed.restorable())));
+  }
+
+  /** The log behind an earlier checkpoint may need a jar that took over since. */
+  private static BackupCheckpoint withTakeovers(BackupCheckpoint proven, BackupCheckpoint sent) {
+    BackupCheckpoint.Builder all = proven.toBuilder();
+    sent.getFilesList().stream()
+        .filter(file -> Takeovers.isName(file.getName()) && !proven.getFilesList().contains(file))
+        .forEach(all::addFiles);
+    return all.build();
   }
 
   /** Log that was fetched again belongs to the earlier backups. */
@@ -275,7 +285,12 @@ final class Backup {
         }
       } catch (Verification.UnprovenException e) {
         // If the earlier backups replay and this one does not, the fault is the node's.
-        if (e.index() == end || sent.equals(earlier)) {
+        // Unless an earlier jar wrote the log, and the node has a checkpoint from behind it.
+        boolean isPastOtherJar =
+            e.mayBeOtherJar()
+                && sent.isPresent()
+                && sent.get().getLogIndex() > earlier.get().getLogIndex();
+        if ((e.index() == end && !isPastOtherJar) || sent.equals(earlier)) {
           throw e;
         }
         remarks.accept("earlier backups may not be restorable: " + e.getMessage());

@@ -2,6 +2,7 @@ package io.rialto.node.backup;
 
 import com.google.common.collect.Lists;
 import io.rialto.node.backup.BackupFolder.Records;
+import io.rialto.node.plugged.Takeovers;
 import io.rialto.node.raft.backup.LogFiles;
 import io.rialto.node.raft.ratis.LogSegment;
 import io.rialto.node.store.Directories;
@@ -149,6 +150,17 @@ final class Inventory {
     for (BackupFile file : checkpoint.getFilesList()) {
       Directories.linkOrCopy(directory.resolve(file.getName()), location(file));
     }
+  }
+
+  /** The fixed jars that took over at halting entries, of whichever backup has them. */
+  Takeovers takeovers() throws IOException {
+    Takeovers takeovers = new Takeovers();
+    for (BackupCheckpoint checkpoint : checkpoints()) {
+      for (BackupFile file : checkpoint.getFilesList()) {
+        takeovers.add(file.getName(), location(file));
+      }
+    }
+    return takeovers;
   }
 
   /** The intact log that follows an entry without a gap, up to the last wanted entry at most. */

@@ -1,6 +1,8 @@
 package io.rialto.node.backup;
 
 import io.rialto.node.machine.chassis.AccessReader;
+import io.rialto.node.machine.chassis.Code;
+import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.backup.ReplayedState;
 import io.rialto.node.raft.ratis.StoredReplica;
@@ -11,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The directory that a restore fills with the nodes' data directories. In the end it has all of
@@ -19,6 +22,9 @@ import java.util.List;
 final class RestoreTarget {
   /** {@code cluster up} knows the name. */
   private static final String WORK = ".restore-";
+
+  /** The jar of a custom state machine, for the nodes' {@code --machine}. */
+  private static final String JAR = "machine.jar";
 
   private final Path data;
 
@@ -61,15 +67,18 @@ final class RestoreTarget {
           restoration.at(
               moment,
               work.resolve("replay"),
-              state ->
-                  new Restored(
-                      state.save(work.resolve("group")),
-                      life.clusterId(),
-                      hasAuthentication(state)));
+              state -> {
+                keepJar(state, work.resolve(JAR));
+                return new Restored(
+                    state.save(work.resolve("group")), life.clusterId(), hasAuthentication(state));
+              });
       for (String member : members) {
         made.add(Files.createDirectory(data.resolve(member), PrivateFiles.DIRECTORY));
       }
       life.begin(members, restored.state(), data);
+      if (Files.exists(work.resolve(JAR))) {
+        made.add(Files.move(work.resolve(JAR), data.resolve(JAR)));
+      }
       Directories.sync(data);
     } catch (IOException | RuntimeException e) {
       for (Path directory : made) {
@@ -80,6 +89,15 @@ final class RestoreTarget {
     }
     Directories.deleteFully(work);
     return restored;
+  }
+
+  private static void keepJar(ReplayedState state, Path file) throws IOException {
+    try (StateView view = state.view()) {
+      Optional<Code> inForce = StoredCode.in(view);
+      if (inForce.isPresent()) {
+        Directories.sync(Files.write(file, inForce.get().bytes()));
+      }
+    }
   }
 
   private static boolean hasAuthentication(ReplayedState state) {

@@ -1,15 +1,22 @@
 package io.rialto.node.backup;
 
 import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.machine.chassis.Code;
+import io.rialto.node.machine.chassis.StoredCode;
+import io.rialto.node.plugged.Plugged;
+import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.backup.ReplayedState;
+import io.rialto.node.store.CheckpointMark;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.SnapshotDamagedException;
+import io.rialto.node.store.StoreException;
 import io.rialto.proto.cluster.BackupCheckpoint;
 import io.rialto.proto.cluster.BackupContents;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Optional;
 
 /**
  * Does what a restore does, to find out whether backups are good: it applies the log to a
@@ -36,10 +43,21 @@ final class Verification {
     private static final long serialVersionUID = 1L;
 
     private final long index;
+    private final boolean mayBeOtherJar;
 
     UnprovenException(long index, String message, Throwable cause) {
+      this(index, message, cause, false);
+    }
+
+    UnprovenException(long index, String message, Throwable cause, boolean mayBeOtherJar) {
       super(message, cause);
       this.index = index;
+      this.mayBeOtherJar = mayBeOtherJar;
+    }
+
+    /** Whether the log was replayed by a named jar, which need not be the one that wrote it. */
+    boolean mayBeOtherJar() {
+      return mayBeOtherJar;
     }
 
     /** The end of the backup that was not reached, or the checkpoint that did not open. */
@@ -62,7 +80,7 @@ final class Verification {
       NativeCode.load(work);
       try (ReplayedState state =
           ReplayedState.open(
-              machine,
+              machineFor(files),
               work.resolve("state"),
               files,
               checkpoint.getTerm(),
@@ -87,6 +105,27 @@ final class Verification {
     }
   }
 
+  /** From storage format 6 on a checkpoint holds its jar, so nobody has to name one. */
+  private Blueprint machineFor(Path checkpoint) throws IOException {
+    if (machine instanceof Plugged named) {
+      return named.with(inventory.takeovers());
+    }
+    Optional<Code> stored;
+    try {
+      stored = CheckpointMark.read(checkpoint, StoredCode::in);
+    } catch (StoreException reportedWhenItIsOpened) {
+      return machine;
+    }
+    return stored.isEmpty() ? machine : Plugged.of(stored.get()).with(inventory.takeovers());
+  }
+
+  /** The named jar, if it is what applies the next entry, as in storage format 5. */
+  private Optional<Code> namedJarOn(ReplayedState state) {
+    try (StateView rows = state.view()) {
+      return machine.code().filter(jar -> StoredCode.digestIn(rows).isEmpty());
+    }
+  }
+
   /**
    * Blocks as long as it takes to read the checkpoint and to apply the log up to an entry.
    *
@@ -97,18 +136,20 @@ final class Verification {
     open(
         from,
         state -> {
+          Optional<Code> named = namedJarOn(state);
           for (BackupContents backup : inventory.backups()) {
             long end = backup.getLastLogIndex();
             if (end >= from.getLogIndex() && end <= last) {
               state.replay(chain.files(), end, (index, time) -> true);
-              require(state, from, backup);
+              require(state, from, backup, named);
             }
           }
           return null;
         });
   }
 
-  private static void require(ReplayedState state, BackupCheckpoint from, BackupContents backup)
+  private static void require(
+      ReplayedState state, BackupCheckpoint from, BackupContents backup, Optional<Code> named)
       throws UnprovenException {
     byte[] found = state.applied().hash();
     byte[] wanted = backup.getHash().toByteArray();
@@ -125,8 +166,16 @@ final class Verification {
               + HexFormat.of().formatHex(wanted, 0, 8)
               + ", which "
               + backup.getNodeId()
-              + " had",
-          null);
+              + " had"
+              + named
+                  .map(
+                      jar ->
+                          "; perhaps jar "
+                              + jar
+                              + " answers the log differently than the one that wrote it: name that one with --machine")
+                  .orElse(""),
+          null,
+          named.isPresent());
     }
   }
 }

@@ -23,9 +23,11 @@ import io.rialto.node.ingress.auth.RemotePasswordHashing;
 import io.rialto.node.ingress.forwarding.Forwarding;
 import io.rialto.node.ingress.peers.ClockWatch;
 import io.rialto.node.ingress.peers.HashReporter;
+import io.rialto.node.ingress.peers.JarCalls;
 import io.rialto.node.ingress.peers.LossTeller;
 import io.rialto.node.ingress.peers.NodeConnections;
 import io.rialto.node.ingress.peers.PeerService;
+import io.rialto.node.ingress.reads.QueryThreads;
 import io.rialto.node.ingress.reads.ReadThreads;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.machine.chassis.Chassis;
@@ -33,6 +35,7 @@ import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Transport;
+import io.rialto.node.plugged.Plugged;
 import io.rialto.node.quotes.QuoteDesk;
 import io.rialto.node.raft.Leadership;
 import io.rialto.node.raft.ReplicatedMachine;
@@ -71,6 +74,7 @@ public final class Ingress implements AutoCloseable {
   private final ScheduledExecutorService refreshThread =
       Executors.newSingleThreadScheduledExecutor(ReadThreads.named("rialto-refresh"));
   private final ReadThreads readThreads = new ReadThreads();
+  private final QueryThreads queryThreads;
   private final HealthStatusManager health = new HealthStatusManager();
   private final Transport transport;
   private final NodeConnections connections;
@@ -121,7 +125,11 @@ public final class Ingress implements AutoCloseable {
     machine.onApplied(new HashReporter(sequencer, leaders, connections)::applied);
     machine.onLeaderLost(new LossTeller(leaders, connections)::tell);
     MachineAdapter adapter = MachineAdapter.of(machine);
-    Reads reads = new Reads(machine, adapter, sequencer, readThreads);
+    machine
+        .takeoverGate()
+        .ifPresent(gate -> gate.connect(new JarCalls(gate.clusterId(), connections)));
+    queryThreads = new QueryThreads(options.clock()::nanos);
+    Reads reads = new Reads(machine, adapter, sequencer, readThreads, queryThreads);
     trading =
         new TradingService(
             machine, adapter, sequencer, responder, reads, readThreads, options.clock());
@@ -210,7 +218,10 @@ public final class Ingress implements AutoCloseable {
    *     RefusedException} if this node does not lead, or if another one could not follow
    */
   public CompletableFuture<Long> upgradeRows() {
-    List<String> lacking = clocks.lacking(Chassis.NEWEST_FORM, machine.blueprint().mark());
+    List<String> lacking = clocks.lacking(Chassis.NEWEST_FORM, machine.blueprint());
+    if (machine.blueprint() instanceof Plugged plugged) {
+      plugged.whyUnfitFor(machine.standing().machine()).ifPresent(lacking::add);
+    }
     return lacking.isEmpty()
         ? sequencer.upgradeRows()
         : CompletableFuture.failedFuture(
@@ -302,6 +313,7 @@ public final class Ingress implements AutoCloseable {
       server.shutdownNow();
     }
     connections.close();
+    queryThreads.close();
     readThreads.close();
   }
 }

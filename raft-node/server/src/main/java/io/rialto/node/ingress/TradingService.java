@@ -12,7 +12,6 @@ import io.rialto.node.ingress.reads.ReadThreads;
 import io.rialto.node.ingress.reads.Readiness;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.ingress.watch.Watches;
-import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.NodeClock;
@@ -98,7 +97,7 @@ final class TradingService extends TradingGrpc.TradingImplBase {
   }
 
   private long clusterLife() {
-    return machine.withMachine(Chassis::clusterLife);
+    return machine.standing().clusterLife();
   }
 
   @Override

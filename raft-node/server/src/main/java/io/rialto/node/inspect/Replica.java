@@ -8,6 +8,7 @@ import io.rialto.node.offline.History.Replay;
 import io.rialto.node.offline.NodeDisk;
 import io.rialto.node.offline.ReplicaMachine;
 import io.rialto.node.ops.Identity;
+import io.rialto.node.plugged.Takeovers;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.ratis.StoredLog;
 import io.rialto.node.raft.ratis.StoredLog.Range;
@@ -97,7 +98,7 @@ record Replica(
         facts,
         Map.of(),
         disk.history(),
-        ReplicaMachine.of(disk.history().machine(work), jar),
+        ReplicaMachine.of(disk.history(), work, jar),
         work);
   }
 
@@ -131,7 +132,9 @@ record Replica(
     if (log.reachFrom(contents.getCheckpoint().getLogIndex()) < contents.getLastLogIndex()) {
       damage.add("the log of the latest backup is incomplete");
     }
-    History history = new History(List.copyOf(checkpoints.values()), log, damage);
+    Takeovers takeovers = new Takeovers();
+    checkpoints.values().forEach(checkpoint -> checkpoint.files().forEach(takeovers::add));
+    History history = new History(List.copyOf(checkpoints.values()), log, damage, takeovers);
     return new Replica(
         directory,
         "",
@@ -139,7 +142,7 @@ record Replica(
         facts,
         hashes,
         history,
-        ReplicaMachine.of(history.machine(work), jar),
+        ReplicaMachine.of(history, work, jar),
         work);
   }
 

@@ -5,6 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.TextFormat;
 import com.google.protobuf.UnknownFieldSet;
 import io.rialto.machine.plugin.Contract;
+import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.raft.ratis.StoredLog.Stored;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.log.LoggedOperation;
@@ -64,6 +65,12 @@ public record EntryText(Optional<Contract> contract) {
     List<String> parts = new ArrayList<>();
     if (entry.getMachineVersion() != 0) {
       parts.add("state machine " + entry.getMachine() + ", version " + entry.getMachineVersion());
+    }
+    if (entry.hasJarPart()) {
+      parts.add(
+          "jar "
+              + Code.abbreviated(entry.getJarPart().getDigest())
+              + (entry.getJarPart().getLast() ? " is in force" : " is arriving"));
     }
     if (all) {
       if (entry.hasLife()) {

@@ -1,20 +1,27 @@
 package io.rialto.node.offline;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.OtherMachineException;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.offline.Watchdog.RuleFailure;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Reasons;
+import io.rialto.node.plugged.Plugged;
+import io.rialto.node.plugged.Takeovers;
 import io.rialto.node.raft.backup.ReplayedState;
 import io.rialto.node.raft.ratis.StoredLog;
 import io.rialto.node.raft.ratis.StoredLog.Range;
 import io.rialto.node.store.CheckpointMark;
+import io.rialto.node.store.StateStore;
 import io.rialto.node.store.StoreException;
+import io.rialto.proto.log.JarPart;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +31,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -41,6 +49,7 @@ public final class History {
   private final List<Checkpoint> checkpoints;
 
   private final StoredLog log;
+  private final Takeovers takeovers;
   private final List<String> damage;
   private final long lastIndex;
   private final long lastTerm;
@@ -49,7 +58,8 @@ public final class History {
    * @param stored of two at one index, the first is preferred
    * @param damage what was left out of them, and why
    */
-  public History(List<Checkpoint> stored, StoredLog log, List<String> damage) {
+  public History(List<Checkpoint> stored, StoredLog log, List<String> damage, Takeovers takeovers) {
+    this.takeovers = takeovers;
     this.log = log;
     this.damage = new ArrayList<>(damage);
     this.damage.addAll(log.damage());
@@ -205,6 +215,42 @@ public final class History {
     return named.get(named.size() - 1);
   }
 
+  /** The jar in the newest checkpoint, or else the first in the log; none before format 6. */
+  public Optional<Code> storedJar(Path work) throws IOException {
+    for (Checkpoint checkpoint : checkpoints()) {
+      try (StateStore rows = checkpoint.open(work)) {
+        Optional<Code> stored = StoredCode.in(rows.reader());
+        if (stored.isPresent()) {
+          return stored;
+        }
+        break;
+      } catch (IOException | StoreException e) {
+        discard(checkpoint, e);
+      }
+    }
+    ByteString.Output parts = ByteString.newOutput();
+    List<Code> whole = new ArrayList<>();
+    log.forEach(
+        0,
+        lastIndex,
+        stored ->
+            EntryText.parsed(stored)
+                .filter(entry -> entry.hasJarPart() && whole.isEmpty())
+                .ifPresent(entry -> gather(entry.getJarPart(), parts).ifPresent(whole::add)));
+    return whole.stream().findFirst();
+  }
+
+  private static Optional<Code> gather(JarPart part, ByteString.Output parts) {
+    if (part.getOffset() == 0) {
+      parts.reset();
+    }
+    parts.write(part.getContent().toByteArray(), 0, part.getContent().size());
+    return part.getLast()
+        ? Optional.of(new Code(parts.toByteString().toByteArray()))
+            .filter(code -> code.digest().equals(part.getDigest()))
+        : Optional.empty();
+  }
+
   /** Notes that a checkpoint is of no use. */
   public void discard(Checkpoint checkpoint, Exception why) {
     checkpoints.remove(checkpoint);
@@ -273,7 +319,13 @@ public final class History {
       try {
         Path state = Files.createTempDirectory(work, "state-");
         return new Replay(
-            ReplayedState.open(machine, state, base.layOut(work), base.term(), base.index()), base);
+            ReplayedState.open(
+                machine instanceof Plugged plugged ? plugged.with(takeovers) : machine,
+                state,
+                base.layOut(work),
+                base.term(),
+                base.index()),
+            base);
       } catch (IOException e) {
         if (!checkpoints.contains(base)) {
           throw e;

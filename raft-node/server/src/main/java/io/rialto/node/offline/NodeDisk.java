@@ -5,6 +5,7 @@ import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.ops.Identity.ForeignDirectoryException;
 import io.rialto.node.ops.Reasons;
+import io.rialto.node.plugged.Takeovers;
 import io.rialto.node.raft.ratis.StoredLog;
 import io.rialto.node.raft.ratis.StoredReplica;
 import io.rialto.node.store.CheckpointMark;
@@ -84,7 +85,7 @@ public record NodeDisk(
     List<String> members = members(group, damage);
     StoredLog log =
         StoredLog.in(List.of(group.resolve("backup"), group.resolve("current")), Long.MAX_VALUE);
-    History history = new History(checkpoints, log, damage);
+    History history = new History(checkpoints, log, damage, Takeovers.in(directory));
     if (history.lastIndex() < 0 && history.damage().isEmpty()) {
       return Optional.empty();
     }

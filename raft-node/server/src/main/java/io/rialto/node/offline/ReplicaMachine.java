@@ -2,10 +2,13 @@ package io.rialto.node.offline;
 
 import io.rialto.machine.plugin.MachineJar;
 import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.plugged.Plugged;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -18,11 +21,20 @@ public record ReplicaMachine(MachineMark mark, Optional<MachineJar> jar) {
   /**
    * Finds the code.
    *
-   * @param named what {@code --machine} says, or null
+   * @param named what {@code --machine} says; null for the jar that the replica holds, if it does
    * @throws IOException if that is another state machine
    */
-  public static ReplicaMachine of(MachineMark mark, String named) throws IOException {
+  public static ReplicaMachine of(History history, Path work, String named) throws IOException {
+    MachineMark mark = history.machine(work);
     Optional<MachineJar> jar = Optional.ofNullable(named).map(MachineJar::load);
+    Optional<Code> stored =
+        jar.isPresent() || mark.equals(MachineMark.BUILT_IN)
+            ? Optional.empty()
+            : history.storedJar(work);
+    if (stored.isPresent()) {
+      Path file = Files.createTempFile(work, "stored-", ".jar");
+      jar = Optional.of(MachineJar.load(Files.write(file, stored.get().bytes()).toString()));
+    }
     if (jar.isPresent() && !jar.get().contract().name().equals(mark.name())) {
       throw new IOException(
           "the data is of the state machine "

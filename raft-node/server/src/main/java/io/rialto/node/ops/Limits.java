@@ -274,6 +274,21 @@ public final class Limits {
   /** Threads that read single accounts. */
   public static final int READ_THREADS = 2;
 
+  /** A query that has run for so long is slow: its thread is replaced, and it is not run twice. */
+  public static final long QUERY_SLOW_MILLIS = 1_000;
+
+  /** So many threads of slow queries are replaced. */
+  public static final int SLOW_QUERIES_MAX = 32;
+
+  /** A query that has not returned by then is answered with RULE_FAILED. */
+  public static final long QUERY_MILLIS_MAX = 8_000;
+
+  /** How often a node that waits at a halting entry asks the other members. */
+  public static final long TAKEOVER_LOOK_MILLIS = 100;
+
+  /** How long it may take to fetch the jar that took over there. */
+  public static final long JAR_FETCH_MILLIS_MAX = 60_000;
+
   /** Reads that wait for a barrier, for an index or for a thread. */
   public static final int READS_WAITING_MAX = 1_024;
 

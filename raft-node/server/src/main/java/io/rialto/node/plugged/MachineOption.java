@@ -19,6 +19,6 @@ public final class MachineOption {
   public Blueprint blueprint() {
     return named == null
         ? new Trading(MachineLimits.ofHeap(Runtime.getRuntime().maxMemory()))
-        : new Plugged(MachineJar.load(named).service());
+        : Plugged.of(MachineJar.load(named));
   }
 }

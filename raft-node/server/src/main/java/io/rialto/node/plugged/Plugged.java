@@ -4,28 +4,132 @@ import com.google.protobuf.Message;
 import io.rialto.machine.Context;
 import io.rialto.machine.Service;
 import io.rialto.machine.plugin.Contract;
+import io.rialto.machine.plugin.MachineJar;
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Body;
 import io.rialto.node.machine.chassis.ChassisLimits;
+import io.rialto.node.machine.chassis.Code;
+import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.Machine;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Numbering;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.chassis.StoredCode;
+import io.rialto.node.store.StoreException;
 import io.rialto.proto.trading.MachineCall;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** A machine that is plugged in. Any thread. */
-public record Plugged(Service service, Contract contract) implements Blueprint {
+/**
+ * A custom state machine, as a program was configured with it. The configured code runs only on
+ * rows that hold no jar: from storage format 6 on the rows' own jar does ({@link StoredCode}). Any
+ * thread.
+ */
+public final class Plugged implements Blueprint {
+  private final Rules configured;
+  private final Optional<Code> code;
+  private final RuleWatch watch;
+  private final Takeovers takeovers;
+  private final Map<String, Rules> loaded = new ConcurrentHashMap<>();
+  private volatile Rules inForce;
 
-  /** Throws {@link IllegalArgumentException} if its contract cannot be carried. */
+  /**
+   * A service without a jar, which cannot be stored. Throws {@link IllegalArgumentException} if its
+   * API cannot be carried.
+   */
   public Plugged(Service service) {
-    this(service, new Contract(service));
+    this(service, new RuleWatch(System::nanoTime));
+  }
+
+  public Plugged(Service service, RuleWatch watch) {
+    this(new Rules(service), Optional.empty(), watch, new Takeovers());
+  }
+
+  private Plugged(Rules configured, Optional<Code> code, RuleWatch watch, Takeovers takeovers) {
+    this.configured = configured;
+    this.code = code;
+    this.watch = watch;
+    this.takeovers = takeovers;
+    this.inForce = configured;
+  }
+
+  /** Throws {@link IllegalArgumentException} if the jar cannot be read. */
+  public static Plugged of(MachineJar jar) {
+    try {
+      return of(new Rules(jar.service()), new Code(Files.readAllBytes(jar.path())));
+    } catch (IOException e) {
+      throw new IllegalArgumentException(jar.path() + " cannot be read: " + e, e);
+    }
+  }
+
+  /** Throws {@link IllegalArgumentException} if the jar cannot be used. */
+  public static Plugged of(Code jar) {
+    return of(Rules.of(jar), jar);
+  }
+
+  private static Plugged of(Rules rules, Code jar) {
+    return new Plugged(rules, Optional.of(jar), new RuleWatch(System::nanoTime), new Takeovers());
+  }
+
+  /** The same state machine, for a log with these takeovers. */
+  public Plugged with(Takeovers known) {
+    return new Plugged(configured, code, watch, known);
+  }
+
+  /** The configured jar's. */
+  public Service service() {
+    return configured.service();
+  }
+
+  /** The configured jar's. */
+  public Contract contract() {
+    return configured.contract();
+  }
+
+  /** The code that applies entries at the moment. */
+  public Rules inForce() {
+    return inForce;
+  }
+
+  public RuleWatch watch() {
+    return watch;
+  }
+
+  public Takeovers takeovers() {
+    return takeovers;
+  }
+
+  @Override
+  public Optional<Code> code() {
+    return code;
+  }
+
+  /** Why the configured jar cannot be put in force on rows of that version; empty if it can. */
+  public Optional<String> whyUnfitFor(MachineMark rows) {
+    if (mark().version() < rows.version()) {
+      return Optional.of("the jar is " + mark() + ", and the rows have version " + rows.version());
+    }
+    if (code.isPresent() && code.get().bytes().length > PluggedLimits.JAR_BYTES_MAX) {
+      return Optional.of(
+          "the state machine's jar has %d bytes, over the limit of %d"
+              .formatted(code.get().bytes().length, PluggedLimits.JAR_BYTES_MAX));
+    }
+    try {
+      code.ifPresent(jar -> loaded.computeIfAbsent(jar.digest(), digest -> Rules.of(jar)));
+      return Optional.empty();
+    } catch (IllegalArgumentException e) {
+      return Optional.of(e.getMessage());
+    }
   }
 
   @Override
   public MachineMark mark() {
-    return new MachineMark(contract.name(), service.version());
+    return configured.mark();
   }
 
   @Override
@@ -40,19 +144,62 @@ public record Plugged(Service service, Contract contract) implements Blueprint {
 
   @Override
   public Machine build(Rows rows, Numbering numbering) {
-    return new PluggedMachine(service, contract, rows);
+    return new PluggedMachine(() -> putInForce(rows), watch, rows);
+  }
+
+  private Rules putInForce(StateReader rows) {
+    String digest = StoredCode.digestIn(rows);
+    Rules rules = rulesOf(digest, rows);
+    loaded.keySet().removeIf(other -> !other.equals(digest));
+    inForce = rules;
+    return rules;
+  }
+
+  private Rules rulesOf(String digest, StateReader rows) {
+    return digest.isEmpty()
+        ? configured
+        : loaded.computeIfAbsent(digest, wanted -> Rules.of(StoredCode.read(rows, wanted)));
+  }
+
+  @Override
+  public Entry amended(Entry entry) {
+    Optional<Takeovers.Takeover> takeover = takeovers.at(entry.index());
+    try {
+      return takeover.isEmpty() ? entry : takenOver(entry, takeover.get().read());
+    } catch (IOException e) {
+      throw new StoreException(
+          "the jar that took over at entry " + entry.index() + " cannot be read: " + e, e);
+    }
+  }
+
+  /**
+   * The entry as a fixed jar applies it. An upgrade in it goes no further than that jar can, so the
+   * previous jar can take a failed one back.
+   */
+  public static Entry takenOver(Entry entry, Code jar) {
+    MachineMark named = entry.machine();
+    return entry.with(
+        named == null
+            ? null
+            : new MachineMark(
+                named.name(), Math.min(named.version(), Rules.of(jar).mark().version())),
+        jar.part(0, jar.bytes().length));
   }
 
   /**
    * Answers a query by a view of the rows; throws {@link IllegalArgumentException} if it is none.
    */
   public Answer query(MachineCall call, Context context, StateReader view) {
-    Contract.Method method = contract.query(call.getType());
+    Rules rules = rulesOf(StoredCode.digestIn(view), view);
+    Contract.Method method = rules.contract().query(call.getType());
     Message query = method.parseRequest(call.getBody());
-    return ServiceCallGuard.of(
-        method,
-        PluggedLimits.QUERY_REPLY_BYTES_MAX,
-        new PluggedRows(view),
-        rows -> service.query(query, context, rows));
+    return watch.inQuery(
+        method.name(),
+        () ->
+            ServiceCallGuard.of(
+                method,
+                PluggedLimits.QUERY_REPLY_BYTES_MAX,
+                new PluggedRows(view),
+                rows -> rules.service().query(query, context, rows)));
   }
 }

@@ -24,5 +24,14 @@ final class PluggedLimits {
   /** The reply to a query. */
   static final int QUERY_REPLY_BYTES_MAX = 1_048_576;
 
+  /** A jar, with its libraries: it is part of the replicated state. */
+  static final int JAR_BYTES_MAX = 33_554_432;
+
+  /** A rule that has run for so long is reported as hanging. */
+  static final long RULE_HANG_MILLIS = 5_000;
+
+  /** So many frames of its stack trace are shown. */
+  static final int HANG_FRAMES_MAX = 32;
+
   private PluggedLimits() {}
 }

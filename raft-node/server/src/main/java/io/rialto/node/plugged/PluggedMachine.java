@@ -2,7 +2,6 @@ package io.rialto.node.plugged;
 
 import com.google.protobuf.Message;
 import io.rialto.machine.Context;
-import io.rialto.machine.Service;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.AuditReader;
@@ -13,32 +12,46 @@ import io.rialto.node.machine.chassis.RowDecoder;
 import io.rialto.node.machine.chassis.RowEncoder;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.Step;
+import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.machine.chassis.Table;
 import io.rialto.proto.trading.MachineCall;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** A service on the chassis. One thread. */
 final class PluggedMachine implements Machine {
-  private final Service service;
-  private final Contract contract;
+  private final Supplier<Rules> inForce;
+  private final RuleWatch watch;
   private final Rows state;
   private final PluggedRows rows;
+  private Rules rules;
   private Step step;
   private EntryBudget room;
 
-  PluggedMachine(Service service, Contract contract, Rows state) {
-    this.service = service;
-    this.contract = contract;
+  /**
+   * Starts with the code that is in force.
+   *
+   * @param inForce loads the code that the rows name at the moment
+   */
+  PluggedMachine(Supplier<Rules> inForce, RuleWatch watch, Rows state) {
+    this.inForce = inForce;
+    this.watch = watch;
+    this.rules = inForce.get();
     this.state = state;
     this.rows = new PluggedRows(state);
+  }
+
+  @Override
+  public void codeChanged() {
+    rules = inForce.get();
   }
 
   @Override
   public void upgrade(Step now, int from) {
     step = now;
     for (int version = from + 1; version <= step.version(); version++) {
-      service.upgrade(ownContext(version), rows);
-      keep(rows.take());
+      Context context = ownContext(version);
+      run("upgrade", () -> rules.service().upgrade(context, rows));
     }
   }
 
@@ -46,8 +59,18 @@ final class PluggedMachine implements Machine {
   public void timePassed(Step now) {
     step = now;
     room = new EntryBudget();
-    service.timePassed(ownContext(step.version()), rows);
-    keep(rows.take());
+    run("timePassed", () -> rules.service().timePassed(ownContext(step.version()), rows));
+  }
+
+  private void run(String name, Runnable rule) {
+    keep(
+        watch.inEntry(
+            step.moment().index(),
+            name,
+            () -> {
+              rule.run();
+              return rows.take();
+            }));
   }
 
   private Context ownContext(int version) {
@@ -91,7 +114,10 @@ final class PluggedMachine implements Machine {
     return found[0];
   }
 
-  /** A command that this node's jar cannot read halts it: the leader's could. */
+  /**
+   * A command that a configured jar cannot read halts the node: the leader's could. One that the
+   * stored jar cannot read was accepted before that jar came, and all nodes reject it.
+   */
   private Answer decide(PluggedCommand command, String caller) {
     MachineCall call = command.call();
     if (!caller.isEmpty() && !caller.equals(command.user())) {
@@ -102,13 +128,29 @@ final class PluggedMachine implements Machine {
       return Answer.rejected(
           Outcome.RULE_FAILED, "this fact is no newer than that of " + newestFactMillis(call));
     }
-    Contract.Method method = contract.command(call.getType());
-    Message request = method.parseRequest(call.getBody());
+    Contract.Method method;
+    Message request;
+    try {
+      method = rules.contract().command(call.getType());
+      request = method.parseRequest(call.getBody());
+    } catch (IllegalArgumentException unreadable) {
+      if (StoredCode.digestIn(state).isEmpty()) {
+        throw unreadable;
+      }
+      return Answer.rejected(Outcome.RULE_FAILED, "the jar in force cannot read this command");
+    }
     Context context =
         new Context(
             step.moment().logTimeMillis(), command.user(), caller.isEmpty(), step.version());
-    return ServiceCallGuard.of(
-        method, PluggedLimits.REPLY_BYTES_MAX, rows, own -> service.execute(request, context, own));
+    return watch.inEntry(
+        step.moment().index(),
+        method.name(),
+        () ->
+            ServiceCallGuard.of(
+                method,
+                PluggedLimits.REPLY_BYTES_MAX,
+                rows,
+                own -> rules.service().execute(request, context, own)));
   }
 
   private long newestFactMillis(MachineCall call) {

@@ -2,6 +2,7 @@ package io.rialto.node.raft;
 
 import io.rialto.node.ops.Health;
 import io.rialto.node.ops.Limits;
+import io.rialto.node.plugged.Plugged;
 import io.rialto.node.raft.apply.MachineHost;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,9 @@ final class EngineHealth {
 
   private static List<String> notReady(DivisionInfo engine, MachineHost host) {
     List<String> reasons = new ArrayList<>();
+    if (host.blueprint() instanceof Plugged plugged) {
+      reasons.addAll(plugged.watch().hung());
+    }
     if (host.getLifeCycleState() != LifeCycle.State.RUNNING) {
       reasons.add("a snapshot is being installed");
     }

@@ -4,18 +4,22 @@ import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Health;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.plugged.Plugged;
+import io.rialto.node.plugged.Takeovers;
 import io.rialto.node.raft.apply.ApplyFigures;
 import io.rialto.node.raft.apply.MachineHost;
 import io.rialto.node.raft.backup.NodeBackups;
 import io.rialto.node.raft.election.EarlyElection;
 import io.rialto.node.raft.election.LeaderStallDetector;
 import io.rialto.node.raft.election.Succession;
+import io.rialto.node.raft.jars.TakeoverGate;
 import io.rialto.node.raft.membership.Configuration;
 import io.rialto.node.raft.membership.MemberChanges;
 import io.rialto.node.raft.ratis.EntriesAtOnce;
@@ -40,6 +44,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -76,6 +81,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
   private final SilentPeers silentPeers;
   private final LeaderStallDetector stallDetector;
   private final MachineHost host;
+  private final Optional<TakeoverGate> gate;
   private final SnapshotScheduler snapshotScheduler;
   private final NodeBackups backups;
   private final FailStop failStop;
@@ -120,11 +126,20 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
             : RaftGroup.valueOf(
                 groupId, membership.members().stream().map(Configuration::peer).toList());
     self = RaftPeerId.valueOf(membership.nodeId());
+    Blueprint machine = blueprint;
+    if (blueprint instanceof Plugged plugged && plugged.code().isPresent()) {
+      Plugged withTakeovers = plugged.with(Takeovers.in(directory));
+      machine = withTakeovers;
+      gate = Optional.of(new TakeoverGate(directory, withTakeovers, membership));
+    } else {
+      gate = Optional.empty();
+    }
     host =
         new MachineHost(
             new LiveDirectory(live),
             storeOptions,
-            blueprint,
+            machine,
+            gate,
             membership,
             upkeep,
             failStop,
@@ -356,6 +371,16 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
   }
 
   @Override
+  public Standing standing() {
+    return host.standing();
+  }
+
+  @Override
+  public Optional<TakeoverGate> takeoverGate() {
+    return gate;
+  }
+
+  @Override
   public <T> T withMachine(Function<Chassis, T> reader) {
     return host.withMachine(reader);
   }
@@ -459,7 +484,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
   public boolean isBlank() throws IOException {
     return division().getRaftLog().getLastEntryTermIndex() == null
         && host.snapshotIndex() == 0
-        && withMachine(Chassis::applied).index() == 0;
+        && standing().applied().index() == 0;
   }
 
   private boolean isFollower() {
@@ -485,5 +510,8 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
     silentPeers.close();
     server.close();
     host.close();
+    if (gate.isPresent()) {
+      gate.get().close(host.snapshotIndex());
+    }
   }
 }

@@ -3,7 +3,10 @@ package io.rialto.node.raft;
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Standing;
+import io.rialto.node.raft.jars.TakeoverGate;
 import io.rialto.proto.log.LogEntry;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -52,6 +55,16 @@ public interface ReplicatedMachine {
 
   /** The index of the newest entry in this node's log, whether it is committed or not. */
   long lastLogIndex();
+
+  /** Where the state machine stands. On a real node it never waits for a rule to return. */
+  default Standing standing() {
+    return withMachine(Chassis::standing);
+  }
+
+  /** Empty unless the state machine is a jar. */
+  default Optional<TakeoverGate> takeoverGate() {
+    return Optional.empty();
+  }
 
   /** Runs between two entries, with the machine to itself; must be quick. */
   <T> T withMachine(Function<Chassis, T> reader);

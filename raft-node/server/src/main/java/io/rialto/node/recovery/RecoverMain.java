@@ -115,7 +115,7 @@ public final class RecoverMain implements Callable<Integer> {
     if (at == null) {
       choice.requireLoss(members);
     }
-    ReplicaMachine code = ReplicaMachine.of(best.history().machine(work), machine);
+    ReplicaMachine code = ReplicaMachine.of(best.history(), work, machine);
     OptionalLong last = at == null ? OptionalLong.empty() : OptionalLong.of(at);
     String next =
         new Recovery(best, code, last, work, this::say)

@@ -3,7 +3,9 @@ package io.rialto.node.recovery;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.offline.Checkpoint;
 import io.rialto.node.offline.History;
 import io.rialto.node.offline.History.Replay;
@@ -14,9 +16,11 @@ import io.rialto.node.raft.ratis.StoredReplica;
 import io.rialto.node.store.SnapshotDirectory;
 import io.rialto.node.store.StateStore;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -45,6 +49,12 @@ record RecoveredState(History history, Path work, Consumer<String> say) {
               + Instant.ofEpochMilli(applied.logTimeMillis())
               + "): "
               + replay.origin());
+      try (StateView rows = replay.state().view()) {
+        Optional<Code> inForce = StoredCode.in(rows);
+        if (inForce.isPresent()) {
+          Files.write(work.resolve(Recovery.JAR), inForce.get().bytes());
+        }
+      }
       tryTick(replay.state().view(), machine, index);
       return saved;
     }

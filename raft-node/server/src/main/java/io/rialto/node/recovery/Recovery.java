@@ -54,6 +54,12 @@ record Recovery(
     Path made = Files.createDirectory(work.resolve("made"));
     next.begin(members, state, made);
     Optional<Path> jar = machine.jar().map(MachineJar::path);
+    // Unless the operator named one: the jar in force at the recovered entry.
+    if (jar.isPresent()
+        && jar.get().startsWith(work.toAbsolutePath().normalize())
+        && Files.exists(work.resolve(JAR))) {
+      jar = Optional.of(work.resolve(JAR));
+    }
     if (jar.isPresent()) {
       Directories.sync(Files.copy(jar.get(), to.resolve(JAR)));
     }

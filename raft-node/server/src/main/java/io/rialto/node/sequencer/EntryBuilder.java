@@ -1,5 +1,7 @@
 package io.rialto.node.sequencer;
 
+import com.google.protobuf.ByteString;
+import io.rialto.node.machine.chassis.CodePart;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.ops.Limits;
@@ -78,6 +80,20 @@ final class EntryBuilder {
   /** The rows are this machine's from the entry on. */
   void name(MachineMark machine) {
     entry.setMachine(machine.name()).setMachineVersion(machine.version());
+  }
+
+  /** The entry brings a part of a jar, and must get no operations. */
+  void carry(CodePart part) {
+    entry
+        .getJarPartBuilder()
+        .setDigest(part.digest())
+        .setOffset(part.offset())
+        .setContent(ByteString.copyFrom(part.bytes()))
+        .setLast(part.isLast());
+  }
+
+  boolean carriesJar() {
+    return entry.hasJarPart();
   }
 
   boolean hasRoom() {

@@ -1,9 +1,12 @@
 package io.rialto.node.sequencer;
 
 import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Code;
+import io.rialto.node.machine.chassis.CodePart;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Rows;
+import io.rialto.node.machine.chassis.Standing;
 import io.rialto.proto.log.ClusterLife;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +30,12 @@ public final class Lives {
   /** What this node's machine can write, while the rows do not have it. */
   private Optional<MachineMark> newerMark = Optional.empty();
 
+  /** This node's jar, while the rows do not hold it. */
+  private Optional<Code> newerJar = Optional.empty();
+
+  private MachineMark nextMark;
+  private JarUpload upload;
+  private boolean isLastPartInFlight;
   private boolean isMarkDue;
 
   private boolean isFormatDue;
@@ -49,13 +58,20 @@ public final class Lives {
   /**
    * This node leads, with all applied that was acknowledged before.
    *
-   * @param logIsEmpty whether the machine has seen no entry yet
-   * @param clusterLife the machine's
-   * @param applied the storage format of its state
+   * @param newer the mark of this node's state machine, if the rows have another
+   * @param jar this node's jar, if the rows do not hold it
    */
-  void elected(boolean logIsEmpty, long clusterLife, int applied, Optional<MachineMark> newer) {
+  void elected(Standing state, Optional<MachineMark> newer, Optional<Code> jar) {
+    boolean logIsEmpty = state.applied().index() == 0;
+    long clusterLife = state.clusterLife();
+    int applied = state.rowForm();
     newerMark = newer;
-    isMarkDue = logIsEmpty;
+    newerJar = jar;
+    nextMark = newer.orElse(state.machine());
+    // Version 0: an earlier leader did not get to the end of the cluster's first jar.
+    isMarkDue = logIsEmpty || state.machine().version() == 0;
+    upload = isMarkDue ? jar.map(JarUpload::new).orElse(null) : null;
+    isLastPartInFlight = false;
     isFormatDue = logIsEmpty;
     endsSessions = recoveredFor != 0 && clusterLife != recoveredFor;
     due = logIsEmpty || endsSessions;
@@ -75,6 +91,9 @@ public final class Lives {
       due |= rowForm < Rows.FIFTH_FORM;
       isFormatDue |= rowForm < Chassis.NEWEST_FORM;
       isMarkDue = true;
+      if (!isSendingJar()) {
+        upload = newerJar.map(JarUpload::new).orElse(null);
+      }
       upgrades.add(upgraded);
     }
   }
@@ -103,14 +122,34 @@ public final class Lives {
       entry.raiseFormat(rowForm);
     }
     entry.forFormat(rowForm);
-    if (isMarkDue) {
-      isMarkDue = false;
+    if (upload != null) {
+      CodePart part = upload.next();
+      entry.name(nextMark);
+      entry.carry(part);
+      if (part.isLast()) {
+        upload = null;
+        isLastPartInFlight = true;
+      }
+    } else if (isMarkDue) {
       newerMark.ifPresent(entry::name);
     }
+    isMarkDue = false;
+  }
+
+  /**
+   * Whether a jar is going into the log. Entries then go one at a time, so that no part can follow
+   * one that is lost.
+   */
+  boolean isSendingJar() {
+    return upload != null || isLastPartInFlight;
   }
 
   /** An entry of this node has been applied. */
   void applied(EntryResult result) {
+    if (isLastPartInFlight) {
+      isLastPartInFlight = false;
+      newerJar = Optional.empty();
+    }
     newerMark = newerMark.filter(mark -> mark.version() > result.machineVersion());
     appliedRowForm = result.rowForm();
     if (isUpToDate()) {
@@ -124,7 +163,7 @@ public final class Lives {
   }
 
   private boolean isUpToDate() {
-    return appliedRowForm == Chassis.NEWEST_FORM && newerMark.isEmpty();
+    return appliedRowForm == Chassis.NEWEST_FORM && newerMark.isEmpty() && newerJar.isEmpty();
   }
 
   private List<CompletableFuture<Long>> takeUpgrades() {

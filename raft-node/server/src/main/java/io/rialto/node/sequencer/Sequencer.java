@@ -312,10 +312,9 @@ public final class Sequencer implements AutoCloseable {
 
   private void lookAtLife() {
     lives.elected(
-        machine.withMachine(state -> state.applied().index() == 0),
-        machine.withMachine(Chassis::clusterLife),
-        machine.withMachine(Chassis::rowForm),
-        machine.withMachine(Chassis::newerMark));
+        machine.standing(),
+        machine.withMachine(Chassis::newerMark),
+        machine.withMachine(Chassis::newerCode));
   }
 
   private void sendBackAllWaiting() {
@@ -329,13 +328,17 @@ public final class Sequencer implements AutoCloseable {
   // Entries.
 
   private void submitEntries() {
-    while (assembly.mayFill(inFlight.size()) && holdNanos() == 0 && mayStamp()) {
+    while (mayFill() && holdNanos() == 0 && mayStamp()) {
       EntryBuilder entry = assemble();
       if (entry.isEmpty() && barriers.isEmpty() && !tickDue()) {
         return;
       }
       submit(entry);
     }
+  }
+
+  private boolean mayFill() {
+    return lives.isSendingJar() ? inFlight.isEmpty() : assembly.mayFill(inFlight.size());
   }
 
   private boolean mayStamp() {
@@ -359,12 +362,16 @@ public final class Sequencer implements AutoCloseable {
     lives.mark(entry);
     hashReports.forEach(entry::add);
     hashReports.clear();
-    assembly.fill(entry, entriesSubmitted + 1, assembly.logTimeAt(stamp));
+    if (!entry.carriesJar()) {
+      assembly.fill(entry, entriesSubmitted + 1, assembly.logTimeAt(stamp));
+    }
     return entry;
   }
 
   private void submit(EntryBuilder built) {
-    EntryInFlight entry = EntryInFlight.of(++entriesSubmitted, term, built, takeBarriers());
+    EntryInFlight entry =
+        EntryInFlight.of(
+            ++entriesSubmitted, term, built, built.carriesJar() ? List.of() : takeBarriers());
     inFlight.put(entry.number(), entry);
     lastSubmitNanos = clock.nanos();
     machine

@@ -403,7 +403,8 @@ public final class StateStore implements AutoCloseable {
           USERS,
           LOG_INS,
           PLUGGED,
-          FACTS ->
+          FACTS,
+          CODE ->
           state;
     };
   }

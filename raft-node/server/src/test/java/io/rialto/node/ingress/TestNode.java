@@ -91,6 +91,10 @@ public final class TestNode implements AutoCloseable {
         0);
   }
 
+  public TestNode(Blueprint blueprint, NodeClock clock) {
+    this(new LocalMachine("n1", blueprint), "n1", new ConcurrentHashMap<>(), clock, List.of(), 0);
+  }
+
   private TestNode(
       LocalMachine machine,
       String nodeId,

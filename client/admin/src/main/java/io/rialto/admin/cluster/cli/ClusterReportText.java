@@ -3,6 +3,7 @@ package io.rialto.admin.cluster.cli;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.admin.cluster.ClusterReport;
+import io.rialto.proto.cluster.MachineStatus;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.quotes.BreakerState;
 import io.rialto.proto.quotes.QuoteProxyStatus;
@@ -42,14 +43,39 @@ final class ClusterReportText {
     Stream.of(
             report.nodes().stream().map(ClusterReport.Node::waits),
             report.nodes().stream().map(ClusterReportText::backupAlarm),
+            report.nodes().stream().map(ClusterReportText::jarNotInForce),
             report.listeners().stream().map(ClusterReport::listens))
         .flatMap(sentences -> sentences)
         .filter(sentence -> !sentence.isEmpty())
         .distinct()
         .forEach(sentence -> text.append(sentence).append('.').append(System.lineSeparator()));
+    for (ClusterReport.Node node : report.nodes()) {
+      for (String rule : machine(node).getHungRulesList()) {
+        text.append(node.id()).append(": ").append(rule).append(System.lineSeparator());
+      }
+    }
 
     text.append(verdict(report)).append(System.lineSeparator());
     return text.toString();
+  }
+
+  private static MachineStatus machine(ClusterReport.Node node) {
+    return node.status().map(NodeStatus::getMachine).orElse(MachineStatus.getDefaultInstance());
+  }
+
+  private static String jarNotInForce(ClusterReport.Node node) {
+    MachineStatus machine = machine(node);
+    if (!node.ready()
+        || machine.getDigest().isEmpty()
+        || machine.getDigest().equals(machine.getConfiguredDigest())) {
+      return "";
+    }
+    return String.format(
+        Locale.ROOT,
+        "%s was started with jar %.12s, but runs the cluster's jar %.12s until `cluster upgrade`",
+        node.id(),
+        machine.getConfiguredDigest(),
+        machine.getDigest());
   }
 
   private static String backupAlarm(ClusterReport.Node node) {
@@ -166,6 +192,11 @@ final class ClusterReportText {
     json.put("backupLogIndex", status.getBackups().getLastLogIndex());
     json.put("backupTime", status.getBackups().getTimeMillis());
     json.put("backupAlarm", status.getBackups().getAlarm());
+    if (status.hasMachine()) {
+      json.put("machineDigest", status.getMachine().getDigest());
+      json.put("configuredMachineDigest", status.getMachine().getConfiguredDigest());
+      status.getMachine().getHungRulesList().forEach(json.putArray("hungRules")::add);
+    }
   }
 
   private static void addFigures(ObjectNode json, QuoteProxyStatus figures) {

@@ -6,6 +6,7 @@ import io.rialto.admin.cluster.NodeOrders;
 import io.rialto.proto.cluster.UpgradeRowsReply;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,6 +20,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = {
       "Brings the rows of all nodes into the newest form, at one log index, while they serve.",
+      "Puts the jar of a custom state machine in force that all nodes were started with.",
       "To be run once all nodes have the new version; they cannot go back to the old one then."
     },
     exitCodeListHeading = "%nExit codes:%n",
@@ -62,6 +64,7 @@ final class ClusterUpgradeVerb implements Callable<Integer> {
         .objectNode()
         .put("rowForm", upgraded.getRowForm())
         .put("machineVersion", upgraded.getMachineVersion())
+        .put("machineDigest", upgraded.getMachineDigest())
         .put("logIndex", upgraded.getLogIndex())
         .toString();
   }
@@ -71,6 +74,9 @@ final class ClusterUpgradeVerb implements Callable<Integer> {
         + (upgraded.getMachineVersion() == 0
             ? "form " + upgraded.getRowForm()
             : "version " + upgraded.getMachineVersion())
+        + (upgraded.getMachineDigest().isEmpty()
+            ? ""
+            : String.format(Locale.ROOT, " and jar %.12s", upgraded.getMachineDigest()))
         + (upgraded.getLogIndex() == 0
             ? " already"
             : " from log index " + upgraded.getLogIndex() + " on");

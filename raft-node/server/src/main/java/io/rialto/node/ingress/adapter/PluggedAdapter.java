@@ -1,6 +1,7 @@
 package io.rialto.node.ingress.adapter;
 
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Message;
 import io.rialto.machine.Context;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.node.ingress.auth.Identity;
@@ -14,6 +15,7 @@ import io.rialto.node.ops.Limits;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.plugged.PluggedAudit;
 import io.rialto.node.plugged.PluggedRows;
+import io.rialto.node.plugged.Rules;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Refusal;
@@ -22,12 +24,12 @@ import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.MachineCall;
 import io.rialto.proto.trading.WatchRequest;
 import java.security.PublicKey;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +41,7 @@ final class PluggedAdapter implements MachineAdapter {
   private static final Logger LOG = LoggerFactory.getLogger(PluggedAdapter.class);
 
   private final Plugged plugged;
-  private final Map<String, List<PublicKey>> signersByType = new HashMap<>();
+  private final Map<String, List<PublicKey>> signersByType = new ConcurrentHashMap<>();
 
   /** The rows have this one at least. */
   private volatile int version = 1;
@@ -50,7 +52,7 @@ final class PluggedAdapter implements MachineAdapter {
       Descriptor type = method.request().getDescriptorForType();
       signersByType.put(type.getFullName(), List.copyOf(plugged.service().signers(type)));
     }
-    machine.onApplied(result -> version = result.machineVersion());
+    machine.onApplied(result -> version = Math.max(1, result.machineVersion()));
   }
 
   @Override
@@ -59,14 +61,18 @@ final class PluggedAdapter implements MachineAdapter {
       return Refusal.invalid(isNotTrading());
     }
     MachineCall call = command.getCall();
+    Rules rules = plugged.inForce();
     int since;
     try {
-      since =
-          plugged
-              .service()
-              .since(plugged.contract().command(call.getType()).parseKnownRequest(call.getBody()));
+      Message request = rules.contract().command(call.getType()).parseKnownRequest(call.getBody());
+      since = rules.service().since(request);
+      signersByType.computeIfAbsent(
+          call.getType(),
+          type -> List.copyOf(rules.service().signers(request.getDescriptorForType())));
     } catch (IllegalArgumentException e) {
-      return Refusal.invalid(e.getMessage());
+      return isKnownTo(plugged.contract(), call) && !isKnownTo(rules.contract(), call)
+          ? Refusal.overloaded(call.getType() + " needs this node's jar: ./rialto cluster upgrade")
+          : Refusal.invalid(e.getMessage());
     } catch (RuntimeException bug) {
       LOG.warn("the machine failed to say since when it has {}", call.getType(), bug);
       return Refusal.invalid(Contract.FAILURE + bug);
@@ -76,6 +82,15 @@ final class PluggedAdapter implements MachineAdapter {
         ? Refusal.overloaded(
             call.getType() + " needs rows of version " + since + ": ./rialto cluster upgrade")
         : signatureFault(call);
+  }
+
+  private static boolean isKnownTo(Contract contract, MachineCall call) {
+    try {
+      contract.command(call.getType()).parseKnownRequest(call.getBody());
+      return true;
+    } catch (IllegalArgumentException unknown) {
+      return false;
+    }
   }
 
   @Override

@@ -11,6 +11,8 @@ import io.rialto.node.ingress.Ingress;
 import io.rialto.node.ingress.auth.Authentication;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Code;
+import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.quotes.QuoteDesk;
@@ -154,6 +156,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
                             node.blueprint() instanceof Plugged plugged
                                 ? plugged.mark().version()
                                 : 0)
+                        .setMachineDigest(node.standing().codeDigest())
                         .setLogIndex(index)
                         .build(),
                     null);
@@ -275,7 +278,8 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
     RaftStatus raft = node.status();
     boolean isMember = membership.has(membership.nodeId());
     Leadership leadership = node.leadership();
-    AppliedMark applied = node.withMachine(Chassis::applied);
+    Standing standing = node.standing();
+    AppliedMark applied = standing.applied();
     byte[] hashAt = hashAtIndex == 0 ? null : node.hashAt(hashAtIndex);
     NodeStatus.Builder status =
         self()
@@ -290,15 +294,22 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
             .setHash(ByteString.copyFrom(applied.hash()))
             .setCommitLogIndex(Math.max(0, raft.commitIndex()))
             .setSnapshotLogIndex(raft.snapshotIndex())
-            .setRowForm(node.withMachine(Chassis::rowForm))
+            .setRowForm(standing.rowForm())
             .setNewestRowForm(Chassis.NEWEST_FORM)
-            .setClusterLife(node.withMachine(Chassis::clusterLife))
+            .setClusterLife(standing.clusterLife())
             .setBlank(node.isBlank())
             .setSnapshots(figures(node.snapshotFigures()))
             .setService(figures(answered, node.applyFigures()))
             .setQuotes(figures(quotes.get()))
             .setBackups(backups.figures())
             .addAllUnheardMembers(unheard.get());
+    if (node.blueprint() instanceof Plugged plugged) {
+      status
+          .getMachineBuilder()
+          .setDigest(standing.codeDigest())
+          .setConfiguredDigest(plugged.code().map(Code::digest).orElse(""))
+          .addAllHungRules(plugged.watch().hung());
+    }
     Succession succession = node.succession();
     if (!succession.equals(Succession.NONE)) {
       status.setSuccession(figures(succession));

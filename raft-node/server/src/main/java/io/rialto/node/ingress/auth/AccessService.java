@@ -6,7 +6,6 @@ import io.grpc.stub.StreamObserver;
 import io.rialto.node.access.Passwords;
 import io.rialto.node.access.Token;
 import io.rialto.node.ingress.Failures;
-import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.chassis.User;
 import io.rialto.node.ops.Transport;
@@ -144,7 +143,7 @@ public final class AccessService extends AccessGrpc.AccessImplBase {
     LogInReply.Builder reply =
         Replies.marked(LogInReply.newBuilder(), result.reply().outcome(), result.reply().message());
     if (reply.getCodeValue() == 0) {
-      long life = machine.withMachine(Chassis::clusterLife);
+      long life = machine.standing().clusterLife();
       reply
           .setToken(
               new Token(life, result.reply().index(), ByteString.copyFrom(secret), user.id())

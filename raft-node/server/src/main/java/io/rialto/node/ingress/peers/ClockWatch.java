@@ -1,6 +1,8 @@
 package io.rialto.node.ingress.peers;
 
 import io.grpc.stub.StreamObserver;
+import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.NodeClock;
@@ -75,7 +77,9 @@ public final class ClockWatch {
    * Of the other nodes, those that were not heard of lately, or whose version cannot write a form
    * of rows; each with the reason. Any thread.
    */
-  public List<String> lacking(int rowForm, MachineMark machine) {
+  public List<String> lacking(int rowForm, Blueprint blueprint) {
+    MachineMark machine = blueprint.mark();
+    String digest = blueprint.code().map(Code::digest).orElse("");
     List<String> unheard = unheard();
     List<String> lacking = new ArrayList<>();
     for (String other : leaders.others()) {
@@ -87,6 +91,13 @@ public final class ClockWatch {
         lacking.add(other + " has a jar from before " + machine);
       } else if (machineVersion(other) > machine.version()) {
         lacking.add(other + " has a later jar than the leader's " + machine);
+      } else if (!readings.get(other).getConfiguredDigest().equals(digest)) {
+        lacking.add(
+            "%s was started with jar %s, the leader with %s"
+                .formatted(
+                    other,
+                    Code.abbreviated(readings.get(other).getConfiguredDigest()),
+                    Code.abbreviated(digest)));
       }
     }
     return lacking;

@@ -36,8 +36,11 @@ public final class NodeConnections implements AutoCloseable {
    * on the connection's thread and must not block.
    */
   public synchronized ManagedChannel peer(String otherId) {
-    return peers.computeIfAbsent(
-        leaders.endpoint(otherId), endpoint -> transport.to(endpoint).directExecutor().build());
+    return peerAt(leaders.endpoint(otherId));
+  }
+
+  synchronized ManagedChannel peerAt(String endpoint) {
+    return peers.computeIfAbsent(endpoint, at -> transport.to(at).directExecutor().build());
   }
 
   /** The connections on which calls are passed on to the leader. */

@@ -6,21 +6,30 @@ import io.grpc.stub.StreamObserver;
 import io.rialto.node.access.Hashing;
 import io.rialto.node.ingress.Failures;
 import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Code;
+import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.LeaderLoss;
 import io.rialto.node.raft.ReplicatedMachine;
+import io.rialto.node.raft.jars.TakeoverGate;
 import io.rialto.node.sequencer.Leaders;
 import io.rialto.node.sequencer.Sequencer;
 import io.rialto.proto.cluster.ClockReading;
 import io.rialto.proto.cluster.ClockRequest;
 import io.rialto.proto.cluster.HashReportReply;
 import io.rialto.proto.cluster.HashReportRequest;
+import io.rialto.proto.cluster.JarBytes;
+import io.rialto.proto.cluster.JarReport;
+import io.rialto.proto.cluster.JarReportRequest;
+import io.rialto.proto.cluster.JarTakeover;
 import io.rialto.proto.cluster.LeaderLossReply;
 import io.rialto.proto.cluster.LeaderLossRequest;
 import io.rialto.proto.cluster.PasswordHash;
 import io.rialto.proto.cluster.PasswordRequest;
 import io.rialto.proto.cluster.PeersGrpc;
 import io.rialto.proto.log.HashReport;
+import java.io.IOException;
+import java.util.Optional;
 
 /**
  * Takes what other nodes report and say of the leader, tells them the time and its progress, and
@@ -97,7 +106,42 @@ public final class PeerService extends PeersGrpc.PeersImplBase {
             .setAppliedLogIndex(appliedIndex)
             .setNewestRowForm(Chassis.NEWEST_FORM)
             .setNewestMachineVersion(machine.blueprint().mark().version())
+            .setConfiguredDigest(machine.blueprint().code().map(Code::digest).orElse(""))
             .build());
+    replies.onCompleted();
+  }
+
+  @Override
+  public void reportJar(JarReportRequest request, StreamObserver<JarReport> replies) {
+    Optional<TakeoverGate> gate = machine.takeoverGate();
+    if (gate.isEmpty()) {
+      replies.onError(Status.FAILED_PRECONDITION.withDescription("there is no jar").asException());
+      return;
+    }
+    replies.onNext(gate.get().report());
+    replies.onCompleted();
+  }
+
+  @Override
+  public void fetchTakeover(JarTakeover request, StreamObserver<JarBytes> replies) {
+    ByteString jar;
+    try {
+      jar =
+          ByteString.copyFrom(
+              machine
+                  .takeoverGate()
+                  .flatMap(gate -> gate.takeovers().at(request.getLogIndex()))
+                  .orElseThrow(() -> new IOException("no jar took over at that entry"))
+                  .read()
+                  .bytes());
+    } catch (IOException e) {
+      replies.onError(Status.NOT_FOUND.withDescription(e.getMessage()).asException());
+      return;
+    }
+    for (int from = 0; from < jar.size(); from += Limits.ENTRY_BYTES_MAX) {
+      int to = Math.min(jar.size(), from + Limits.ENTRY_BYTES_MAX);
+      replies.onNext(JarBytes.newBuilder().setContent(jar.substring(from, to)).build());
+    }
     replies.onCompleted();
   }
 

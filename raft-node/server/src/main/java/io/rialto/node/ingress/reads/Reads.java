@@ -2,13 +2,17 @@ package io.rialto.node.ingress.reads;
 
 import com.google.protobuf.Message;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.rialto.machine.plugin.Contract;
 import io.rialto.node.ingress.Failures;
 import io.rialto.node.ingress.adapter.MachineAdapter;
 import io.rialto.node.ingress.auth.Authentication;
 import io.rialto.node.ingress.auth.Identity;
+import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.AppliedMark;
-import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.ClusterLife;
+import io.rialto.node.machine.chassis.MachineMark;
+import io.rialto.node.machine.chassis.Outcome;
+import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.machine.trading.Summary;
 import io.rialto.node.ops.Limits;
@@ -49,10 +53,16 @@ public final class Reads {
   private final MachineAdapter adapter;
   private final Sequencer sequencer;
   private final ReadThreads threads;
+  private final QueryThreads queries;
   private final Semaphore waiting = new Semaphore(Limits.READS_WAITING_MAX);
 
   public Reads(
-      ReplicatedMachine machine, MachineAdapter adapter, Sequencer sequencer, ReadThreads threads) {
+      ReplicatedMachine machine,
+      MachineAdapter adapter,
+      Sequencer sequencer,
+      ReadThreads threads,
+      QueryThreads queries) {
+    this.queries = queries;
     this.machine = machine;
     this.adapter = adapter;
     this.sequencer = sequencer;
@@ -85,31 +95,46 @@ public final class Reads {
 
   public void query(QueryRequest request, ServerCallStreamObserver<QueryReply> out) {
     out.setOnCancelHandler(() -> LOG.debug("a reader hung up"));
+    MachineCall call = request.getCall();
     CompletableFuture<Void> reached =
-        MachineCalls.check(request.getCall())
+        MachineCalls.check(call)
             .map(fault -> refused(Refusal.invalid(fault)))
             .orElseGet(() -> reach(request.getConsistency(), request.getMinLogIndex()));
     Identity identity = Authentication.identity();
     answerWhen(
-        reached.thenRunAsync(() -> answerQuery(request.getCall(), identity, out), threads.points()),
+        reached
+            .thenCompose(
+                ready -> queries.run(call, () -> replyTo(call, identity), () -> overdue(call)))
+            .thenAccept(
+                reply -> {
+                  out.onNext(reply);
+                  out.onCompleted();
+                }),
         QueryReply.getDefaultInstance(),
         out);
   }
 
-  private void answerQuery(
-      MachineCall call, Identity identity, ServerCallStreamObserver<QueryReply> out) {
+  private QueryReply replyTo(MachineCall call, Identity identity) {
     try (StateView view = machine.view()) {
       Identity asker = identity.in(view);
       require(asker.refusal());
-      require(
-          view.applied().index() == 0 ? Refusal.unavailable("this node has no rows yet") : null);
-      out.onNext(
-          Replies.queryReply(
-              adapter.query(call, asker, view), view.applied(), ClusterLife.idIn(view)));
+      boolean isEmpty = view.applied().index() == 0 || MachineMark.in(view).version() == 0;
+      require(isEmpty ? Refusal.unavailable("this node has no rows yet") : null);
+      return Replies.queryReply(
+          adapter.query(call, asker, view), view.applied(), ClusterLife.idIn(view));
     } catch (IllegalArgumentException e) {
-      require(Refusal.invalid(e.getMessage()));
+      throw new CompletionException(new RefusedException(Refusal.invalid(e.getMessage())));
     }
-    out.onCompleted();
+  }
+
+  /** A rejection, so that clients do not take the query to the next node. */
+  private QueryReply overdue(MachineCall call) {
+    Standing now = machine.standing();
+    String why =
+        "%s%s has not returned within %d ms; the node's log says where it hangs"
+            .formatted(Contract.FAILURE, call.getType(), Limits.QUERY_MILLIS_MAX);
+    return Replies.queryReply(
+        Answer.rejected(Outcome.RULE_FAILED, why), now.applied(), now.clusterLife());
   }
 
   /** Turns a read's failure into its reply, or into the call's status if it has none. */
@@ -125,8 +150,7 @@ public final class Reads {
             LOG.warn("a read failed", failure);
             out.onError(Failures.status(failure).asException());
           } else {
-            out.onNext(
-                Replies.refusedRead(kind, refusal, machine.withMachine(Chassis::clusterLife)));
+            out.onNext(Replies.refusedRead(kind, refusal, machine.standing().clusterLife()));
             out.onCompleted();
           }
         });
@@ -176,7 +200,7 @@ public final class Reads {
   }
 
   private long appliedIndex() {
-    return machine.withMachine(Chassis::applied).index();
+    return machine.standing().applied().index();
   }
 
   /** Completes when this node has applied the index; fails if that takes too long. */

@@ -1,5 +1,6 @@
 package io.rialto.node.machine.chassis;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Makes a machine whenever a state is opened: at the start, and after a snapshot has come in. */
@@ -7,6 +8,16 @@ public interface Blueprint {
 
   /** Its name, and the newest version of its rows that it can write. */
   MachineMark mark();
+
+  /** The jar that it was configured with; empty for a state machine that has none. */
+  default Optional<Code> code() {
+    return Optional.empty();
+  }
+
+  /** An entry of the log as it is to be applied: another jar may have taken over at it. */
+  default Entry amended(Entry entry) {
+    return entry;
+  }
 
   ChassisLimits chassisLimits();
 

@@ -24,6 +24,7 @@ public final class Chassis {
   private final Rows rows;
   private final Machine machine;
   private final MachineMark newestMark;
+  private final Optional<Code> configuredCode;
   private final Numbering numbering;
   private final SessionTable sessions;
   private final RequestTable requests;
@@ -33,6 +34,7 @@ public final class Chassis {
   private final HashChain hashes = new HashChain();
   private AppliedMark applied;
   private MachineMark mark;
+  private String codeDigest;
   private long clusterLife;
 
   /**
@@ -46,8 +48,10 @@ public final class Chassis {
     checkFormat(reader);
     mark = MachineMark.in(reader);
     newestMark = blueprint.mark();
+    configuredCode = blueprint.code();
+    codeDigest = StoredCode.digestIn(reader);
     if (applied.index() > 0) {
-      newestMark.requireFitFor(mark);
+      newestMark.requireFitFor(mark, !codeDigest.isEmpty());
     }
     ChassisLimits limits = blueprint.chassisLimits();
     rows = new Rows(reader);
@@ -72,13 +76,18 @@ public final class Chassis {
   public EntryResult apply(Entry entry, boolean withBodies) {
     Moment moment = momentOf(entry);
     MachineMark next = entry.machine() == null ? mark : entry.machine();
-    newestMark.requireFitFor(next);
+    newestMark.requireFitFor(next, entry.code() != null || !codeDigest.isEmpty());
     Step step = new Step(moment, next.version(), new AuditBlock.Writer());
     begin(entry.life(), step);
     raiseFormat(entry);
-    become(next, step);
+    boolean runsRules = take(entry.code(), next);
+    if (runsRules) {
+      become(next, step);
+    }
     numbering.beginEntry(entry);
-    machine.timePassed(step);
+    if (runsRules) {
+      machine.timePassed(step);
+    }
     requests.endOld(moment);
     sessions.endUnused(moment);
     List<? extends Fact> acceptedFacts = machine.takeFacts(entry);
@@ -111,6 +120,15 @@ public final class Chassis {
   /** What the machine can write, if the rows do not have that yet: for an entry to name. */
   public Optional<MachineMark> newerMark() {
     return newestMark.equals(mark) ? Optional.empty() : Optional.of(newestMark);
+  }
+
+  /** The jar that this node was started with, if the rows do not hold it: for entries to bring. */
+  public Optional<Code> newerCode() {
+    return configuredCode.filter(code -> !code.digest().equals(codeDigest));
+  }
+
+  public Standing standing() {
+    return new Standing(applied, clusterLife, rowForm(), mark, codeDigest);
   }
 
   /** Where the machine stands. */
@@ -178,6 +196,25 @@ public final class Chassis {
       }
       rows.have(entry.rowForm());
     }
+  }
+
+  /** Stores a part of a jar, if there is one; false if more is to come. */
+  private boolean take(CodePart part, MachineMark next) {
+    if (part == null) {
+      return true;
+    }
+    if (rows.form() < Rows.SIXTH_FORM) {
+      throw new IllegalStateException("a jar in the log needs storage format 6");
+    }
+    StoredCode.add(rows, part);
+    if (part.isLast()) {
+      codeDigest = part.digest();
+      machine.codeChanged();
+    } else if (applied.index() == 0) {
+      mark = new MachineMark(next.name(), 0);
+      rows.put(Table.META, Keys.MACHINE, mark.encode());
+    }
+    return part.isLast();
   }
 
   private void become(MachineMark next, Step step) {

@@ -31,6 +31,9 @@ public final class Keys {
   /** Whose rows these are, and of which version: {@link MachineMark}. */
   public static final byte[] MACHINE = {11};
 
+  /** The digest of the jar in force: {@link StoredCode}. */
+  public static final byte[] CODE = {12};
+
   private static final int REQUEST_BY_ID = 1;
   private static final int REQUEST_BY_TIME = 2;
 

@@ -9,6 +9,9 @@ import java.util.List;
  */
 public interface Machine {
 
+  /** From this entry on the rows hold another jar ({@link StoredCode}). */
+  default void codeChanged() {}
+
   /**
    * From this entry on the rows have a later form or version than {@code from}; 0 if none so far.
    */

@@ -3,7 +3,7 @@ package io.rialto.node.machine.chassis;
 /**
  * Which machine rows belong to.
  *
- * @param version of that machine's own rows, from 1
+ * @param version of that machine's own rows, from 1; 0 while its first jar is arriving
  */
 public record MachineMark(String name, int version) {
 
@@ -24,9 +24,13 @@ public record MachineMark(String name, int version) {
     return new RowEncoder().text(name).number(version).toBytes();
   }
 
-  /** Throws unless a machine of this mark can work on rows of that one. */
-  void requireFitFor(MachineMark rows) {
-    if (!name.equals(rows.name) || version < rows.version) {
+  /**
+   * Throws unless a machine of this mark can work on rows of that one.
+   *
+   * @param holdCode whether the rows bring their own code, so that any version will do
+   */
+  void requireFitFor(MachineMark rows, boolean holdCode) {
+    if (!name.equals(rows.name) || (!holdCode && version < rows.version)) {
       throw new OtherMachineException(rows, this);
     }
   }

@@ -61,7 +61,9 @@ public enum Table {
   /** The rows of a machine that is plugged in, by its own keys. */
   PLUGGED(21),
   /** When the newest fact of each type was signed that such a machine took. */
-  FACTS(22);
+  FACTS(22),
+  /** The jar of such a machine: its digest, 0, an offset (4 bytes, big-endian). Since format 6. */
+  CODE(23);
 
   private final byte id;
 
@@ -98,7 +100,8 @@ public enum Table {
           LOG_INS,
           ACCESS_LOG,
           PLUGGED,
-          FACTS ->
+          FACTS,
+          CODE ->
           false;
     };
   }

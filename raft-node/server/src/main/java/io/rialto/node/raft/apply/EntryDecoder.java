@@ -1,6 +1,7 @@
 package io.rialto.node.raft.apply;
 
 import io.rialto.node.machine.chassis.ClusterLife;
+import io.rialto.node.machine.chassis.CodePart;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.MachineMark;
@@ -9,6 +10,7 @@ import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.machine.trading.Quote;
 import io.rialto.node.plugged.PluggedCommand;
+import io.rialto.proto.log.JarPart;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.log.LoggedOperation;
 import io.rialto.proto.log.LoggedQuote;
@@ -55,10 +57,19 @@ public final class EntryDecoder {
         logged.getMachineVersion() == 0
             ? null
             : new MachineMark(logged.getMachine(), logged.getMachineVersion()),
+        logged.hasJarPart() ? code(logged.getJarPart()) : null,
         logged.getServer(),
         logged.getStampMillis(),
         quotes,
         new Operations(index, logged.getOperationsList()));
+  }
+
+  private static CodePart code(JarPart logged) {
+    return new CodePart(
+        logged.getDigest(),
+        logged.getOffset(),
+        logged.getContent().toByteArray(),
+        logged.getLast());
   }
 
   private static ClusterLife life(io.rialto.proto.log.ClusterLife logged) {

@@ -3,9 +3,11 @@ package io.rialto.node.raft.apply;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.OtherMachineException;
+import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Advice;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
@@ -14,6 +16,7 @@ import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.backup.RetainedLog;
 import io.rialto.node.raft.election.SuccessionWatch;
+import io.rialto.node.raft.jars.TakeoverGate;
 import io.rialto.node.raft.membership.Configuration;
 import io.rialto.node.raft.ratis.EntryMessage;
 import io.rialto.node.raft.ratis.SnapshotStorage;
@@ -74,6 +77,7 @@ public final class MachineHost extends BaseStateMachine {
   private final LiveDirectory live;
   private final StoreOptions storeOptions;
   private final Blueprint blueprint;
+  private final Optional<TakeoverGate> gate;
   private final FailStop failStop;
   private final Runnable leadershipChanged;
   private final Membership membership;
@@ -88,10 +92,14 @@ public final class MachineHost extends BaseStateMachine {
   private final EntryDecoder decoder = new EntryDecoder();
   private final ReentrantLock lock = new ReentrantLock();
   private volatile MachineState state;
+  private volatile Standing standing;
   private volatile RetainedLog keptLog;
   private volatile boolean leaderReady;
   private volatile boolean closing;
   private long pausedNanos;
+
+  /** An entry was left out, at a stop or before an install; none behind it may be applied. */
+  private volatile boolean hasGap;
 
   /**
    * @param diverged keeps the node out for good, with the reason
@@ -102,6 +110,7 @@ public final class MachineHost extends BaseStateMachine {
       LiveDirectory live,
       StoreOptions storeOptions,
       Blueprint blueprint,
+      Optional<TakeoverGate> gate,
       Membership membership,
       Upkeep upkeep,
       FailStop failStop,
@@ -112,6 +121,7 @@ public final class MachineHost extends BaseStateMachine {
     this.live = live;
     this.storeOptions = storeOptions;
     this.blueprint = blueprint;
+    this.gate = gate;
     this.membership = membership;
     this.jury = new HashJury(membership.nodeId(), membership::ids);
     this.upkeep = upkeep;
@@ -203,6 +213,8 @@ public final class MachineHost extends BaseStateMachine {
       newest = opened.snapshot(snapshots.directory(), mark.term(), mark.index());
       snapshots.publish(newest);
     }
+    standing = opened.machine().standing();
+    hasGap = false;
     state = opened;
     if (newest != null) {
       setLastAppliedTermIndex(TermIndex.valueOf(newest.term(), newest.index()));
@@ -259,32 +271,73 @@ public final class MachineHost extends BaseStateMachine {
     try {
       apply(logged, transaction.getStateMachineContext());
     } catch (StoreException e) {
+      hasGap = true;
       failStop.halt(ExitCode.STORE, "entry " + logged.getIndex() + " could not be stored", e);
       throw e;
     } catch (Exception | Error e) {
-      failStop.halt(ExitCode.APPLY, "entry " + logged.getIndex() + " could not be applied", e);
+      hasGap = true;
+      failStop.halt(
+          ExitCode.APPLY, "entry " + logged.getIndex() + " could not be applied" + advice(), e);
       throw new IllegalStateException("entry " + logged.getIndex() + " could not be applied", e);
     }
     return CompletableFuture.completedFuture(Message.EMPTY);
   }
 
-  private void apply(LogEntryProto logged, Object context) throws IOException {
+  private String advice() {
+    return gate.isEmpty()
+        ? ""
+        : " by the state machine. If the fault is in its jar, start every node with a fixed one"
+            + " (docs/operating/state-machines.md)";
+  }
+
+  private boolean isApplying() {
+    return !hasGap && getLifeCycleState() == LifeCycle.State.RUNNING;
+  }
+
+  /** Without the lock, for the gate may wait for other nodes. Null if the entry is left out. */
+  private Entry admit(Entry entry) throws IOException, InterruptedException {
+    if (gate.isEmpty()) {
+      return entry;
+    }
+    Optional<Entry> admitted = gate.get().admit(entry, standing, () -> !closing && isApplying());
+    hasGap |= admitted.isEmpty();
+    return admitted.orElse(null);
+  }
+
+  private EntryResult apply(Entry entry, boolean withBodies) throws IOException {
+    EntryResult result = state.compute(entry, withBodies);
+    Standing after = state.machine().standing();
+    if (gate.isPresent()) {
+      haltIf(gate.get().contradiction(result, after.codeDigest()));
+      gate.get().applied(result);
+    }
+    state.store(result);
+    standing = after;
+    return result;
+  }
+
+  private void apply(LogEntryProto logged, Object context)
+      throws IOException, InterruptedException {
     long index = logged.getIndex();
     EntryMessage own = context instanceof EntryMessage message ? message : null;
     EntryResult result;
     long start = System.nanoTime();
+    LogEntry entry = null;
+    Entry decoded = null;
+    if (isApplying() && index > standing.applied().index()) {
+      entry = parse(logged, own);
+      decoded = admit(decoder.decode(index, logged.getTerm(), entry));
+    }
     lock.lock();
     try {
-      if (getLifeCycleState() != LifeCycle.State.RUNNING) {
+      if (!isApplying()) {
         // Paused for an install: the snapshot holds this entry, and waiting would block the install
         // itself.
         return;
       }
-      if (index > state.applied().index()) {
-        LogEntry entry = parse(logged, own);
+      if (decoded != null) {
         compare(entry.getHashReportsList());
-        Entry decoded = decoder.decode(index, logged.getTerm(), entry);
-        result = state.apply(received.apply(decoded), own != null);
+        result = apply(received.apply(decoded), own != null);
         applying.applied(decoded.operations().size(), System.nanoTime() - start);
         applying.holds(state.machine().openSessions());
         maker.applied(state.writeNanos());
@@ -318,14 +371,27 @@ public final class MachineHost extends BaseStateMachine {
   private void compare(List<HashReport> reports) {
     for (HashReport report : reports) {
       long index = report.getLogIndex();
-      String verdict =
+      haltIf(
           jury.hear(
-              report.getNodeId(), index, report.getHash().toByteArray(), applied.hashAt(index));
-      if (verdict != null) {
-        diverged.accept(verdict);
-        failStop.halt(ExitCode.DIVERGED, verdict, null);
-      }
+              report.getNodeId(), index, report.getHash().toByteArray(), applied.hashAt(index)));
     }
+  }
+
+  private void haltIf(String verdict) {
+    if (verdict != null) {
+      String reason = verdict + blueprint.code().map(this::likelyCause).orElse("");
+      diverged.accept(reason);
+      failStop.halt(ExitCode.DIVERGED, reason, null);
+    }
+  }
+
+  private String likelyCause(Code configured) {
+    return (standing.codeDigest().isEmpty()
+            ? "; this node's jar " + configured + " answers the log differently than theirs, or its"
+            : "; all nodes run jar "
+                + Code.abbreviated(standing.codeDigest())
+                + ", so probably its")
+        + " rules use a clock, randomness or a field (docs/operating/state-machines.md)";
   }
 
   // Flushes and snapshots.
@@ -379,7 +445,7 @@ public final class MachineHost extends BaseStateMachine {
     lock.lock();
     try {
       TermIndex latest = getLastAppliedTermIndex();
-      if (getLifeCycleState() != LifeCycle.State.RUNNING || latest.getIndex() < 0) {
+      if (!isApplying() || latest.getIndex() < 0) {
         return -1;
       }
       // The engine deletes what the snapshot makes superfluous as soon as it has it.
@@ -515,6 +581,12 @@ public final class MachineHost extends BaseStateMachine {
     }
   }
 
+  /** Takes no lock, so it is answered while a rule hangs. */
+  public Standing standing() {
+    running();
+    return standing;
+  }
+
   public <T> T withMachine(Function<Chassis, T> reader) {
     lock.lock();
     try {
@@ -547,7 +619,7 @@ public final class MachineHost extends BaseStateMachine {
           TermIndex latest = getLastAppliedTermIndex();
           // After a restart the state is ahead of what the engine has passed since.
           AppliedMark end =
-              latest == null || latest.getIndex() <= mark.index()
+              latest == null || hasGap || latest.getIndex() <= mark.index()
                   ? mark
                   : new AppliedMark(
                       latest.getIndex(), latest.getTerm(), mark.logTimeMillis(), mark.hash());

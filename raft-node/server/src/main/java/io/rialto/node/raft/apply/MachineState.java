@@ -26,12 +26,14 @@ import java.util.function.Consumer;
  */
 public final class MachineState implements AutoCloseable {
   private final StateStore store;
+  private final Blueprint blueprint;
   private final Chassis machine;
   private final boolean wasUpgraded;
   private long writeNanos;
 
   private MachineState(StateStore store, Blueprint blueprint) {
     this.store = store;
+    this.blueprint = blueprint;
     this.wasUpgraded = blueprint.convert(store.reader(), store::write);
     if (wasUpgraded) {
       // What the upgrade deleted must not meet what entries put in its place.
@@ -130,7 +132,16 @@ public final class MachineState implements AutoCloseable {
 
   /** Applies the entry and gives the store all that it changes, as one. */
   public EntryResult apply(Entry entry, boolean withBodies) {
-    EntryResult result = machine.apply(entry, withBodies);
+    return store(compute(entry, withBodies));
+  }
+
+  /** The first half of {@link #apply}: nothing that anybody else can see has changed after it. */
+  EntryResult compute(Entry entry, boolean withBodies) {
+    return machine.apply(blueprint.amended(entry), withBodies);
+  }
+
+  /** The second half. */
+  EntryResult store(EntryResult result) {
     long start = System.nanoTime();
     store.write(result.changes());
     writeNanos = System.nanoTime() - start;

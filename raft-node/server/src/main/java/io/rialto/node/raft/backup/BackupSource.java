@@ -2,6 +2,7 @@ package io.rialto.node.raft.backup;
 
 import com.google.protobuf.ByteString;
 import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.plugged.Takeovers.Takeover;
 import io.rialto.node.raft.ratis.LogPiece;
 import io.rialto.node.raft.ratis.LogSegment;
 import io.rialto.node.store.CheckpointMark;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -58,6 +60,7 @@ public final class BackupSource implements AutoCloseable {
 
   /**
    * @param newest the node's newest checkpoint
+   * @param takeovers go with its files: the log cannot be replayed without them
    * @param after the last entry that the backup holds; 0 to begin anew
    * @param end the last entry that is wanted; it is on this node's disk
    * @param clusterLife the life of the cluster at that entry
@@ -66,6 +69,7 @@ public final class BackupSource implements AutoCloseable {
       RetainedLog kept,
       FileHashes hashes,
       StoredSnapshot newest,
+      Collection<Takeover> takeovers,
       String name,
       long after,
       AppliedMark end,
@@ -77,7 +81,7 @@ public final class BackupSource implements AutoCloseable {
     this.clusterLife = clusterLife;
     this.first = after == 0 ? newest.index() + 1 : after + 1;
     try {
-      this.checkpoint = link(newest, hashes);
+      this.checkpoint = link(newest, takeovers, hashes);
       if (first <= end.index()) {
         holding(first);
       }
@@ -87,12 +91,18 @@ public final class BackupSource implements AutoCloseable {
     }
   }
 
-  private Checkpoint link(StoredSnapshot newest, FileHashes hashes) throws IOException {
+  private Checkpoint link(StoredSnapshot newest, Collection<Takeover> takeovers, FileHashes hashes)
+      throws IOException {
     Files.createDirectories(links);
     List<HashedFile> files = new ArrayList<>();
     for (Path file : newest.files()) {
       Path link = Files.createLink(links.resolve(file.getFileName()), file);
       files.add(new HashedFile(link, Files.size(link), hashes.of(link)));
+    }
+    for (Takeover takeover : takeovers) {
+      files.add(
+          new HashedFile(
+              takeover.file(), Files.size(takeover.file()), ByteString.fromHex(takeover.digest())));
     }
     return new Checkpoint(newest.term(), newest.index(), CheckpointMark.read(links), files);
   }

@@ -1,0 +1,112 @@
+package io.rialto.node.ingress.reads;
+
+import io.rialto.node.ops.Limits;
+import io.rialto.node.sequencer.Refusal;
+import io.rialto.node.sequencer.RefusedException;
+import io.rialto.proto.trading.MachineCall;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Runs the queries of a custom state machine, any of which may loop. Java cannot stop a thread, so
+ * a slow query's thread is replaced, its caller is answered at the time limit, and the same query
+ * gets no further thread while it runs. Thread-safe.
+ */
+public final class QueryThreads implements AutoCloseable {
+  private static final long LOOK_MILLIS = 250;
+
+  private final LongSupplier nanos;
+  private final Set<Query<?>> running = ConcurrentHashMap.newKeySet();
+  private final AtomicBoolean isWatched = new AtomicBoolean();
+  private final ScheduledExecutorService watch =
+      Executors.newSingleThreadScheduledExecutor(ReadThreads.named("rialto-query-watch"));
+  private final ThreadPoolExecutor pool =
+      new ThreadPoolExecutor(
+          Limits.READ_THREADS,
+          Limits.READ_THREADS + Limits.SLOW_QUERIES_MAX,
+          30,
+          TimeUnit.SECONDS,
+          new ArrayBlockingQueue<>(Limits.READS_WAITING_MAX),
+          ReadThreads.named("rialto-query"));
+
+  public QueryThreads(LongSupplier nanos) {
+    this.nanos = nanos;
+  }
+
+  /**
+   * Runs a query.
+   *
+   * @param overdue gives the answer in its place at the time limit
+   */
+  <R> CompletableFuture<R> run(MachineCall call, Supplier<R> work, Supplier<R> overdue) {
+    if (!isWatched.getAndSet(true)) {
+      watch.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+    Query<R> query = new Query<>(call, work, overdue);
+    pool.execute(query);
+    return query.answer;
+  }
+
+  private void look() {
+    long slow = running.stream().filter(query -> query.ranFor(Limits.QUERY_SLOW_MILLIS)).count();
+    pool.setCorePoolSize(Limits.READ_THREADS + (int) Math.min(slow, Limits.SLOW_QUERIES_MAX));
+    running.stream().filter(query -> query.ranFor(Limits.QUERY_MILLIS_MAX)).forEach(Query::giveUp);
+  }
+
+  @Override
+  public void close() {
+    watch.shutdownNow();
+    // A query that still runs keeps the database open through its view.
+    pool.shutdown();
+  }
+
+  private final class Query<R> implements Runnable {
+    private final MachineCall call;
+    private final Supplier<R> work;
+    private final Supplier<R> overdue;
+    private final CompletableFuture<R> answer = new CompletableFuture<>();
+    private volatile long sinceNanos;
+
+    Query(MachineCall call, Supplier<R> work, Supplier<R> overdue) {
+      this.call = call;
+      this.work = work;
+      this.overdue = overdue;
+    }
+
+    @Override
+    public void run() {
+      if (hasTwinOlderThan(Limits.QUERY_MILLIS_MAX)) {
+        giveUp();
+      } else if (hasTwinOlderThan(Limits.QUERY_SLOW_MILLIS)) {
+        answer.completeExceptionally(
+            new RefusedException(Refusal.overloaded("the same query is still running")));
+      } else {
+        sinceNanos = nanos.getAsLong();
+        running.add(this);
+        answer.completeAsync(work, Runnable::run);
+        running.remove(this);
+      }
+    }
+
+    private boolean hasTwinOlderThan(long millis) {
+      return running.stream().anyMatch(other -> other.ranFor(millis) && other.call.equals(call));
+    }
+
+    boolean ranFor(long millis) {
+      return TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - sinceNanos) >= millis;
+    }
+
+    void giveUp() {
+      answer.completeAsync(overdue, Runnable::run);
+    }
+  }
+}

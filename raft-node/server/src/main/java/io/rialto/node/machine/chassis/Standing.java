@@ -1,0 +1,11 @@
+package io.rialto.node.machine.chassis;
+
+/**
+ * Where the state machine stands between two entries.
+ *
+ * @param clusterLife the id of the cluster incarnation
+ * @param rowForm the storage format
+ * @param codeDigest of the jar in force; empty if the rows hold none
+ */
+public record Standing(
+    AppliedMark applied, long clusterLife, int rowForm, MachineMark machine, String codeDigest) {}

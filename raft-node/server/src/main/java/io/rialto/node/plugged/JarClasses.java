@@ -1,0 +1,111 @@
+package io.rialto.node.plugged;
+
+import io.rialto.machine.Service;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLConnection;
+import java.net.URLStreamHandler;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+
+/**
+ * Loads classes and resources from a jar in memory. It ignores the manifest, so neither a {@code
+ * Class-Path} nor the JDK's version can make two nodes run different code. Thread-safe.
+ */
+final class JarClasses extends ClassLoader {
+  private static final List<String> SHARED =
+      List.of("java.", "javax.", "io.rialto.machine.", "com.google.protobuf.", "org.slf4j.");
+
+  private final Map<String, byte[]> files = new HashMap<>();
+
+  JarClasses(byte[] jar) throws IOException {
+    super(Service.class.getClassLoader());
+    try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(jar))) {
+      for (ZipEntry file = zip.getNextEntry(); file != null; file = zip.getNextEntry()) {
+        files.put(file.getName(), zip.readAllBytes());
+      }
+    }
+  }
+
+  /** A bundled library comes before the node's copy of it, which changes with Rialto's version. */
+  @Override
+  protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+    if (!files.containsKey(fileOf(name)) || SHARED.stream().anyMatch(name::startsWith)) {
+      return super.loadClass(name, resolve);
+    }
+    synchronized (getClassLoadingLock(name)) {
+      Class<?> loaded = findLoadedClass(name);
+      return loaded == null ? findClass(name) : loaded;
+    }
+  }
+
+  private static String fileOf(String className) {
+    return className.replace('.', '/') + ".class";
+  }
+
+  @Override
+  protected Class<?> findClass(String name) throws ClassNotFoundException {
+    byte[] bytes = files.get(fileOf(name));
+    if (bytes == null) {
+      throw new ClassNotFoundException(name);
+    }
+    return defineClass(name, bytes, 0, bytes.length);
+  }
+
+  /** The state machine is the one that this jar names, whatever else is on the class path. */
+  @Override
+  public Enumeration<URL> getResources(String name) throws IOException {
+    return name.equals("META-INF/services/" + Service.class.getName())
+        ? findResources(name)
+        : super.getResources(name);
+  }
+
+  @Override
+  protected Enumeration<URL> findResources(String name) {
+    URL found = findResource(name);
+    return Collections.enumeration(found == null ? List.of() : List.of(found));
+  }
+
+  @Override
+  @SuppressWarnings("deprecation") // URL.of needs Java 20.
+  protected URL findResource(String name) {
+    byte[] bytes = files.get(name);
+    try {
+      return bytes == null ? null : new URL("rialto-jar", "", -1, "/" + name, new Content(bytes));
+    } catch (MalformedURLException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static final class Content extends URLStreamHandler {
+    private final byte[] bytes;
+
+    Content(byte[] bytes) {
+      this.bytes = bytes;
+    }
+
+    @Override
+    protected URLConnection openConnection(URL url) {
+      return new URLConnection(url) {
+        @Override
+        public void connect() {
+          connected = true;
+        }
+
+        @Override
+        public InputStream getInputStream() {
+          return new ByteArrayInputStream(bytes);
+        }
+      };
+    }
+  }
+}

@@ -1,0 +1,89 @@
+package io.rialto.node.plugged;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Knows which thread is in which rule of a custom state machine, and names those that hang. It
+ * stops none: a time limit would make a command's result depend on the node's speed. Thread-safe.
+ */
+public final class RuleWatch {
+  private static final Logger LOG = LoggerFactory.getLogger(RuleWatch.class);
+  private static final long QUERY = 0;
+
+  private final LongSupplier nanos;
+  private final Map<Thread, Call> running = new ConcurrentHashMap<>();
+
+  public RuleWatch(LongSupplier nanos) {
+    this.nanos = nanos;
+  }
+
+  /** Runs a rule that is part of applying an entry. */
+  <T> T inEntry(long logIndex, String rule, Supplier<T> work) {
+    Thread thread = Thread.currentThread();
+    running.put(thread, new Call(thread, logIndex, rule, nanos.getAsLong()));
+    try {
+      return work.get();
+    } finally {
+      running.remove(thread);
+    }
+  }
+
+  <T> T inQuery(String rule, Supplier<T> work) {
+    return inEntry(QUERY, rule, work);
+  }
+
+  /** Each rule that hangs, with its stack trace. The first look that finds one also logs it. */
+  public List<String> hung() {
+    return running.values().stream().filter(Call::hangs).map(Call::report).distinct().toList();
+  }
+
+  /** Whether the thread that applies entries hangs in a rule. */
+  public boolean blocksTheLog() {
+    return running.values().stream().anyMatch(call -> call.logIndex != QUERY && call.hangs());
+  }
+
+  private final class Call {
+    private final Thread thread;
+    private final long logIndex;
+    private final String rule;
+    private final long sinceNanos;
+    private String report;
+
+    Call(Thread thread, long logIndex, String rule, long sinceNanos) {
+      this.thread = thread;
+      this.logIndex = logIndex;
+      this.rule = rule;
+      this.sinceNanos = sinceNanos;
+    }
+
+    boolean hangs() {
+      return TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - sinceNanos)
+          >= PluggedLimits.RULE_HANG_MILLIS;
+    }
+
+    synchronized String report() {
+      if (report == null) {
+        report =
+            "the state machine hangs in "
+                + (logIndex == QUERY ? "query " + rule : rule + " at entry " + logIndex)
+                + " (docs/operating/state-machines.md):"
+                + Arrays.stream(thread.getStackTrace())
+                    .takeWhile(frame -> !frame.getClassName().equals(RuleWatch.class.getName()))
+                    .limit(PluggedLimits.HANG_FRAMES_MAX)
+                    .map(frame -> "\n\tat " + frame)
+                    .collect(Collectors.joining());
+        LOG.error("{}", report);
+      }
+      return report;
+    }
+  }
+}

@@ -1,0 +1,175 @@
+package io.rialto.node.raft;
+
+import static io.rialto.node.raft.InProcessCluster.PATIENCE;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.awaitility.Awaitility.await;
+
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
+import io.rialto.node.FreePorts;
+import io.rialto.node.bootstrap.Bootstrap;
+import io.rialto.node.host.HostReader;
+import io.rialto.node.ingress.Ingress;
+import io.rialto.node.ingress.IngressOptions;
+import io.rialto.node.ingress.admin.ClusterService;
+import io.rialto.node.ops.FailStop;
+import io.rialto.node.ops.Member;
+import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.NodeClock;
+import io.rialto.node.ops.Transport;
+import io.rialto.node.plugged.Plugged;
+import io.rialto.node.quotes.QuoteKeys;
+import io.rialto.node.store.StoreOptions;
+import io.rialto.proto.cluster.ClusterGrpc;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.StatusRequest;
+import io.rialto.proto.trading.Command;
+import io.rialto.proto.trading.ExecuteRequest;
+import io.rialto.proto.trading.Reply;
+import io.rialto.proto.trading.TradingGrpc;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.apache.ratis.util.ExitUtils;
+
+/** Real nodes with their public ports in one process, each started with a custom state machine. */
+public final class JarCluster implements AutoCloseable {
+  /** What the nodes would have halted for. */
+  public final Collection<String> halts = new ConcurrentLinkedQueue<>();
+
+  private final Path directory;
+  private final List<Member> members;
+  private final Map<String, Running> nodes = new ConcurrentHashMap<>();
+
+  private record Running(
+      RaftNode node, Ingress ingress, Bootstrap bootstrap, ManagedChannel channel) {}
+
+  public JarCluster(Path directory, String... ids) {
+    ExitUtils.disableSystemExit();
+    this.directory = directory;
+    members = Stream.of(ids).map(id -> new Member(id, address(), address())).toList();
+  }
+
+  private static Member.Address address() {
+    return new Member.Address("127.0.0.1", FreePorts.next());
+  }
+
+  public void start(String id, Plugged machine) throws IOException {
+    Membership membership = new Membership("test", id, members);
+    FailStop failStop = (code, reason, cause) -> halts.add(id + ": " + code + " " + reason);
+    RaftNode node =
+        new RaftNode(
+            directory.resolve(id),
+            membership,
+            RaftSettings.standard(),
+            StoreOptions.standard(),
+            machine,
+            failStop,
+            UnaryOperator.identity());
+    Bootstrap bootstrap = new Bootstrap(membership, Set.of(), Transport.plainText());
+    IngressOptions options =
+        new IngressOptions(
+            id,
+            new InetSocketAddress("127.0.0.1", membership.self().service().port()),
+            membership.endpoints(),
+            List.of(),
+            QuoteKeys.none(),
+            NodeClock.SYSTEM,
+            0);
+    ClusterService status =
+        new ClusterService(node, membership, bootstrap, () -> null, new HostReader(directory));
+    Ingress ingress = new Ingress(node, options, node::stepDown, failStop, List.of(status));
+    status.serves(ingress);
+    node.start();
+    ManagedChannel channel =
+        NettyChannelBuilder.forAddress("127.0.0.1", ingress.start()).usePlaintext().build();
+    nodes.put(id, new Running(node, ingress, bootstrap, channel));
+  }
+
+  public RaftNode node(String id) {
+    return nodes.get(id).node();
+  }
+
+  public String endpoint(String id) {
+    return nodes.get(id).channel().authority();
+  }
+
+  public String leader() {
+    return await()
+        .atMost(PATIENCE)
+        .pollDelay(Duration.ZERO)
+        .until(
+            () ->
+                nodes.keySet().stream()
+                    .filter(id -> node(id).leadership().leading())
+                    .findAny()
+                    .orElse(""),
+            id -> !id.isEmpty());
+  }
+
+  public CompletableFuture<Long> upgrade() {
+    return nodes.get(leader()).ingress().upgradeRows();
+  }
+
+  public TradingGrpc.TradingFutureStub futures(String id) {
+    return TradingGrpc.newFutureStub(nodes.get(id).channel())
+        .withDeadlineAfter(PATIENCE.toSeconds(), SECONDS);
+  }
+
+  /** Sends it under one request id until the log has answered. */
+  public Reply execute(Command command) {
+    ExecuteRequest request =
+        ExecuteRequest.newBuilder()
+            .setRequestId(UUID.randomUUID().toString())
+            .setCommand(command)
+            .build();
+    return await()
+        .atMost(PATIENCE)
+        .pollDelay(Duration.ZERO)
+        .ignoreExceptions()
+        .until(() -> futures(leader()).execute(request).get(), reply -> reply.getLogIndex() > 0);
+  }
+
+  public NodeStatus status(String id) {
+    return ClusterGrpc.newBlockingStub(nodes.get(id).channel())
+        .withDeadlineAfter(PATIENCE.toSeconds(), SECONDS)
+        .status(StatusRequest.getDefaultInstance());
+  }
+
+  public void stop(String id) {
+    Running running = nodes.remove(id);
+    running.channel().shutdownNow();
+    running.bootstrap().close();
+    running.ingress().close();
+    try {
+      running.node().close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** All at once, since each waits until its connections have been quiet. */
+  public void stopAll() {
+    List.copyOf(nodes.keySet()).stream()
+        .map(id -> CompletableFuture.runAsync(() -> stop(id), stop -> new Thread(stop).start()))
+        .toList()
+        .forEach(CompletableFuture::join);
+  }
+
+  @Override
+  public void close() {
+    stopAll();
+  }
+}
