@@ -20,7 +20,11 @@ import org.apache.commons.csv.CSVRecord;
 record SeparatedValues(char separator, List<String> values) {
 
   static SeparatedValues of(String line) throws MalformedException {
-    char separator = separatorOf(line);
+    return of(line, separatorOf(line));
+  }
+
+  /** For a line whose first value may be other than a command's name. */
+  static SeparatedValues of(String line, char separator) throws MalformedException {
     if (line.indexOf('"') < 0) {
       return new SeparatedValues(separator, plain(line, separator));
     }

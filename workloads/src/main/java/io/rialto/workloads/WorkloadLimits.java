@@ -15,6 +15,9 @@ public final class WorkloadLimits {
   /** Lines of a pipe without a command among them, after which it is refused. */
   public static final int LINES_BEFORE_COMMAND_MAX = 1_000;
 
+  /** Rows above the first command that may be titles; with more, all count as malformed. */
+  static final int TITLE_ROWS_MAX = 20;
+
   /** How many malformed lines are printed; all are counted. */
   public static final int MALFORMED_PRINTED_MAX = 20;
 

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  *
  * <p>The brackets with their number may be absent. What spreadsheets and editors make of such a
  * line is read as the line itself: {@link SeparatedValues}, {@link WrittenAmount}, and empty values
- * at the end. Nothing else is forgiven: commands are in upper case. Stateless.
+ * at the end. Commands may be in any case, and {@code #} begins a comment line. Stateless.
  */
 public final class WorkloadParser {
 
@@ -49,12 +49,26 @@ public final class WorkloadParser {
    * @return empty for an empty line
    */
   public static Optional<WorkloadLine> parse(byte[] bytes, int length, long place) {
+    return parse(bytes, length, place, null).filter(line -> !isComment(line, text(bytes, length)));
+  }
+
+  /**
+   * @param header null if the file has none
+   * @return a comment as a malformed line
+   */
+  static Optional<WorkloadLine> parse(byte[] bytes, int length, long place, HeaderRow header) {
     int end = withoutBlanksAtTheEnd(bytes, length);
     if (end == 0) {
       return Optional.empty();
     }
     String text = decode(bytes, end);
     if (text == null) {
+      // Commands are ASCII: a Windows code page matters in no-break spaces and ignored columns
+      // only.
+      String latin = new String(bytes, 0, end, StandardCharsets.ISO_8859_1);
+      if (parse(latin, place, header) instanceof WorkloadCommand command) {
+        return Optional.of(command);
+      }
       String shown = new String(bytes, 0, end, StandardCharsets.UTF_8);
       return Optional.of(
           malformed(place, place, shown, new MalformedException(notUtf8(bytes, end))));
@@ -62,7 +76,24 @@ public final class WorkloadParser {
     if (place == 1 && text.startsWith(BYTE_ORDER_MARK)) {
       text = text.substring(1);
     }
-    return isEmptyRow(text) ? Optional.empty() : Optional.of(parse(text, place));
+    return isEmptyRow(text) ? Optional.empty() : Optional.of(parse(text, place, header));
+  }
+
+  /** A line as an editor shows it. */
+  static String text(byte[] bytes, int length) {
+    return new String(bytes, 0, length, StandardCharsets.UTF_8)
+        .replace(BYTE_ORDER_MARK, "")
+        .strip();
+  }
+
+  static boolean isComment(WorkloadLine line, String text) {
+    return line instanceof MalformedLine && (text.startsWith("#") || text.startsWith("\"#"));
+  }
+
+  /** Whether a line's first word is a command's name, whatever follows. */
+  static boolean beginsWithCommand(String text) {
+    String words = text.toUpperCase(Locale.ROOT).replaceFirst("^[^A-Z]+", "");
+    return KINDS.containsKey(NO_COMMAND.split(words, 2)[0]);
   }
 
   static MalformedLine malformed(long place, long number, String text, MalformedException fault) {
@@ -89,9 +120,19 @@ public final class WorkloadParser {
     return shown.append(length < text.length() ? "..." : "").toString();
   }
 
-  private static WorkloadLine parse(String text, long place) {
+  private static WorkloadLine parse(String text, long place, HeaderRow header) {
     long number = place;
     try {
+      if (header != null && !header.isUsual()) {
+        SeparatedValues fields = header.arrange(text);
+        String name = fields.values().get(0);
+        if (name.startsWith("[")) {
+          int close = name.indexOf(']');
+          number = numberInBrackets(name, 1, close);
+          fields.values().set(0, name.substring(afterBlanks(name, close + 1)));
+        }
+        return new WorkloadCommand(place, number, command(fields, number));
+      }
       String rest = text;
       if (text.startsWith("[")) {
         int close = text.indexOf(']');
@@ -102,7 +143,8 @@ public final class WorkloadParser {
         number = numberInBrackets(text, 2, close);
         rest = '"' + text.substring(afterBlanks(text, close + 1));
       }
-      return new WorkloadCommand(place, number, command(rest, number));
+      SeparatedValues fields = header == null ? SeparatedValues.of(rest) : header.arrange(rest);
+      return new WorkloadCommand(place, number, command(fields, number));
     } catch (MalformedException fault) {
       return malformed(place, number, text, fault);
     }
@@ -137,12 +179,11 @@ public final class WorkloadParser {
     return start;
   }
 
-  private static Command command(String text, long number) throws MalformedException {
-    SeparatedValues fields = SeparatedValues.of(text);
+  private static Command command(SeparatedValues fields, long number) throws MalformedException {
     String name = fields.values().get(0);
-    CommandKind kind = KINDS.get(name);
+    CommandKind kind = KINDS.get(name.toUpperCase(Locale.ROOT));
     if (kind == null) {
-      boolean isDivided = KINDS.containsKey(NO_COMMAND.split(name, 2)[0]);
+      boolean isDivided = KINDS.containsKey(NO_COMMAND.split(name.toUpperCase(Locale.ROOT), 2)[0]);
       throw new MalformedException(
           "unknown command \""
               + shortened(name)

@@ -11,13 +11,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Optional;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 import org.apache.commons.io.input.ReaderInputStream;
 
 /**
  * Reads a workload file line by line, holding no more of it than a buffer. It may be packed with
- * gzip, in UTF-16, and have a header. Not thread-safe.
+ * gzip, in UTF-16, and have titles and a header. Not thread-safe.
  */
 public final class WorkloadReader implements WorkloadSource {
 
@@ -33,6 +34,8 @@ public final class WorkloadReader implements WorkloadSource {
   private long place;
   private boolean begun;
   private boolean amountRead;
+  private HeaderRow header;
+  private final Preamble preamble = new Preamble();
   private byte lineEnd = '\n';
 
   private WorkloadReader(InputStream in) {
@@ -50,15 +53,23 @@ public final class WorkloadReader implements WorkloadSource {
 
   @Override
   public WorkloadLine next() throws IOException {
-    while (readLine()) {
+    WorkloadLine next = preamble.poll();
+    while (next == null && readLine()) {
       place++;
       Optional<WorkloadLine> parsed =
-          lineTooLong ? Optional.of(tooLong()) : WorkloadParser.parse(line, lineLength, place);
-      if (parsed.isPresent() && (amountRead || !isHeader(parsed.get()))) {
-        return parsed.get();
+          lineTooLong
+              ? Optional.of(tooLong())
+              : WorkloadParser.parse(line, lineLength, place, header);
+      if (parsed.isPresent()) {
+        take(parsed.get());
       }
+      next = preamble.poll();
     }
-    return null;
+    if (next == null) {
+      preamble.fileEnds();
+      return preamble.poll();
+    }
+    return next;
   }
 
   private MalformedLine tooLong() {
@@ -71,19 +82,41 @@ public final class WorkloadReader implements WorkloadSource {
   }
 
   /**
-   * Looks at the lines up to the first amount, which tells how the file writes all of them.
+   * The lines up to the first amount tell how the file writes all of them.
    *
    * @throws IOException if that amount can be read in two ways: so can all others
    */
-  private boolean isHeader(WorkloadLine first) throws IOException {
-    if (first instanceof MalformedLine malformed) {
-      if (malformed.ambiguous()) {
-        throw new IOException("the first amount can be read in two ways: " + malformed);
-      }
-      return HeaderRow.is(new String(line, 0, lineLength, StandardCharsets.UTF_8));
+  private void take(WorkloadLine parsed) throws IOException {
+    if (!(parsed instanceof MalformedLine malformed)) {
+      amountRead |= ((WorkloadCommand) parsed).command().getAmountCents() != 0;
+      preamble.add(parsed, "");
+      return;
     }
-    amountRead = ((WorkloadCommand) first).command().getAmountCents() != 0;
-    return false;
+    if (malformed.reason().endsWith(WrittenAmount.MAY_BE_ROUNDED)) {
+      throw new IOException(malformed.toString());
+    }
+    if (malformed.ambiguous() && !amountRead) {
+      throw new IOException("the first amount can be read in two ways: " + malformed);
+    }
+    String text = WorkloadParser.text(line, lineLength);
+    boolean isSkipped = (!amountRead && isHeader(text)) || WorkloadParser.isComment(parsed, text);
+    if (!isSkipped) {
+      preamble.add(parsed, text);
+    }
+  }
+
+  private boolean isHeader(String text) throws IOException {
+    Optional<HeaderRow> named = HeaderRow.of(text);
+    if (named.isEmpty()) {
+      return text.toLowerCase(Locale.ROOT).startsWith("sep=");
+    }
+    header = named.get();
+    Optional<String> fault = header.fault();
+    if (fault.isPresent()) {
+      throw new IOException("line " + place + ": " + fault.get() + ": rename or remove one");
+    }
+    preamble.headerFollows();
+    return true;
   }
 
   @Override

@@ -1,11 +1,13 @@
 package io.rialto.workloads;
 
 import io.rialto.proto.shape.Money;
+import java.math.BigDecimal;
 import java.util.regex.Pattern;
 
 /**
  * Amounts as spreadsheets write them: {@code 53631,58}, {@code 53,631.58} and {@code 53.631,58} can
- * be read in one way only. {@code 53,631} can be read in two, and is refused.
+ * be read in one way only. {@code 53,631} can be read in two, and is refused. A dollar sign, spaces
+ * between thousands and an exponent are read too.
  */
 final class WrittenAmount {
 
@@ -15,6 +17,16 @@ final class WrittenAmount {
   private static final Pattern POINTS_AND_COMMA =
       Pattern.compile("[0-9]{1,3}(\\.[0-9]{3})+,[0-9]{1,2}");
   private static final Pattern GROUPS_ONLY = Pattern.compile("[0-9]{1,3}([.,][0-9]{3})+");
+
+  private static final Pattern DOLLAR_SIGN = Pattern.compile("^(US\\$|USD|\\$)\\h*|\\h*(USD|\\$)$");
+  private static final Pattern SPACED_GROUPS =
+      Pattern.compile("[0-9]{1,3}([\\h'\u2019][0-9]{3})+([.,][0-9]{1,2})?");
+  private static final Pattern SCIENTIFIC =
+      Pattern.compile("[0-9]([.,][0-9]{1,20})?[eE][+-][0-9]{1,2}");
+
+  /** How the message about an amount ends that a spreadsheet may have rounded. */
+  static final String MAY_BE_ROUNDED =
+      "shows no cents and may be rounded: save amounts as numbers with two decimals";
 
   private WrittenAmount() {}
 
@@ -26,7 +38,8 @@ final class WrittenAmount {
    *     point
    * @return whole cents
    */
-  static long cents(String name, String written, char separator) throws MalformedException {
+  static long cents(String name, String value, char separator) throws MalformedException {
+    String written = isPlain(value) ? value : withoutFormatting(name, value);
     try {
       return Money.parseCents(written.indexOf(',') < 0 ? written : withDecimalPoint(written));
     } catch (IllegalArgumentException fault) {
@@ -41,6 +54,32 @@ final class WrittenAmount {
       }
       throw new MalformedException(name + " " + fault.getMessage());
     }
+  }
+
+  private static boolean isPlain(String value) {
+    for (int i = 0; i < value.length(); i++) {
+      char c = value.charAt(i);
+      if (c != '.' && (c < '0' || c > '9')) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static String withoutFormatting(String name, String value) throws MalformedException {
+    String number = DOLLAR_SIGN.matcher(value.replaceAll("^\\h+|\\h+$", "")).replaceFirst("");
+    if (SPACED_GROUPS.matcher(number).matches()) {
+      return number.replaceAll("[^0-9.,]", "");
+    }
+    if (!SCIENTIFIC.matcher(number).matches()) {
+      return number;
+    }
+    BigDecimal exact = new BigDecimal(number.replace(',', '.'));
+    if (exact.scale() < 2) {
+      throw new MalformedException(name + " \"" + number + "\" " + MAY_BE_ROUNDED, true);
+    }
+    BigDecimal shortest = exact.stripTrailingZeros();
+    return shortest.scale() > 2 ? number : shortest.toPlainString();
   }
 
   private static String withDecimalPoint(String written) {

@@ -149,7 +149,7 @@ class ReplayVerbTest {
     assertThat(replayPiped("ADD|a|5\nADD|b|6\n")).isEqualTo(2);
     assertThat(error.toString().lines()).singleElement().asString().contains("in 2 lines");
     assertThat(server.sessions).hasValue(0);
-    assertThat(replayPiped("first line\nADD,a,5\nADD,a,7\n")).isZero();
+    assertThat(replayPiped("AD,a,1\nADD,a,5\nADD,a,7\n")).isZero();
     assertThat(error.toString()).contains("malformed line 1: unknown command");
     assertThat(server.arrivals).hasSize(2);
   }

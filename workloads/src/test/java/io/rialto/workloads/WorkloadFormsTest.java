@@ -3,6 +3,7 @@ package io.rialto.workloads;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rialto.proto.shape.Money;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
 import java.io.ByteArrayInputStream;
@@ -12,8 +13,13 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVPrinter;
+import org.apache.commons.csv.QuoteMode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,6 +129,87 @@ class WorkloadFormsTest {
     assertThat(lines(file)).extracting(WorkloadLine::place).containsExactly(2L, 3L);
     byte[] slip = "AD,user7,1.50\nADD,a,1.50\n".getBytes(StandardCharsets.US_ASCII);
     assertThat(lines(slip)).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Orders for March\n\nExported: 2026-03-01, by vera\n[1] ADD,vera,500.25\n[2] BUY,vera,ABC,20\n[3] DUMPLOG,x",
+        "# deposits\n[1] add,vera,500.25\n#ADD,vera,1\n\"# then, orders\"\n[2] Buy,vera,abc,20\n[3] dumplog,x",
+        "Report,2026\nuser,amount,command,symbol,file\nvera,500.25,[1] ADD,,\nvera,20,[2] BUY,ABC\n,,[3] DUMPLOG,,x",
+        "#;Command;User;Stock;Amount ($);File;Note\n7;[1] ADD;vera;;500,25;;caf\u00e9\n8;[2] BUY;vera;ABC;20;;1\n9;[3] DUMPLOG;;;;x;",
+        "Befehl,user,Aktie,amount\n[1] ADD,vera,500.25\n[2] BUY,vera,ABC,20\n[3] DUMPLOG,x",
+        "user,amount\n[1] ADD,vera,500.25\n[2] BUY,vera,ABC,20\n[3] DUMPLOG,x",
+        "[1] ADD;vera;500,25\u00a0$\n[2] BUY;vera;ABC;2,0000E+01\n[3] DUMPLOG;x",
+      })
+  void titlesCommentsAndOtherColumnsChangeNothing(String file) throws IOException {
+    List<Command> plain =
+        commands(
+            "[1] ADD,vera,500.25\n[2] BUY,vera,ABC,20\n[3] DUMPLOG,x"
+                .getBytes(StandardCharsets.UTF_8));
+    assertThat(commands(file.getBytes(StandardCharsets.UTF_8))).isEqualTo(plain);
+    assertThat(commands(file.getBytes(StandardCharsets.ISO_8859_1))).isEqualTo(plain);
+  }
+
+  @Test
+  void anyWorkloadIsReadBackFromColumnsInAnyOrder() throws IOException {
+    for (long seed = 0; seed < WORKLOADS; seed++) {
+      Random random = new Random(seed);
+      List<Command> workload = RandomWorkload.commands(random);
+      List<String> columns = Arrays.asList("command", "user", "symbol", "amount", "file", "note");
+      Collections.shuffle(columns, random);
+      StringBuilder file = new StringBuilder();
+      try (CSVPrinter sheet =
+          new CSVPrinter(file, CSVFormat.EXCEL.builder().setQuoteMode(QuoteMode.ALL).get())) {
+        sheet.printRecord(columns);
+        for (Command command : workload) {
+          Map<String, String> row =
+              Map.of(
+                  "command", "[" + command.getNumber() + "] " + command.getKind(),
+                  "user", command.getUser(),
+                  "symbol", command.getSymbol(),
+                  "amount",
+                      command.getAmountCents() == 0 ? "" : Money.format(command.getAmountCents()),
+                  "file", command.getFilename(),
+                  "note", Integer.toString(random.nextInt(99)));
+          sheet.printRecord(columns.stream().map(row::get).toList());
+        }
+      }
+      assertThat(commands(file.toString().getBytes(StandardCharsets.UTF_8)))
+          .as("seed %d, %s", seed, columns)
+          .isEqualTo(workload);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "ADD,a,5.0025E+02/ADD,a,6.35E+04 | line 2: amount \"6.35E+04\" shows no cents and may be rounded",
+        "command,user,user,amount/ADD,a,b,5 | line 1: two columns name the user",
+        "command,user,symbol,amount,note/ADD,a,,53,10 | \"53,10\" may be one amount or two values",
+      })
+  void whatIsAmbiguousStopsTheFileWithItsCause(String rows, String cause) {
+    assertThatThrownBy(() -> lines(rows.replace('/', '\n').getBytes(StandardCharsets.UTF_8)))
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining(cause);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ADD alice 5\nADD,a,1",
+        "[1] nonsense\nADD,a,1",
+        "ADD,a,1\nTotal",
+        "user,command,symbol,amount\n,ADD,ABC,5\na,ADD,,1",
+        "user,command,amount\na,ADD,5,6\na,ADD,1",
+        "command,user,file,amount\nDUMPLOG,alice,,\nADD,a,,1"
+      })
+  void aFaultyCommandIsNeverSkippedOrGuessedAt(String file) throws IOException {
+    assertThat(lines(file.getBytes(StandardCharsets.UTF_8)))
+        .hasSize(2)
+        .filteredOn(MalformedLine.class::isInstance)
+        .hasSize(1);
   }
 
   @Test
