@@ -3,9 +3,15 @@
 
 x-image: &image ${RIALTO_IMAGE:-rialto}
 
+# Docker applies `on-failure` to no container after a reboot, and rotates no log by default.
+x-service: &service
+  restart: unless-stopped
+  logging:
+    driver: local
+
 x-node: &node
+  <<: *service
   image: *image
-  restart: on-failure:3
   mem_limit: 1g
   depends_on:
     quote-proxy:
@@ -13,13 +19,14 @@ x-node: &node
 
 services:
   quote-simulator:
+    <<: *service
     image: *image
     command: quote-simulator --health 0.0.0.0:7201
 
   quote-proxy:
+    <<: *service
     image: *image
     command: quote-proxy --source quote-simulator:4444
-    restart: on-failure:3
     volumes: ["quotes:/data"]
 
   n1:
@@ -56,19 +63,21 @@ services:
     volumes: ["n3:/data", "quotes:/quotes:ro"]
 
   console:
+    <<: *service
     image: *image
     command: console --endpoints n1:7001,n2:7001,n3:7001 --listen 0.0.0.0 --open
-    restart: on-failure:3
     depends_on: [n1, n2, n3]
     ports: ["127.0.0.1:${CONSOLE_PORT:-7400}:7400"]
     volumes: ["console:/data"]
 
   prometheus:
+    <<: *service
     image: prom/prometheus:v3.5.0
     ports: ["127.0.0.1:${PROMETHEUS_PORT:-9090}:9090"]
     volumes: ["./distribution/monitoring:/etc/prometheus:ro", "prometheus:/prometheus"]
 
   grafana:
+    <<: *service
     image: grafana/grafana:12.1.0
     environment:
       GF_AUTH_ANONYMOUS_ENABLED: "true"

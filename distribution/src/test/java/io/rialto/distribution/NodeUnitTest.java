@@ -21,7 +21,7 @@ class NodeUnitTest {
    * After these the runbook (docs/operating/exit-codes.md) asks nobody to look before a restart.
    */
   private static final Set<ExitCode> RESTARTED =
-      EnumSet.of(ExitCode.OK, ExitCode.UNEXPECTED, ExitCode.ENGINE);
+      EnumSet.of(ExitCode.OK, ExitCode.UNEXPECTED, ExitCode.ADDRESS, ExitCode.ENGINE);
 
   @Test
   void itsNodeStartsAgainOnlyAfterExitCodesThatAllowIt() throws IOException {
