@@ -5,6 +5,46 @@ rule_files:
 evaluation_interval: 30s
 
 tests:
+  - name: all nodes are down, and the quote proxy answers
+    interval: 30s
+    input_series:
+      - series: up{job="rialto", instance="n1"}
+        values: 1x4 0x20
+      - series: up{job="rialto", instance="proxy"}
+        values: 1x25
+      - series: rialto_leader{job="rialto", instance="n1"}
+        values: 1x4 stale
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: RialtoNoLeader
+      - eval_time: 12m
+        alertname: RialtoNoLeader
+        exp_alerts:
+          - exp_labels: {job: rialto, severity: critical}
+            exp_annotations:
+              summary: "rialto has no leader: no command is answered"
+              runbook: docs/operating/metrics.md#alerts
+
+  - name: one heap stays full, another is collected
+    interval: 5m
+    input_series:
+      - series: jvm_memory_used_bytes{job="rialto", instance="n1", area="heap"}
+        values: 90x6
+      - series: jvm_memory_used_bytes{job="rialto", instance="n2", area="heap"}
+        values: 95 30 95 30 95 30 95
+      - series: jvm_memory_max_bytes{job="rialto", instance="n1", area="heap"}
+        values: 100x6
+      - series: jvm_memory_max_bytes{job="rialto", instance="n2", area="heap"}
+        values: 100x6
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: RialtoHeapLow
+        exp_alerts:
+          - exp_labels: {job: rialto, instance: n1, area: heap, severity: warning}
+            exp_annotations:
+              summary: "the heap of n1 stays more than 80 % full"
+              runbook: docs/operating/metrics.md#alerts
+
   - name: a healthy cluster is left in peace
     interval: 30s
     input_series:

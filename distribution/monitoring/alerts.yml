@@ -13,7 +13,10 @@ groups:
           runbook: docs/operating/metrics.md#alerts
 
       - alert: RialtoNoLeader
-        expr: sum by (job) (rialto_leader) == 0
+        # With all nodes down there is no rialto_leader at all, so the job is known by its targets.
+        expr: >-
+          (count by (job) (up{job=~"rialto.*"}) or count by (job) (rialto_leader))
+          unless sum by (job) (rialto_leader) > 0
         for: 30s
         labels:
           severity: critical
@@ -75,6 +78,17 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} has {{ $value | humanize1024 }}B left on its disk"
+          runbook: docs/operating/metrics.md#alerts
+
+      - alert: RialtoHeapLow
+        expr: >-
+          min_over_time(jvm_memory_used_bytes{job=~"rialto.*", area="heap"}[10m])
+          > 0.8 * (jvm_memory_max_bytes{area="heap"} > 0)
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "the heap of {{ $labels.instance }} stays more than 80 % full"
           runbook: docs/operating/metrics.md#alerts
 
       - alert: RialtoBackupMissing
