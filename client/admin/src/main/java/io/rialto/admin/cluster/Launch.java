@@ -17,8 +17,12 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Launch {
 
-  private static final List<Path> SESSION_STARTERS =
-      List.of(Path.of("/usr/bin/setsid"), Path.of("/bin/setsid"));
+  /** macOS has the system call but not the program. */
+  static final List<String> SETSID_BY_PERL =
+      List.of("/usr/bin/perl", "-MPOSIX", "-e", "setsid; exec { $ARGV[0] } @ARGV; exit 127", "--");
+
+  private static final List<List<String>> SESSION_STARTERS =
+      List.of(List.of("/usr/bin/setsid"), List.of("/bin/setsid"), SETSID_BY_PERL);
 
   private Launch() {}
 
@@ -28,9 +32,9 @@ public final class Launch {
       throws ClusterException {
     List<String> whole = new ArrayList<>();
     SESSION_STARTERS.stream()
-        .filter(Files::isExecutable)
+        .filter(starter -> Files.isExecutable(Path.of(starter.get(0))))
         .findFirst()
-        .ifPresent(setsid -> whole.add(setsid.toString()));
+        .ifPresent(whole::addAll);
     whole.addAll(command);
     ProcessBuilder builder =
         new ProcessBuilder(whole)

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -117,7 +118,18 @@ public record ProcessMark(long processId, long startedAtMillis, String birth) {
 
   /** Whether the process was stopped by a signal and not yet continued. */
   boolean isPaused() {
-    return fields(processId)[STATE].equals("T");
+    String state = fields(processId)[STATE];
+    return (state.isEmpty() && isRunning() ? stateByPs() : state).startsWith("T");
+  }
+
+  /** The state as macOS tells it, which has no {@code /proc}; empty if the process is gone. */
+  String stateByPs() {
+    try {
+      Process ps = new ProcessBuilder("ps", "-o", "state=", "-p", Long.toString(processId)).start();
+      return new String(ps.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
+    } catch (IOException noPs) {
+      return "";
+    }
   }
 
   private static String birth(long processId) {
