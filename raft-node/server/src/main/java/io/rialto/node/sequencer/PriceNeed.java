@@ -5,10 +5,8 @@ import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
-import io.rialto.proto.log.LoggedOperation;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
-import io.rialto.proto.trading.SessionCommand;
 
 /**
  * Whether a command is worth the cost of a quote: only if it has no answer yet, its user exists
@@ -29,17 +27,18 @@ final class PriceNeed {
    */
   boolean isWorthFetching(Waiting waiting, long logTimeMillis) {
     try (StateView view = machine.view()) {
-      return !isAnswered(view, waiting.operation())
+      return !isAnswered(view, waiting.attempt())
           && mayBeDone(view, waiting.command(), logTimeMillis);
     }
   }
 
   /** A price that cannot be had must not hide the first answer from a client that asks for it. */
-  private static boolean isAnswered(StateReader reader, LoggedOperation operation) {
-    SessionCommand command = operation.getSessionCommand();
-    return operation.hasSessionCommand()
-        ? AnswerReader.isAnswered(reader, command.getSession(), command.getSequence())
-        : AnswerReader.isAnswered(reader, operation.getRequestCommand().getRequestId());
+  private static boolean isAnswered(StateReader reader, Attempt attempt) {
+    if (attempt instanceof Attempt.OfSequence command) {
+      return AnswerReader.isAnswered(reader, command.session(), command.sequence());
+    }
+    return attempt instanceof Attempt.OfRequest request
+        && AnswerReader.isAnswered(reader, request.requestId());
   }
 
   private static boolean mayBeDone(StateReader reader, Command command, long logTimeMillis) {

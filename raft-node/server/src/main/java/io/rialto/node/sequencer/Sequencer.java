@@ -23,6 +23,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -268,7 +269,10 @@ public final class Sequencer implements AutoCloseable {
     String closed = gate.get();
     if (takesCommands() && closed != null) {
       Refusal refusal = Refusal.diskLow(closed);
-      answers.sendBack(operations, refusal, refusal);
+      Map<Boolean, List<Waiting>> byNeed =
+          operations.stream().collect(Collectors.partitioningBy(Waiting::isNeededToOperate));
+      answers.sendBack(byNeed.get(false), refusal, refusal);
+      byNeed.get(true).forEach(assembly::add);
     } else if (takesCommands()) {
       operations.forEach(assembly::add);
     } else {

@@ -60,6 +60,15 @@ public record Waiting(
     return operation.getSessionCommand().getSession();
   }
 
+  /** Whether it goes on when the disk is low: without it nobody could read, back up or revoke. */
+  boolean isNeededToOperate() {
+    return switch (operation.getOperationCase()) {
+      case LOG_IN, LOG_OUT, SET_PASSWORD, PUT_USER, SET_CODE, SET_ACCESS, CLOSE, RECOVER_ACCESS ->
+          true;
+      default -> false;
+    };
+  }
+
   private static boolean needsPrice(Command command) {
     return command != null
         && (command.getKind() == CommandKind.QUOTE

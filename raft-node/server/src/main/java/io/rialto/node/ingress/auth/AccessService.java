@@ -139,6 +139,13 @@ public final class AccessService extends AccessGrpc.AccessImplBase {
     }
   }
 
+  /** A wrong old password or code is a guess like any other. */
+  private void countRefusal(Throwable failure) {
+    if (failure != null) {
+      count(failure);
+    }
+  }
+
   private LogInReply reply(Result result, byte[] secret, User user, long lifeMillis) {
     LogInReply.Builder reply =
         Replies.marked(LogInReply.newBuilder(), result.reply().outcome(), result.reply().message());
@@ -193,17 +200,19 @@ public final class AccessService extends AccessGrpc.AccessImplBase {
             ? credentials.byPassword(name, request.getOldPassword(), address)
             : credentials.byCode(name, request.getCode(), address);
     then(
-        proven.thenCompose(
-            user ->
-                passwords
-                    .hash(request.getNewPassword())
-                    .thenApply(
-                        hashed ->
-                            SetPassword.newBuilder()
-                                .setUser(user.id())
-                                .setUserVersion(user.version())
-                                .setPassword(hashed)
-                                .build())),
+        proven
+            .whenComplete((user, failure) -> countRefusal(failure))
+            .thenCompose(
+                user ->
+                    passwords
+                        .hash(request.getNewPassword())
+                        .thenApply(
+                            hashed ->
+                                SetPassword.newBuilder()
+                                    .setUser(user.id())
+                                    .setUserVersion(user.version())
+                                    .setPassword(hashed)
+                                    .build())),
         out,
         KIND,
         order -> orders.submit(caller, operation -> operation.setSetPassword(order), out));

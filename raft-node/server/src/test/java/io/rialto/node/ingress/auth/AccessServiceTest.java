@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.grpc.Metadata;
+import io.grpc.Status;
 import io.grpc.stub.MetadataUtils;
 import io.rialto.node.access.Token;
 import io.rialto.node.ingress.TestClock;
@@ -365,6 +366,64 @@ class AccessServiceTest {
     assertThat(access("").signUp(signUp.setUser("alice").build()).getCode())
         .as("her money is hers")
         .isEqualTo(ResultCode.USER_EXISTS);
+  }
+
+  @Test
+  void aRepeatedRequestGetsItsFirstReplyThoughNoPriceCanBeHad() {
+    String xena = user("xena", Role.TRADER);
+    assertThat(addAs(xena, "xena")).isEqualTo(ResultCode.OK);
+    ExecuteRequest quote =
+        ExecuteRequest.newBuilder()
+            .setRequestId("x")
+            .setCommand(TestNode.quote("xena", "XQ"))
+            .build();
+    Reply first = trading(xena).execute(quote);
+    assertThat(first.getCode()).isEqualTo(ResultCode.OK);
+    CLOCK.skip(61_000);
+    node.proxy.fail(Status.UNAVAILABLE);
+    try {
+      Reply again = trading(xena).execute(quote);
+
+      assertThat(again.getCode()).isEqualTo(ResultCode.OK);
+      assertThat(again.getLogIndex()).isEqualTo(first.getLogIndex());
+      assertThat(node.proxy.requestsFor("XQ")).isOne();
+    } finally {
+      node.proxy.fail(null);
+    }
+  }
+
+  @Test
+  void onALowDiskUsersStillLogInReadAndAreRevoked() {
+    node.ingress.gate(() -> "the disk is nearly full");
+    try {
+      String yuri = user("yuri", Role.VIEWER);
+      SummaryRequest read = SummaryRequest.newBuilder().setUser("alice").build();
+      assertThat(trading(yuri).summary(read).getCode()).isEqualTo(ResultCode.OK);
+      assertThat(addAs(root, "alice")).isEqualTo(ResultCode.UNAVAILABLE);
+
+      PutUserRequest disable =
+          PutUserRequest.newBuilder().setUser("yuri").setIsDisabled(true).build();
+      assertThat(access(root).putUser(disable).getCode()).isEqualTo(ResultCode.OK);
+
+      assertThat(trading(yuri).summary(read).getCode()).isEqualTo(ResultCode.NOT_LOGGED_IN);
+    } finally {
+      node.ingress.gate(() -> null);
+    }
+  }
+
+  @Test
+  void aGuessAtTheOldPasswordCountsAsARefusedLogin() {
+    long before = node.ingress.logIns().refused();
+    SetPasswordRequest guess =
+        SetPasswordRequest.newBuilder()
+            .setUser("zoe")
+            .setOldPassword("a mere guess")
+            .setNewPassword(PASSWORD)
+            .build();
+
+    assertThat(access("").setPassword(guess).getCode()).isEqualTo(ResultCode.WRONG_PASSWORD);
+
+    assertThat(node.ingress.logIns().refused()).isEqualTo(before + 1);
   }
 
   @Test
