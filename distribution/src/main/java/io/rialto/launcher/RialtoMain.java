@@ -16,6 +16,7 @@ import io.rialto.client.cli.ShortUsageErrors;
 import io.rialto.client.cli.TradingCommands;
 import io.rialto.client.console.ConsoleVerb;
 import io.rialto.machine.plugin.MachineJar;
+import io.rialto.proto.shape.SavedText;
 import io.rialto.workloads.cli.WorkloadVerbs;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -39,7 +40,8 @@ public final class RialtoMain implements Runnable {
   private RialtoMain() {}
 
   public static void main(String[] arguments) {
-    System.exit(execute(commandLineFor(arguments), arguments));
+    String[] all = SavedText.withOptionFiles(arguments);
+    System.exit(execute(commandLineFor(all), all));
   }
 
   /**

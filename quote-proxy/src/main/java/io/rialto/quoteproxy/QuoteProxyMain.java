@@ -1,6 +1,7 @@
 package io.rialto.quoteproxy;
 
 import io.rialto.net.NameLookups;
+import io.rialto.proto.shape.SavedText;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,7 +36,7 @@ public final class QuoteProxyMain {
   /** Runs one verb until it ends or the process is told to stop. */
   public static void main(String[] arguments) {
     NameLookups.keepShortly();
-    System.exit(commandLine().execute(arguments));
+    System.exit(commandLine().execute(SavedText.withOptionFiles(arguments)));
   }
 
   public static CommandLine commandLine() {

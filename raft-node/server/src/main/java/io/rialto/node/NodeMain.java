@@ -43,6 +43,7 @@ import io.rialto.node.raft.jars.TakeoverGate;
 import io.rialto.node.store.NativeLibrary;
 import io.rialto.node.store.StoreException;
 import io.rialto.node.store.StoreOptions;
+import io.rialto.proto.shape.SavedText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
@@ -83,7 +84,8 @@ public final class NodeMain implements Callable<Integer> {
     // gRPC and Netty log through the JDK; what they have to say below a warning is for their
     // authors.
     java.util.logging.Logger.getLogger("").setLevel(java.util.logging.Level.WARNING);
-    int status = new CommandLine(new NodeMain()).execute(withoutVerb(arguments));
+    int status =
+        new CommandLine(new NodeMain()).execute(SavedText.withOptionFiles(withoutVerb(arguments)));
     if (status != ExitCode.OK.number()) {
       System.exit(status);
     }

@@ -1,11 +1,9 @@
 package io.rialto.client.cli;
 
-import java.io.BufferedReader;
+import io.rialto.proto.shape.SavedText;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.Charset;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** Where a password comes from: never from an argument, which every process can see. */
@@ -25,12 +23,10 @@ public final class PasswordOptions {
    */
   String read(String prompt, boolean isNew) throws IOException {
     if (file != null && !OutputFile.isStandardOutput(file)) {
-      try (BufferedReader lines = Files.newBufferedReader(file, Charset.defaultCharset())) {
-        return line(lines);
-      }
+      return present(SavedText.firstLine(file));
     }
     if (file != null || !Terminal.isConversation() || !Terminal.isStandardOutput()) {
-      return line(new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())));
+      return present(SavedText.firstLine(System.in));
     }
     String typed = typed(prompt);
     if (isNew && !typed.equals(typed("Again"))) {
@@ -54,11 +50,7 @@ public final class PasswordOptions {
     return new String(typed);
   }
 
-  private static String line(BufferedReader lines) throws IOException {
-    String line = lines.readLine();
-    if (line == null) {
-      throw new IOException("there is no password to read");
-    }
-    return line;
+  private static String present(Optional<String> line) throws IOException {
+    return line.orElseThrow(() -> new IOException("there is no password to read"));
   }
 }

@@ -1,6 +1,7 @@
 package io.rialto.client.console;
 
 import io.rialto.client.cli.ShortUsageErrors;
+import io.rialto.proto.shape.SavedText;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -19,6 +20,6 @@ public final class ConsoleMain {
             .addSubcommand(console)
             .setCaseInsensitiveEnumValuesAllowed(true)
             .setParameterExceptionHandler(new ShortUsageErrors())
-            .execute(arguments));
+            .execute(SavedText.withOptionFiles(arguments)));
   }
 }

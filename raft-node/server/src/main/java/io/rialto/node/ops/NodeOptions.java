@@ -1,16 +1,15 @@
 package io.rialto.node.ops;
 
 import io.rialto.node.store.StoreOptions;
+import io.rialto.proto.shape.SavedText;
 import io.rialto.tls.NodeCertificates;
 import io.rialto.tls.TlsFolder;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Option;
@@ -326,9 +325,7 @@ public final class NodeOptions {
     if (recoverAccess == null) {
       return Optional.empty();
     }
-    try (Stream<String> lines = Files.lines(recoverAccess)) {
-      return Optional.of(lines.findFirst().orElse(""));
-    }
+    return Optional.of(SavedText.firstLine(recoverAccess).orElse(""));
   }
 
   public long electionTimeoutMillisMin() {

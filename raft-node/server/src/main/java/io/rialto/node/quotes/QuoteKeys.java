@@ -67,7 +67,8 @@ public final class QuoteKeys {
     readAtNanos = System.nanoTime();
     Map<String, PublicKey> read = new HashMap<>();
     try {
-      for (String line : Files.readAllLines(file)) {
+      for (String saved : Files.readAllLines(file)) {
+        String line = saved.replace("\uFEFF", "");
         if (!line.isBlank() && !line.startsWith("#")) {
           readLine(line.strip(), read);
         }

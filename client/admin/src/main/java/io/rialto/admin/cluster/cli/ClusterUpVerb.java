@@ -18,6 +18,7 @@ import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.cli.CurrentCluster;
 import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.cli.MachineVerbs;
+import io.rialto.client.cli.PasswordOptions;
 import io.rialto.client.cli.PrivateFile;
 import io.rialto.client.cli.Reason;
 import io.rialto.machine.plugin.MachineJar;
@@ -308,7 +309,7 @@ final class ClusterUpVerb implements Callable<Integer> {
     if (!Files.exists(file)) {
       PrivateFile.write(file, UUID.randomUUID() + "\n");
     }
-    ClusterAccess.close(cluster.file(), Files.readString(file).strip());
+    ClusterAccess.close(cluster.file(), PasswordOptions.in(file).strip());
   }
 
   private static void stopUnless(AtomicBoolean settled, ProcessCluster cluster) {
