@@ -2,15 +2,19 @@ package io.rialto.node.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -41,13 +45,14 @@ final class SimulationTest {
   }
 
   @Test
+  @Timeout(value = 1, unit = TimeUnit.DAYS)
   void noPromiseIsBrokenAndOnceFaultsAreOverEverythingCompletes() throws IOException {
     SeedRuns runs = new SeedRuns(directory, PlantedFault.NONE);
     if (ONE_SEED != null) {
       runs.run(ONE_SEED, System.out::println);
       return;
     }
-    SeedRuns.Summary summary = runs.runAll(FIRST_SEED, SEEDS);
+    SeedRuns.Summary summary = runAll(runs, FIRST_SEED, SEEDS);
     System.out.println(summary);
     if (SEEDS >= SEEDS_THAT_MEET_EVERYTHING) {
       assertEquals(List.of(), summary.coverage().missing(), "what no run has met");
@@ -56,9 +61,27 @@ final class SimulationTest {
 
   @Tag("full")
   @Test
+  @Timeout(value = 1, unit = TimeUnit.DAYS)
   void noPromiseIsBrokenInAnotherThousandSeeds() throws IOException {
     System.out.println(
-        new SeedRuns(directory, PlantedFault.NONE).runAll(FIRST_SEED + SEEDS, 1_000));
+        runAll(new SeedRuns(directory, PlantedFault.NONE), FIRST_SEED + SEEDS, 1_000));
+  }
+
+  /** Each seed has a timeout of its own: one for all of them would test the host's speed. */
+  private static SeedRuns.Summary runAll(SeedRuns runs, long firstSeed, long seeds) {
+    Coverage coverage = new Coverage();
+    long entries = 0;
+    long started = System.nanoTime();
+    for (long next = firstSeed; next < firstSeed + seeds; next++) {
+      long seed = next;
+      Simulation.Outcome outcome =
+          assertTimeoutPreemptively(
+              Duration.ofMinutes(10), () -> runs.run(seed, null), "seed " + seed + " hangs");
+      coverage.add(outcome.coverage());
+      entries += outcome.logIndex();
+    }
+    double seconds = (System.nanoTime() - started) / 1e9;
+    return new SeedRuns.Summary(firstSeed, seeds, entries, seconds, coverage);
   }
 
   @Test
