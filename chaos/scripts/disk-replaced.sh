@@ -10,7 +10,8 @@ log=$("$rialto" cluster status --json | grep -o "\"log\":\"[^\"]*/$node.log\"" |
 data=${log%.log}
 
 "$rialto" cluster kill "$node"
-mv "$data" "$data.lost"
+lost=$(mktemp -d "$data.lost.XXXXXX")
+mv "$data" "$lost"
 "$rialto" cluster restart --bootstrap "$node"
 "$rialto" cluster status
-rm -r "$data.lost"
+rm -r "$lost"

@@ -75,6 +75,10 @@ public final class CertificateMaker {
   static void make(Path folder, Collection<String> hosts, Duration life) throws IOException {
     CertificateMaker maker = new CertificateMaker(folder);
     try {
+      OwnPairs.require(
+          folder.resolve(TlsFolder.NODE),
+          folder.resolve(TlsFolder.NODE_KEY),
+          old -> old.getSubjectX500Principal().getName().equals("CN=Rialto node"));
       Authority nodes = maker.authority(TlsFolder.NODES_AUTHORITY, "Rialto nodes");
       maker.authority(TlsFolder.CLIENTS_AUTHORITY, "Rialto clients");
       maker.node(nodes, hosts, life);
@@ -116,6 +120,11 @@ public final class CertificateMaker {
     try {
       Authority nodes = maker.authority(TlsFolder.NODES_AUTHORITY, "Rialto nodes");
       Authority clients = maker.authority(TlsFolder.CLIENTS_AUTHORITY, "Rialto clients");
+      OwnPairs.require(
+          own.resolve(TlsFolder.CLIENT),
+          own.resolve(TlsFolder.CLIENT_KEY),
+          old ->
+              old.getIssuerX500Principal().equals(clients.certificate().getSubjectX500Principal()));
       KeyPair pair = pair();
       X500Name subject = new X500NameBuilder(BCStyle.INSTANCE).addRDN(BCStyle.CN, user).build();
       X509v3CertificateBuilder made =
@@ -138,6 +147,10 @@ public final class CertificateMaker {
    */
   public static void makeForConsole(Path folder, Collection<String> hosts) throws IOException {
     try {
+      OwnPairs.require(
+          folder.resolve(TlsFolder.CONSOLE),
+          folder.resolve(TlsFolder.CONSOLE_KEY),
+          old -> old.getIssuerX500Principal().getName().equals("CN=Rialto console"));
       KeyPair pair = pair();
       X500Name own = new X500Name("CN=Rialto console");
       X509v3CertificateBuilder made = builder(own, own, pair, LEAF_LIFE);
@@ -170,6 +183,13 @@ public final class CertificateMaker {
     if (Files.exists(certificate)) {
       throw new IOException(
           key + " is not there: make certificates where the keys of the authorities are kept");
+    }
+    if (Files.exists(key)) {
+      throw new IOException(
+          certificate
+              + " is not there, and a new CA would replace "
+              + key
+              + ": put the certificate back, or use another folder");
     }
     KeyPair pair = pair();
     X500Name own = new X500Name("CN=" + subject);

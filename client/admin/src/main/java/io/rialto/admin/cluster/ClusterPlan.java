@@ -1,6 +1,8 @@
 package io.rialto.admin.cluster;
 
 import io.rialto.proto.quotes.SpeedPolicy;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -119,7 +121,7 @@ public record ClusterPlan(
       throw new ClusterException(
           "a restore into "
               + data
-              + " has not finished. If none is running, delete that directory and restore again");
+              + " has not finished. If none is running, restore again into an empty directory");
     }
     String[] recovering = data.toFile().list((folder, name) -> name.startsWith(".recover-"));
     if (recovering != null && recovering.length > 0) {
@@ -127,6 +129,21 @@ public record ClusterPlan(
           "a recovery into "
               + data
               + " has not finished. If none is running, recover again into a new directory");
+    }
+  }
+
+  /** A cluster replaces these files in its directory, which may be anybody's. */
+  void refuseForeignFiles() throws IOException {
+    refuseUnless(ProcessLedger.NAME, "\"bootstrapped\"");
+    refuseUnless("helper.json", "\"helper\"");
+  }
+
+  private void refuseUnless(String name, String ownKey) throws IOException {
+    Path file = directory.resolve(name);
+    String text = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+    if (!text.isEmpty() && !text.contains(ownKey)) {
+      throw new ClusterException(
+          file + " is not Rialto's, and a cluster would replace it: choose another directory");
     }
   }
 

@@ -90,6 +90,7 @@ public final class ProcessCluster implements Cluster {
       ClusterPlan plan, ClusterFile file, Site site, Programs programs, Consumer<String> progress)
       throws IOException {
     try {
+      plan.refuseForeignFiles();
       Files.createDirectories(plan.directory());
       Files.createDirectories(plan.data());
       ProcessLedger ledger = new ProcessLedger(plan.delayScale(), plan.seed(), plan.quotePolicy());

@@ -40,6 +40,9 @@ import javax.net.ssl.SSLSession;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CertificateMakerTest {
 
@@ -58,6 +61,47 @@ class CertificateMakerTest {
   private TlsFolder made(String name, List<String> hosts) throws IOException {
     CertificateMaker.make(folder.resolve(name), hosts);
     return new TlsFolder(folder.resolve(name));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "node.key, node.key",
+    "node.crt, nodes-ca.crt",
+    "console.key, node.key",
+    "console.crt, node.crt",
+    "client-alice/client.key, node.key",
+    "client-alice/client.crt, node.crt"
+  })
+  void aRenewalReplacesNoKeyOrCertificateThatItDidNotMake(String name, String standIn)
+      throws IOException {
+    Path there = folder.resolve("ours");
+    renewAll(there);
+    renewAll(there);
+    String theirs = Files.readString(folder.resolve("strangers").resolve(standIn));
+    Files.writeString(there.resolve(name), theirs);
+
+    assertThatThrownBy(() -> renewAll(there)).hasMessageContaining(name + " would be replaced");
+
+    assertThat(there.resolve(name)).hasContent(theirs);
+  }
+
+  private static void renewAll(Path there) throws IOException {
+    CertificateMaker.make(there, HERE);
+    CertificateMaker.makeClient(there, "alice");
+    CertificateMaker.makeForConsole(there, HERE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"nodes-ca", "clients-ca", "node"})
+  void aKeyWithoutItsCertificateStays(String name) throws IOException {
+    Path there = folder.resolve("ours");
+    String key = Files.readString(there.resolve(name + ".key"));
+    Files.delete(there.resolve(name + ".crt"));
+
+    assertThatThrownBy(() -> CertificateMaker.make(there, HERE))
+        .hasMessageContaining(name + ".key");
+
+    assertThat(there.resolve(name + ".key")).hasContent(key);
   }
 
   /** So that a renewal need not know them. */
