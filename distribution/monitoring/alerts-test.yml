@@ -161,3 +161,25 @@ tests:
             value: 1
           - labels: '{alertname="RialtoCertificateEnds"}'
             value: 1
+
+  - name: a cluster that was never backed up is reported, one with a new node is not
+    interval: 1m
+    input_series:
+      - series: rialto_backup_timestamp_seconds{job="rialto", instance="n1"}
+        values: 0x130
+      - series: rialto_backup_timestamp_seconds{job="rialto-other", instance="n1"}
+        values: 1798230453x130
+      - series: rialto_backup_timestamp_seconds{job="rialto-other", instance="n2"}
+        values: 0x130
+    alert_rule_test:
+      - alertname: RialtoNeverBackedUp
+        eval_time: 1h
+      - alertname: RialtoNeverBackedUp
+        eval_time: 125m
+        exp_alerts:
+          - exp_labels:
+              job: rialto
+              severity: warning
+            exp_annotations:
+              summary: rialto has never been backed up
+              runbook: docs/operating/metrics.md#alerts

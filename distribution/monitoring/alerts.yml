@@ -100,6 +100,16 @@ groups:
           summary: "{{ $labels.job }} has no backup as new as it should be, or one with a gap"
           runbook: docs/operating/metrics.md#alerts
 
+      # Nodes cannot know of a backup service that never reaches them, or that they do not let in.
+      - alert: RialtoNeverBackedUp
+        expr: max by (job) (rialto_backup_timestamp_seconds) == 0
+        for: 2h
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }} has never been backed up"
+          runbook: docs/operating/metrics.md#alerts
+
       - alert: RialtoWritesStall
         expr: sum by (job, instance) (increase(rialto_rocksdb_stalls_total[10m])) > 0
         for: 10m
