@@ -41,6 +41,7 @@ import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.RaftSettings;
 import io.rialto.node.raft.jars.TakeoverGate;
 import io.rialto.node.store.NativeLibrary;
+import io.rialto.node.store.PrivateFiles;
 import io.rialto.node.store.StoreException;
 import io.rialto.node.store.StoreOptions;
 import io.rialto.proto.shape.SavedText;
@@ -157,7 +158,7 @@ public final class NodeMain implements Callable<Integer> {
             .orElseGet(
                 () -> new Membership(options.clusterId(), options.nodeId(), options.members()));
     requireFreePorts(membership.self());
-    Files.createDirectories(directory);
+    PrivateFiles.createDirectory(directory);
     DiskGuard.Disk disk = DiskGuard.Disk.of(directory);
     DiskGuard.requireRoom(options.diskThresholds(), disk);
     Identity identity =

@@ -38,6 +38,9 @@ public final class JavaRuntime {
   /** Options that take the place of the compiler settings, and come after all others. */
   private static final String OPTIONS = "RIALTO_CLUSTER_JVM_OPTIONS";
 
+  /** The launcher's options for the JVM that runs a subcommand. */
+  private static final String VERB_OPTIONS = "RIALTO_JVM_OPTIONS";
+
   private final String java;
   private final Path root;
   private final List<String> options;
@@ -55,8 +58,28 @@ public final class JavaRuntime {
   }
 
   private static List<String> options() {
+    return words(OPTIONS);
+  }
+
+  /** For a program that does a subcommand's work, and so takes that one's options. */
+  static void addVerbOptions(List<String> command) {
+    addOptions(command, words(VERB_OPTIONS));
+  }
+
+  /** They win, and our own flags that the JVM would find contradictory go. */
+  static void addOptions(List<String> command, List<String> wanted) {
+    if (wanted.stream().anyMatch(option -> option.matches("-Xm[sx].*|-XX:MaxRAM.*"))) {
+      command.removeIf(flag -> flag.matches("-Xm[snx].*"));
+    }
+    if (wanted.stream().anyMatch(option -> option.matches("-XX:\\+Use\\w+GC"))) {
+      command.remove(ONE_COLLECTOR);
+    }
+    command.addAll(command.indexOf("-cp"), wanted);
+  }
+
+  private static List<String> words(String variable) {
     return Pattern.compile("\\S+")
-        .matcher(System.getenv().getOrDefault(OPTIONS, ""))
+        .matcher(System.getenv().getOrDefault(variable, ""))
         .results()
         .map(MatchResult::group)
         .toList();

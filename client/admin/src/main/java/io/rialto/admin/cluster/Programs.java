@@ -170,20 +170,14 @@ public final class Programs {
     command.addAll(
         command.indexOf("-cp"),
         List.of("--enable-native-access=ALL-UNNAMED", "-XX:-AlwaysPreTouch"));
+    JavaRuntime.addVerbOptions(command);
     command.addAll(arguments);
     return command;
   }
 
   /** What takes backups and restores them; the arguments are its own. */
   public List<String> backup(List<String> arguments) {
-    List<String> command =
-        java.nodeCommand(NodeRuntime.lasting(), nodeJar, "io.rialto.node.backup.BackupMain");
-    // The jar's manifest says so only for the program that it names.
-    command.add(command.indexOf("-cp"), "--enable-native-access=ALL-UNNAMED");
-    // It needs a node's heap only for a large state.
-    command.add(command.indexOf("-cp"), "-XX:-AlwaysPreTouch");
-    command.addAll(arguments);
-    return command;
+    return offline("io.rialto.node.backup.BackupMain", arguments);
   }
 
   /**

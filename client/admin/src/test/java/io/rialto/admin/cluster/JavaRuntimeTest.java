@@ -27,4 +27,17 @@ class JavaRuntimeTest {
     return new JavaRuntime("java", Path.of("root"), options)
         .nodeCommand(NodeRuntime.ofMinutes(List.of()), Path.of("node.jar"));
   }
+
+  @Test
+  void aSubcommandsOptionsReachTheProgramThatDoesItsWork() {
+    List<String> command =
+        new JavaRuntime("java", Path.of("root"), List.of())
+            .nodeCommand(NodeRuntime.lasting(), Path.of("node.jar"), "Main");
+
+    JavaRuntime.addOptions(command, List.of("-Xmx128m", "-XX:+UseG1GC"));
+
+    assertThat(command)
+        .endsWith("-Xmx128m", "-XX:+UseG1GC", "-cp", "node.jar", "Main")
+        .doesNotContain("-Xms256m", "-Xmx512m", "-XX:+UseSerialGC");
+  }
 }

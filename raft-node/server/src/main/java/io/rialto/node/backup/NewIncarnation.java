@@ -3,8 +3,8 @@ package io.rialto.node.backup;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.raft.ratis.StoredReplica;
+import io.rialto.node.store.PrivateFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
@@ -34,7 +34,7 @@ public record NewIncarnation(long id, String clusterId) {
   /** Makes a data directory for each member, which begins with the same state. */
   public void begin(List<String> members, StoredReplica state, Path data) throws IOException {
     for (String member : members) {
-      Path directory = Files.createDirectories(data.resolve(member));
+      Path directory = PrivateFiles.createDirectory(data.resolve(member));
       state.copyTo(directory, clusterId);
       new Identity(clusterId, member, UUID.randomUUID(), id).write(directory);
     }
