@@ -3,6 +3,7 @@ package io.rialto.node.backup;
 import io.rialto.node.store.StoreException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,6 +70,9 @@ public final class BackupMain {
   static String reason(Exception failure) {
     if (failure instanceof AccessDeniedException denied) {
       return "permission denied: " + denied.getFile();
+    }
+    if (failure instanceof FileAlreadyExistsException taken) {
+      return taken.getFile() + " is in the way";
     }
     if (failure instanceof FileSystemException ofFile && ofFile.getReason() != null) {
       return ofFile.getMessage();

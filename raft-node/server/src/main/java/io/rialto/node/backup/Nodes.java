@@ -41,6 +41,10 @@ import org.slf4j.LoggerFactory;
 final class Nodes implements Sources, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Nodes.class);
   private static final long ANSWER_MILLIS_MAX = 5_000;
+
+  /** On a busy host, loading the classes for the first connection can take longer than that. */
+  private static final long SLOW_ANSWER_MILLIS_MAX = 15_000;
+
   private static final Metadata.Key<String> AUTHORIZATION =
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -101,19 +105,24 @@ final class Nodes implements Sources, AutoCloseable {
   @Override
   public List<Node> members() throws IOException {
     if (members == null) {
-      members = ask();
+      try {
+        members = ask(ANSWER_MILLIS_MAX);
+      } catch (IOException silent) {
+        LOG.debug("asking again", silent);
+        members = ask(SLOW_ANSWER_MILLIS_MAX);
+      }
     }
     return members;
   }
 
-  private List<Node> ask() throws IOException {
+  private List<Node> ask(long waitMillis) throws IOException {
     Map<String, Node> answering = new LinkedHashMap<>();
     List<String> reasons = new ArrayList<>();
     List<String> known = new ArrayList<>(endpoints);
     for (int i = 0; i < known.size(); i++) {
       String endpoint = known.get(i);
       try {
-        NodeStatus status = status(endpoint);
+        NodeStatus status = status(endpoint, waitMillis);
         status.getMembersList().stream()
             .map(Member::getEndpoint)
             .filter(member -> !known.contains(member))
@@ -143,7 +152,7 @@ final class Nodes implements Sources, AutoCloseable {
             .orElseThrow(() -> new IOException("no node leads, and a login needs the leader"));
     AccessGrpc.AccessBlockingStub access =
         AccessGrpc.newBlockingStub(channel(leader))
-            .withDeadlineAfter(ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS);
+            .withDeadlineAfter(SLOW_ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS);
     try {
       LogInReply reply =
           password == null
@@ -180,9 +189,10 @@ final class Nodes implements Sources, AutoCloseable {
     }
   }
 
-  private NodeStatus status(String endpoint) {
-    return calls(endpoint)
-        .withDeadlineAfter(ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS)
+  /** Without the token: a node refuses any call with one that has ended. */
+  private NodeStatus status(String endpoint, long waitMillis) {
+    return ClusterGrpc.newBlockingStub(channel(endpoint))
+        .withDeadlineAfter(waitMillis, TimeUnit.MILLISECONDS)
         .status(StatusRequest.getDefaultInstance());
   }
 

@@ -18,6 +18,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -72,8 +73,17 @@ final class TakeCommand implements Callable<Integer> {
   @Option(names = "--json")
   private boolean json;
 
+  private final Map<String, String> environment;
   private FileChecks checks = new FileChecks();
   private long checksNanos = System.nanoTime();
+
+  TakeCommand() {
+    this(System.getenv());
+  }
+
+  TakeCommand(Map<String, String> environment) {
+    this.environment = environment;
+  }
 
   private enum Outcome {
     TAKEN,
@@ -154,9 +164,9 @@ final class TakeCommand implements Callable<Integer> {
                 .setUser(user)
                 .setPasswordBytes(
                     ByteString.copyFrom(
-                        Base64.getDecoder().decode(System.getenv().getOrDefault(PASSWORD, ""))))
+                        Base64.getDecoder().decode(environment.getOrDefault(PASSWORD, ""))))
                 .build();
-    return new Nodes(endpoints, tls, System.getenv(TOKEN), password);
+    return new Nodes(endpoints, tls, environment.get(TOKEN), password);
   }
 
   private int takeAll(Duration interval, Duration kept) throws InterruptedException {

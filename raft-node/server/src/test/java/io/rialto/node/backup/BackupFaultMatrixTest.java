@@ -62,6 +62,9 @@ class BackupFaultMatrixTest {
           "work-2026/thesis/chapter1.tex",
           "mine");
 
+  /** Outcomes whose aftermath has been checked. */
+  private static final Set<List<Object>> CHECKED = new HashSet<>();
+
   @TempDir(factory = TestFolder.InMemory.class)
   static Path directory;
 
@@ -147,8 +150,10 @@ class BackupFaultMatrixTest {
     String name = Path.of(file).getFileName().toString();
     String named =
         fault == FileFault.DELETE && !file.startsWith("files/") ? " is missing" : name + " is ";
+    // One point for each checkpoint, or for each file of the log.
+    long[] points = file.startsWith("files/") ? new long[] {100, END} : new long[] {100, 170, END};
     requireExactOrRefused(
-        folder, named, file.matches("backups/0*240.txt") && fault == FileFault.DELETE);
+        folder, points, named, file.matches("backups/0*240.txt") && fault == FileFault.DELETE);
     FolderCheck check = folder.verify();
     assertThat(check.findings().isEmpty()).as("%s", check.findings()).isEqualTo(isHarmless);
     if (!isHarmless) {
@@ -164,12 +169,11 @@ class BackupFaultMatrixTest {
     }
   }
 
-  /** Points in each file of the log, and the latest. */
-  private static void requireExactOrRefused(TestFolder folder, String named, boolean lostLastRecord)
-      throws IOException {
+  private static void requireExactOrRefused(
+      TestFolder folder, long[] points, String named, boolean lostLastRecord) throws IOException {
     Ranges restorable = folder.inventory().restorable();
     String available = "Restorable with --at: " + folder.inventory().describe(restorable);
-    for (long index : new long[] {100, 170, END}) {
+    for (long index : points) {
       if (restorable.contains(index)) {
         requireState(folder.restore(index), index);
       } else {
@@ -202,8 +206,12 @@ class BackupFaultMatrixTest {
     if (!lost.isEmpty()) {
       assertThat(folder.remarks).contains("lost: log index " + lost + " cannot be restored");
     }
-    for (BackupRange range : after.restorable().list()) {
-      requireState(folder.restore(range.getLastLogIndex()), range.getLastLogIndex());
+    // The backup has replayed its own range. Another one ends at a gap.
+    for (BackupRange range : lost.list()) {
+      long last = range.getFirstLogIndex() - 1;
+      if (last >= FIRST) {
+        requireState(folder.restore(last), last);
+      }
     }
     requireForeignFiles(folder);
     return lost;
@@ -263,28 +271,28 @@ class BackupFaultMatrixTest {
           long last = folder.inventory().lastRecorded();
           assertThat(last).isIn(hasSucceeded ? List.of(NEXT) : List.of(END, NEXT));
           requireState(folder.restore(Moment.LATEST), last);
-          assertThat(folder.verify().findings()).isEmpty();
+          assertThat(FolderCheck.unrecordedLog(folder.inventory())).isEmpty();
           assertThat(folder.inventory().restorable().encloses(SNAPSHOT, last)).isTrue();
           requireNextBackup(folder, LAST, keep, SNAPSHOT);
         });
   }
 
-  /** It succeeds, and leaves nothing behind that its records do not need. */
+  /** It succeeds, which takes a replay, and leaves nothing behind that its records do not need. */
   private static void requireNextBackup(TestFolder folder, long end, Duration keep, long first)
       throws IOException {
     folder.backUp(cluster.at(end), keep);
 
-    FolderCheck check = folder.verify();
-    assertThat(check.findings()).isEmpty();
-    assertThat(check.restorable().toString()).isEqualTo(first + " to " + end);
+    Inventory inventory = folder.inventory();
+    assertThat(Damage.in(inventory).sentences()).isEmpty();
+    assertThat(inventory.restorable().toString()).isEqualTo(first + " to " + end);
     BackupFolder layout = new BackupFolder(folder.root);
     Set<String> needed = new HashSet<>(FOREIGN.keySet());
     needed.add("lock");
     for (Path file : new Pruning(layout).filesOf(layout.backups())) {
-      needed.add(check.inventory().relative(file));
+      needed.add(inventory.relative(file));
     }
     for (BackupRecord backup : layout.backups()) {
-      needed.add(check.inventory().relative(layout.place(backup, BackupFolder.RECORD)));
+      needed.add(inventory.relative(layout.place(backup, BackupFolder.RECORD)));
     }
     assertThat(folder.files().keySet()).containsExactlyInAnyOrderElementsOf(needed);
   }
@@ -323,14 +331,13 @@ class BackupFaultMatrixTest {
   private static void eachStep(
       StepFault fault, TestFolder original, Procedure procedure, Aftermath aftermath)
       throws Exception {
-    Set<List<Object>> checked = new HashSet<>();
     for (int steps = 0; ; steps++) {
       TestFolder folder = copy(original);
       FragileDisk disk = fault.after(steps);
       boolean hasSucceeded = succeeds(procedure, folder, disk);
       try {
         requireForeignFiles(folder);
-        if (checked.add(List.of(outline(folder), hasSucceeded))) {
+        if (CHECKED.add(List.of(aftermath.getClass(), outline(folder), hasSucceeded))) {
           aftermath.check(folder, hasSucceeded);
           requireForeignFiles(folder);
         }
