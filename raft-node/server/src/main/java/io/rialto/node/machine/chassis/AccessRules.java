@@ -138,7 +138,15 @@ final class AccessRules {
     }
     List<LogIn> others = AccessReader.logIns(rows, user.id());
     others.sort(Comparator.comparingLong(LogIn::madeMillis).thenComparing(LogIn::secret));
-    int tooMany = others.size() + 1 - ChassisLimits.LOG_INS_MAX;
+    int max = ChassisLimits.LOG_INS_MAX;
+    if (rows.form() >= Rows.SIXTH_FORM) {
+      max = ChassisLimits.FLEET_LOG_INS_MAX;
+      // Those that have ended make room first, then those that short-lived clients left behind.
+      others.sort(
+          Comparator.comparing((LogIn other) -> other.countsFor(user, moment.logTimeMillis()))
+              .thenComparingLong(LogIn::usedMillis));
+    }
+    int tooMany = others.size() + 1 - max;
     for (LogIn other : others) {
       if (!other.countsFor(user, moment.logTimeMillis()) || tooMany > 0) {
         rows.delete(Table.LOG_INS, Keys.logIn(user.id(), other.secret()));

@@ -20,8 +20,11 @@ public record ChassisLimits(int sessionsMax, int sequenceWindow, int requestsMax
   /** A request id is kept this long (docs/concepts/sessions.md). */
   public static final long REQUEST_LIFE_MILLIS = 600_000;
 
-  /** Log-ins of a user; one more ends the oldest. */
+  /** Logins of a user in storage format 5; one more ends the oldest. */
   public static final int LOG_INS_MAX = 16;
+
+  /** The same from format 6 on, for many clients of one user; one more ends the longest unused. */
+  public static final int FLEET_LOG_INS_MAX = 1_024;
 
   /** The state says to so much when a log-in was used last. */
   public static final long LOG_IN_USE_MILLIS = 5 * 60_000;

@@ -158,6 +158,37 @@ class AccessRulesTest {
   }
 
   @Test
+  void fromFormatSixOnAFleetKeepsItsLoginsAndTheLongestUnusedEndsFirst() {
+    floor.apply(
+        new Entry(
+            floor.index() + 1,
+            1,
+            null,
+            6,
+            null,
+            TradingFloor.NODE,
+            floor.now(),
+            List.of(),
+            List.of()));
+    long day = 86_400_000;
+    for (int number = 1; number < ChassisLimits.FLEET_LOG_INS_MAX; number++) {
+      floor.apply(new Operation.LogIn("alice", version("alice"), "t" + number, day));
+      floor.pass(1);
+    }
+    floor.apply(new Operation.LogIn("alice", version("alice"), "short", LIFE_MILLIS));
+    floor.pass(LIFE_MILLIS + 1);
+    floor.apply(new Operation.LogInUsed("alice", "t1"));
+
+    floor.apply(new Operation.LogIn("alice", version("alice"), "for the expired one", day));
+    assertThat(loggedIn("alice", "t2")).isNotNull();
+    floor.apply(new Operation.LogIn("alice", version("alice"), "one too many", day));
+
+    assertThat(loggedIn("alice", "t1")).isNotNull();
+    assertThat(loggedIn("alice", "t2")).isNull();
+    assertThat(floor.state.count(Table.LOG_INS)).isEqualTo(ChassisLimits.FLEET_LOG_INS_MAX);
+  }
+
+  @Test
   void sessionsAndRequestIdsOfOthersDoNotExist() {
     long session =
         floor
