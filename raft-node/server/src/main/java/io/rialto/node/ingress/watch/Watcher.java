@@ -44,6 +44,8 @@ final class Watcher {
     this.identity = identity;
     this.call = call;
     this.readiness = new Readiness(call);
+    // By default a call is ready until 32 KB are unsent: hundreds of replies, each out of date.
+    call.setOnReadyThreshold(1);
     this.clusterLife = request.getClusterLife();
     this.index = request.getAfterLogIndex();
     this.knowsNothing = index == 0;

@@ -9,12 +9,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Context;
 import io.grpc.Context.CancellableContext;
+import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.ingress.TestStream;
 import io.rialto.node.ops.Limits;
 import io.rialto.proto.trading.LatestQuote;
 import io.rialto.proto.trading.Summary;
+import io.rialto.proto.trading.TradingGrpc;
 import io.rialto.proto.trading.WatchReply;
 import io.rialto.proto.trading.WatchRequest;
 import java.util.ArrayList;
@@ -182,6 +185,33 @@ class WatchTest {
     assertThat(parts).extracting(WatchReply::getLogIndex).containsOnly(parts.get(0).getLogIndex());
     assertThat(parts).filteredOn(WatchReply::getBeginsAnew).containsExactly(parts.get(0));
     assertThat(told).hasSize(users).doesNotHaveDuplicates();
+  }
+
+  /** The reader's window is smaller than a reply, so whatever piles up does so in the node. */
+  @Test
+  void theNodeKeepsNoBacklogForAReaderThatHasStopped() throws Exception {
+    node.execute(add("alice", 1));
+    ManagedChannel narrow =
+        NettyChannelBuilder.forTarget(node.endpoint).usePlaintext().flowControlWindow(16).build();
+    try {
+      Iterator<WatchReply> stopped = TradingGrpc.newBlockingStub(narrow).watch(of("alice"));
+      news(stopped);
+      Iterator<WatchReply> prompt = watch(of("alice"));
+      news(prompt);
+      int changes = 10;
+      for (int i = 0; i < changes; i++) {
+        node.execute(add("alice", 1));
+        news(prompt);
+      }
+
+      int outdated = 0;
+      while (news(stopped).getAccounts(0).getCashCents() <= changes) {
+        outdated++;
+      }
+      assertThat(outdated).as("one that it had asked for, one unsent").isLessThanOrEqualTo(2);
+    } finally {
+      narrow.shutdownNow();
+    }
   }
 
   @Test
