@@ -8,7 +8,7 @@ import pytest
 from conftest import Connect, StartNode
 from scripted_node import Gone, Lost
 
-from rialto import CommandKind, Handle, RejectedError, ResultCode, RetryError, UnknownOutcomeError
+from rialto import CommandKind, Handle, RejectedError, ResultCode, RetryError, UnknownOutcomeError, _limits
 from rialto._contract import trading_pb2 as trading
 from rialto.replies import AmountReply
 
@@ -31,11 +31,20 @@ def test_the_client_goes_to_the_leader_that_a_refusal_names(start_node: StartNod
     assert [each.sequence for each in leader.commands] == [1, 2]
 
 
-def test_the_client_goes_to_the_leader_that_a_forwarding_node_names(start_node: StartNode, connect: Connect) -> None:
+def test_the_client_goes_to_the_leader_that_a_forwarding_node_names_once_that_has_answered(
+    start_node: StartNode, connect: Connect, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(_limits, "MEMBERS_ASKED_SECONDS", 0.01)
     leader = start_node()
     follower = start_node()
     follower.leader = leader.endpoint
-    connect(follower).add("alice", 1)
+    client = connect(follower)
+    client.add("alice", 1)
+    leader.wait_until_heard()
+    client.add("alice", 1)
+    follower.commands.clear()
+    leader.commands.clear()
+    client.add("alice", 1)
     assert (len(follower.commands), len(leader.commands)) == (0, 1)
 
 
@@ -110,6 +119,34 @@ def test_the_next_command_of_the_user_waits_for_the_unknown_one(start_node: Star
         client.resolve(failure.value.handle)
     client.add("alice", 1)
     assert node.commands[-1].lowest_unanswered == node.commands[-1].sequence
+
+
+def test_a_command_that_is_refused_for_its_token_does_not_settle_the_unknown_one_before_it(
+    start_node: StartNode, connect: Connect
+) -> None:
+    node = start_node(Gone(), *[trading.Reply(code="NOT_LOGGED_IN", log_index=5)] * 2)
+    client = connect(node, token="rialto_1")
+    with pytest.raises(UnknownOutcomeError):
+        client.add("alice", 1)
+    with pytest.raises(RejectedError):
+        client.add("alice", 2)
+    client.add("alice", 3)
+    assert node.commands[-1].predecessor == 1
+
+
+def test_a_command_whose_session_has_ended_does_not_wait_for_another_thread_to_open_the_next(
+    start_node: StartNode, connect: Connect
+) -> None:
+    node = start_node(Gone(), trading.Reply(code="UNKNOWN_SESSION"))
+    client = connect(node)
+    opening = client._sessions._opening
+
+    def hold() -> None:
+        opening.acquire(blocking=False)
+
+    node.whenever_asked = hold
+    with pytest.raises(UnknownOutcomeError):
+        client.add("alice", 1)
 
 
 def test_earlier_unknown_commands_of_the_user_are_resolved_first(start_node: StartNode, connect: Connect) -> None:

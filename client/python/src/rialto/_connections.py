@@ -68,7 +68,7 @@ class Connections:
 
     def __init__(self, tls: Path | None) -> None:
         self._credentials = None if tls is None else _credentials(tls)
-        self._lock = threading.Lock()
+        self._lock = threading.RLock()
         self._current: dict[str, Connection] = {}
         self._open: set[Connection] = set()
         self._is_closed = False
@@ -86,8 +86,11 @@ class Connections:
         connection = self._take(endpoint)
         try:
             yield connection
-        except BaseException:
+        except BaseException as failure:
             self._retire(connection)
+            if self._is_closed and isinstance(failure, ValueError):
+                # So gRPC refuses to begin a call on a channel that was closed just now.
+                raise NoConnectionError("the client is closed") from failure
             raise
         finally:
             self._give_back(connection)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import threading
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 
 from ._contract import trading_pb2 as trading
 from ._methods import COMMAND, RESOLVE
@@ -25,7 +25,7 @@ class Desk:
         self._sessions = sessions
         self._seen_log = seen_log
         self._changed = threading.Condition()
-        self._busy: set[str] = set()
+        self._busy: dict[str, object] = {}
 
     def execute(self, command: trading.Command, deadline: float) -> trading.Reply:
         """Blocks until the command has its result; raises what `Client` says of its commands."""
@@ -43,28 +43,46 @@ class Desk:
 
     @contextmanager
     def _turn_of(self, user: str, deadline: float) -> Iterator[None]:
-        with self._changed:
-            if not self._changed.wait_for(lambda: user not in self._busy, max(0.0, deadline - time.monotonic())):
-                raise RetryError(ResultCode.OVERLOADED, f"other commands of {user} were under way until the deadline")
-            self._busy.add(user)
+        turn = object()
         try:
+            with self._changed:
+                if not self._changed.wait_for(lambda: user not in self._busy, max(0.0, deadline - time.monotonic())):
+                    message = f"other commands of {user} were under way until the deadline"
+                    raise RetryError(ResultCode.OVERLOADED, message)
+                self._busy[user] = turn
             yield
         finally:
             with self._changed:
-                self._busy.remove(user)
-                self._changed.notify_all()
+                if self._busy.get(user) is turn:
+                    del self._busy[user]
+                    self._changed.notify_all()
 
     def _execute_in(self, session: Session, command: trading.Command, deadline: float) -> trading.Reply | None:
-        """Returns None if the session is over and the command was surely not applied in it."""
+        """None if the session has ended, and the command was surely not applied in it."""
+        kind = CommandKind(command.kind)
+        interrupted = session.interrupted(command.user)
+        if interrupted is not None:
+            # Whatever keeps this from being settled also keeps the command from being applied, and is told there.
+            with suppress(RialtoError):
+                self.resolve(Handle(session.number, interrupted, kind), deadline)
+        try:
+            return self._send(session, command, deadline)
+        except BaseException as error:
+            # A signal handler can raise anywhere; the client's own errors leave no sequence open.
+            sequence = session.interrupt(command.user)
+            if sequence is not None:
+                handle = Handle(session.number, sequence, kind)
+                vars(error)["rialto_handle"] = handle
+                error.add_note(f"The command may have been applied; Client.resolve settles it: {handle}")
+            raise
+
+    def _send(self, session: Session, command: trading.Command, deadline: float) -> trading.Reply | None:
         sequence = session.begin(command.user, deadline)
         try:
             ending = self._calls.call(COMMAND, lambda: session.message(sequence, command), deadline)
         except RialtoError:
             # There was no log-in to send it with.
             session.answered(sequence)
-            raise
-        except BaseException:
-            session.ended_unknown(sequence)
             raise
         handle = Handle(session.number, sequence, CommandKind(command.kind))
         if ending.reply is None or not ending.is_settled:
@@ -74,10 +92,10 @@ class Desk:
     def _settled(
         self, session: Session, handle: Handle, reply: trading.Reply, is_uncertain: bool
     ) -> trading.Reply | None:
-        session.answered(handle.sequence, has_result=reply.log_index != 0)
+        session.answered(handle.sequence, has_result=reply.log_index != 0 and reply.code != trading.NOT_LOGGED_IN)
         self._seen_log.seen(session.life, reply.log_index)
         if reply.code == trading.UNKNOWN_SESSION:
-            self._sessions.ended(session)
+            session.has_ended = True
             if not is_uncertain:
                 return None
         if reply.code in (trading.UNKNOWN_SESSION, trading.SEQUENCE_FORGOTTEN):

@@ -31,10 +31,13 @@ class EndpointRing:
         self._endpoints = self._given
         self._strangers: frozenset[str] = frozenset()
         self._now = now
-        self._lock = threading.Lock()
+        self._lock = threading.RLock()
         self._failures: dict[str, float] = {}
         self._position = 0
         self._leader: str | None = None
+        # Given, or known to answer for this cluster, and without a failure since.
+        self._verified = set(endpoints)
+        self._forwarded_to = ""
 
     def __len__(self) -> int:
         return len(self._endpoints)
@@ -44,10 +47,15 @@ class EndpointRing:
         with self._lock:
             return self._leader or self._endpoints[self._position]
 
-    def learn(self, members: Sequence[str], strangers: Collection[str]) -> None:
-        """Takes over who the members are, and where another cluster answers. The given endpoints stay otherwise: they
-        may be the only ones that can be reached."""
+    def leaders(self) -> list[str]:
+        """Where to send now, and the node that a call was last forwarded to: it may not be a known member yet."""
+        return [each for each in (self.preferred(), self._forwarded_to) if each]
+
+    def learn(self, members: Sequence[str], strangers: Collection[str], answered: Collection[str] = ()) -> None:
+        """Takes over who the members are, where another cluster answers, and who has answered just now. The given
+        endpoints stay otherwise: they may be the only ones that can be reached."""
         with self._lock:
+            self._verified = self._verified.union(answered).intersection([*self._given, *members]).difference(strangers)
             current = self._endpoints[self._position]
             usable = tuple(each for each in dict.fromkeys([*self._given, *members]) if each not in strangers)
             self._endpoints = usable or self._endpoints
@@ -68,10 +76,20 @@ class EndpointRing:
             self._leader = endpoint
             return True
 
+    def forwarded_to(self, endpoint: str) -> None:
+        """A node has forwarded a call. The direct way only saves a hop, so it is taken once it is known to work: behind
+        a port-forward the leader's address leads nowhere, or to another cluster."""
+        if is_endpoint(endpoint):
+            with self._lock:
+                self._forwarded_to = endpoint
+                if endpoint in self._verified:
+                    self._leader = endpoint
+
     def failed(self, endpoint: str) -> None:
         """A node could not be reached, or fell silent."""
         with self._lock:
             self._failures[endpoint] = self._now()
+            self._verified.discard(endpoint)
             self._pass_over(endpoint)
 
     def pass_over(self, endpoint: str) -> None:

@@ -37,7 +37,7 @@ class Identity:
         self._log_in = log_in
         # Held while a log-in is made; the other one guards the fields.
         self._turn = threading.Lock()
-        self._lock = threading.Lock()
+        self._lock = threading.RLock()
         self._token = credentials.token
         self._made = 0.0
         self._refused = 0.0

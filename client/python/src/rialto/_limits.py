@@ -4,6 +4,8 @@ SEQUENCE_WINDOW = 65_535
 """How far a sequence may be above the lowest unanswered one."""
 MESSAGE_BYTES_MAX = 16 * 1024 * 1024
 """A reply; the service sends far less."""
+REQUEST_BYTES_MAX = 64 * 1024
+"""A larger request is rejected unsent; no valid one comes near this."""
 
 CONNECT_SECONDS = 1.0
 """For a node to take a connection, before the next node is tried."""

@@ -44,7 +44,7 @@ class MemberWatch:
 
     def _look(self) -> None:
         # A leader that was only hinted at may be the last node that the client knows.
-        known = list(dict.fromkeys([*self._members.known(), self._ring.preferred()]))
+        known = list(dict.fromkeys([*self._members.known(), *self._ring.leaders()]))
         answers = self._ask_all(known)
         self._learn(answers)
         newcomers = [each for each in self._members.known() if each not in known]
@@ -54,7 +54,7 @@ class MemberWatch:
 
     def _learn(self, answers: dict[str, NodeStatus]) -> None:
         self._members.heard(answers)
-        self._ring.learn(self._members.reached, self._members.strangers)
+        self._ring.learn(self._members.reached, self._members.strangers, answers.keys())
 
     def _ask_all(self, endpoints: Sequence[str]) -> dict[str, NodeStatus]:
         return {each: status for each in endpoints if (status := self._ask(each)) is not None}
@@ -65,8 +65,3 @@ class MemberWatch:
                 return STATUS(connection, StatusRequest(), _limits.STATUS_SECONDS, ()).reply
         except (NoConnectionError, NoReplyError):
             return None
-        except ValueError:
-            # So gRPC refuses a call on a channel that was closed just now.
-            if self._closing.is_set():
-                return None
-            raise

@@ -7,7 +7,7 @@ import threading
 import time
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Generic, TypeVar
+from typing import Any, Generic, TypeVar
 
 from grpc import StatusCode
 
@@ -68,14 +68,23 @@ class Calls:
     def call(self, method: Method[Q, R], request: Callable[[], Q], deadline: float) -> Ending[R]:
         """Blocks until a reply settles the call or the deadline is there, in the time of `time.monotonic`.
 
-        `request` is asked for each attempt. Raises RejectedError or RetryError if there is no log-in for it, and surely
-        nothing has happened.
+        `request` is asked for each attempt. Raises RejectedError or RetryError if it is too large or there is no login
+        for it, and surely nothing has happened.
         """
+        require_small(request())
         attempts = _Attempts(self, method, request, deadline)
         ending = attempts.next()
         while ending is None:
             ending = attempts.next()
         return ending
+
+
+def require_small(request: Any) -> None:
+    """Raises RejectedError for a message that no node takes: a node's own refusal would look like a lost reply."""
+    size = request.ByteSize()
+    if size > _limits.REQUEST_BYTES_MAX:
+        message = f"a request of {size} bytes is over the limit of {_limits.REQUEST_BYTES_MAX}; it was not sent"
+        raise RejectedError(ResultCode.INVALID_ARGUMENT, message)
 
 
 class _Attempts(Generic[Q, R]):
@@ -134,7 +143,7 @@ class _Attempts(Generic[Q, R]):
         return None
 
     def _answered(self, endpoint: str, answer: Answer[R], begun: float) -> Ending[R] | None:
-        self._ring.hint(answer.leader)
+        self._ring.forwarded_to(answer.leader)
         coded = self._method.coded(answer.reply)
         if coded.code == ResultCode.NOT_LOGGED_IN and self._may_log_in_again(begun):
             return None

@@ -26,7 +26,7 @@ class SeenLog:
     """
 
     def __init__(self) -> None:
-        self._lock = threading.Lock()
+        self._lock = threading.RLock()
         self._life = 0
         self._log_index = 0
         # Whether the reply that showed the index named its life: else it may be of an earlier one.

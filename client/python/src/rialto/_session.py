@@ -22,6 +22,8 @@ class Session:
     def __init__(self, number: int, life: int) -> None:
         self.number = number
         self.life = life
+        # Set when the service no longer knows the session.
+        self.has_ended = False
         self._changed = threading.Condition()
         self._next = 1
         self._unanswered: dict[int, str] = {}
@@ -31,6 +33,8 @@ class Session:
         # By user, the latest sequence that ended as unknown and has no result that this client knows of.
         self._unsettled: dict[str, int] = {}
         self._resolutions: dict[int, trading.Reply] = {}
+        # By user, the latest unknown sequence whose caller was interrupted, and so is not expected to resolve it.
+        self._interrupted: dict[str, int] = {}
 
     def begin(self, user: str, deadline: float) -> int:
         """The next sequence; raises RetryError if there is no room for it by the deadline."""
@@ -84,6 +88,20 @@ class Session:
             self._unsettled[user] = sequence
             self._changed.notify_all()
 
+    def interrupt(self, user: str) -> int | None:
+        """The user's call has ended by an exception from outside; returns its sequence if that is still open."""
+        with self._changed:
+            sequence = next((each for each, whose in self._unanswered.items() if whose == user), None)
+            if sequence is not None:
+                self.ended_unknown(sequence)
+                self._interrupted[user] = sequence
+            return sequence
+
+    def interrupted(self, user: str) -> int | None:
+        """The sequence that the client has to resolve itself before the user's next command."""
+        with self._changed:
+            return self._interrupted.get(user)
+
     def is_settled(self) -> bool:
         """Whether nobody can want to ask about any sequence."""
         with self._changed:
@@ -120,3 +138,5 @@ class Session:
         user = self._unknown.pop(sequence, None)
         if user is not None and self._unsettled.get(user) == sequence:
             del self._unsettled[user]
+        if user is not None and self._interrupted.get(user) == sequence:
+            del self._interrupted[user]

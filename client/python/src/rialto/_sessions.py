@@ -35,7 +35,7 @@ class Sessions:
         if not self._opening.acquire(timeout=max(0.0, deadline - time.monotonic())):
             raise RetryError(ResultCode.UNAVAILABLE, "no session was opened by the deadline")
         try:
-            if self._current is None:
+            if self._current is None or self._current.has_ended:
                 self._current = self._open(deadline)
                 self._life = self._current.life or self._life
             return self._current
@@ -55,17 +55,11 @@ class Sessions:
     def find(self, number: int) -> Session | None:
         """The current session, if this is its number."""
         current = self._current
-        return current if current is not None and current.number == number else None
-
-    def ended(self, session: Session) -> None:
-        """The service no longer knows the session."""
-        with self._opening:
-            if self._current is session:
-                self._current = None
+        return current if current is not None and current.number == number and not current.has_ended else None
 
     def end(self, calls: Calls, deadline: float) -> None:
         """Ends the session, which makes room for another, unless somebody may want to ask what became of a command."""
         session = self._current
-        if session is not None and session.is_settled():
+        if session is not None and not session.has_ended and session.is_settled():
             request = trading.EndSessionRequest(session=session.number)
             calls.call(END_SESSION, lambda: request, deadline)

@@ -16,11 +16,12 @@ from ._contract import access_pb2
 from ._contract import trading_pb2 as trading
 from ._desk import Desk
 from ._endpoints import EndpointRing
+from ._gevent import cooperate_with_gevent
 from ._identity import Credentials, Identity
 from ._member_watch import MemberWatch
 from ._methods import LOG_IN, LOG_IN_WITH_CERTIFICATE, SUMMARY
 from ._process import OwningProcess
-from ._retries import Calls
+from ._retries import Calls, require_small
 from ._seen_log import SeenLog
 from ._sessions import Sessions
 from ._summary_read import SummaryRead
@@ -41,6 +42,9 @@ class Client:
     * RetryError: nothing happened by the deadline, it may be sent again;
     * UnknownOutcomeError: it may have been applied; `resolve` settles it. Until then the same user's next commands wait
       for its outcome.
+
+    An exception from a signal handler (KeyboardInterrupt, a job's time limit) passes through. If the command may have
+    been sent, the exception has its handle as `rialto_handle`; the client settles it before the user's next command.
 
     Amounts and prices are whole cents. Thread-safe: commands of one user are applied one after the other, users do not
     wait for each other. A client belongs to the process that made it: in a forked child every call raises RuntimeError.
@@ -76,6 +80,7 @@ class Client:
         if user and not password and tls is None:
             raise ValueError("a user logs in with a password, or with a certificate in the folder tls")
         self._deadline_seconds = min(deadline_seconds, _limits.DEADLINE_SECONDS_MAX)
+        cooperate_with_gevent()
         self._process = OwningProcess()
         self._ring = EndpointRing(endpoints)
         self._connections = Connections(None if tls is None else Path(tls))
@@ -183,6 +188,7 @@ class Client:
             amount_cents=amount_cents,
             filename=filename,
         )
+        require_small(command)
         reply = _reading.reply(kind, self._desk.execute(command, self._deadline()))
         assert isinstance(reply, returns), f"{kind.name} was read as {type(reply).__name__}"
         return reply
@@ -215,7 +221,7 @@ class Client:
         """Ends the session, which makes room for another, unless an outcome is unknown: that can still be resolved.
 
         It takes a second at most. What other threads have under way ends at once, as unknown if it was sent. In a
-        forked child it does nothing: the session and the connections are the parent's.
+        forked child it does nothing: the session and the connections are the parent's. A signal handler may call it.
         """
         if not self._process.is_current() or self._closing.is_set():
             return

@@ -121,7 +121,7 @@ final class DumplogVerb implements Callable<Integer> {
     } else {
       result = client.request(requestId, command).join();
       if (result.kind() != CommandResult.Kind.DONE) {
-        printReply(command, requestId, result, console);
+        printReply(client, command, requestId, result, console);
         return ExitCodes.of(result.kind());
       }
       index = result.reply().getLogIndex();
@@ -133,11 +133,15 @@ final class DumplogVerb implements Callable<Integer> {
   }
 
   private void printReply(
-      Command command, String requestId, CommandResult result, Console console) {
+      RialtoClient client,
+      Command command,
+      String requestId,
+      CommandResult result,
+      Console console) {
     if (json) {
       console.printJson(ReplyJson.of(command, requestId, result));
     } else {
-      new ReplyText(console).print(command, requestId, result);
+      new ReplyText(console).print(command, result, RepeatAdvice.of(client, requestId));
     }
   }
 

@@ -110,7 +110,11 @@ final class MachineVerb implements Callable<Integer> {
       if (json) {
         console.printJson(json(kind, reply, requestId));
       } else {
-        print(kind, reply, requestId, console);
+        print(
+            kind,
+            reply,
+            requestId == null ? "ask again" : RepeatAdvice.of(client, requestId),
+            console);
       }
       return ExitCodes.of(kind);
     } catch (NoClusterException fault) {
@@ -188,7 +192,8 @@ final class MachineVerb implements Callable<Integer> {
     return object.set("reply", new ObjectMapper().readTree(body));
   }
 
-  private void print(CommandResult.Kind kind, Reply reply, String requestId, Console console) {
+  private void print(
+      CommandResult.Kind kind, Reply reply, String adviceIfUnknown, Console console) {
     String ending =
         switch (kind) {
           case DONE ->
@@ -199,11 +204,7 @@ final class MachineVerb implements Callable<Integer> {
           case REJECTED -> console.bad("rejected") + ", " + reply.getMessage();
           case RETRY -> console.doubtful("nothing happened") + ", " + reply.getMessage();
           case UNKNOWN ->
-              console.doubtful("unknown")
-                  + ", "
-                  + reply.getMessage()
-                  + ". Send it again with --request-id "
-                  + requestId;
+              console.doubtful("unknown") + ", " + reply.getMessage() + "; " + adviceIfUnknown;
         };
     console.print(spec.name() + ": " + ending);
     if (kind == CommandResult.Kind.DONE) {

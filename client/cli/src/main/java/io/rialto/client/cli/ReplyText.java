@@ -16,7 +16,7 @@ final class ReplyText {
     this.console = console;
   }
 
-  void print(Command command, String requestId, CommandResult result) {
+  void print(Command command, CommandResult result, String adviceIfUnknown) {
     Reply reply = result.reply();
     String verb = TradingCommands.verbOf(command.getKind());
     switch (result.kind()) {
@@ -29,8 +29,7 @@ final class ReplyText {
       }
       case UNKNOWN -> {
         console.complain(verb + ": " + console.doubtful("outcome unknown") + ", " + why(reply));
-        console.complain(
-            "run it again with --request-id " + requestId + " to learn it; it is applied once");
+        console.complain(adviceIfUnknown);
       }
     }
   }

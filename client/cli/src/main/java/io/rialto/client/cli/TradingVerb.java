@@ -145,7 +145,7 @@ final class TradingVerb implements Callable<Integer> {
       if (json) {
         console.printJson(ReplyJson.of(command, requestId, result));
       } else {
-        new ReplyText(console).print(command, requestId, result);
+        new ReplyText(console).print(command, result, RepeatAdvice.of(client, requestId));
       }
       return ExitCodes.of(result.kind());
     } catch (NoClusterException fault) {

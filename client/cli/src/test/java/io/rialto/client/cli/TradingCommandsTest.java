@@ -167,6 +167,15 @@ class TradingCommandsTest {
   }
 
   @Test
+  void aCommandWhoseRequestIdExpiresBeforeItsDeadlineIsNotToBeRunAgain() {
+    node.refusal = () -> ScriptedLog.refusal(ResultCode.UNKNOWN_OUTCOME);
+    CommandLineRun run =
+        CommandLineRun.onVirtualTime(node, "add", "alice", "5", "--deadline", "900");
+    assertThat(run.exitCode()).isEqualTo(4);
+    assertThat(run.error()).contains("do not run it again").doesNotContain("--request-id");
+  }
+
+  @Test
   void aDoneBuySaysWhatItLockedAndWhatToDoNext() {
     Reply reply =
         Reply.newBuilder()

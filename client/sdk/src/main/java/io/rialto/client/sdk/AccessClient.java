@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 
 /**
  * Users and log-ins of a cluster, as access.proto has them. Its methods block; thread-safe.
@@ -80,12 +81,13 @@ public final class AccessClient implements AutoCloseable {
     wires.call(
         method,
         () -> request,
-        new CodeReading<>(REPEATABLE.contains(method)),
+        new CodeReading<>(REPEATABLE.contains(method), ended),
         options.deadlineNanos(),
         ended::complete);
     try {
       return reply(method, ended.get());
     } catch (InterruptedException interrupted) {
+      ended.cancel(false);
       Thread.currentThread().interrupt();
       return own(
           method, ResultCode.UNKNOWN_OUTCOME, "interrupted; it may or may not have happened");
@@ -94,7 +96,16 @@ public final class AccessClient implements AutoCloseable {
     }
   }
 
-  private static <R> R reply(MethodDescriptor<?, R> method, RetryingCall.Ending<R> ending) {
+  private static <R extends Message> R reply(
+      MethodDescriptor<?, R> method, RetryingCall.Ending<R> ending) {
+    if (ending.settled() && ending.uncertain() && hidesEarlierAttempts(method, ending.reply())) {
+      return own(
+          method,
+          ResultCode.UNKNOWN_OUTCOME,
+          "it may or may not have happened, and asking again was refused ("
+              + CodeReading.note(ending.reply()).message()
+              + ")");
+    }
     if (ending.settled() || (ending.reply() != null && !ending.uncertain())) {
       return ending.reply();
     }
@@ -102,6 +113,14 @@ public final class AccessClient implements AutoCloseable {
     return ending.uncertain()
         ? own(method, ResultCode.UNKNOWN_OUTCOME, "it may or may not have happened" + trouble)
         : own(method, ResultCode.UNAVAILABLE, "no node answered by the deadline" + trouble);
+  }
+
+  /** The attempt whose reply was lost may even be the reason: it enabled authentication. */
+  private static boolean hidesEarlierAttempts(MethodDescriptor<?, ?> method, Message reply) {
+    int code = CodeReading.note(reply).code();
+    return (method.equals(AccessGrpc.getSetAccessMethod())
+            || method.equals(AccessGrpc.getMakeCodeMethod()))
+        && (code == ResultCode.NOT_LOGGED_IN_VALUE || code == ResultCode.PERMISSION_DENIED_VALUE);
   }
 
   private static <R> R own(MethodDescriptor<?, R> method, ResultCode code, String message) {
@@ -119,11 +138,24 @@ public final class AccessClient implements AutoCloseable {
     return new StreamedReads(wires, options.deadlineNanos()).all(method, request);
   }
 
-  /** Reads the fields that replies have in common, by their names. */
-  private record CodeReading<R extends Message>(boolean mayRepeat)
+  /**
+   * Reads the fields that replies have in common, by their names.
+   *
+   * @param awaited cancelled when the caller has left: nothing is sent after that
+   */
+  private record CodeReading<R extends Message>(boolean mayRepeat, Future<?> awaited)
       implements RetryingCall.Reading<R> {
     @Override
+    public long millisLeft() {
+      return awaited.isCancelled() ? 0 : Long.MAX_VALUE;
+    }
+
+    @Override
     public RetryingCall.RefusalNote of(R reply) {
+      return note(reply);
+    }
+
+    static RetryingCall.RefusalNote note(Message reply) {
       return new RetryingCall.RefusalNote(
           ((EnumValueDescriptor) reply.getField(field(reply, "code"))).getNumber(),
           (String) reply.getField(field(reply, "message")),

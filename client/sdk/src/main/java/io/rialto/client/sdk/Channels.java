@@ -70,7 +70,12 @@ final class Channels {
     return parts.matches() && Integer.parseInt(parts.group(2)) <= 65_535;
   }
 
-  synchronized Channel to(String endpoint) {
+  Channel to(String endpoint) {
+    return ClientInterceptors.intercept(anonymousTo(endpoint), interceptors);
+  }
+
+  /** Its calls carry no token, and cause no login. */
+  synchronized Channel anonymousTo(String endpoint) {
     ManagedChannel channel = channels.get(endpoint);
     if (channel != null && channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
       channel.shutdown();
@@ -80,7 +85,7 @@ final class Channels {
       channel = open(endpoint);
       channels.put(endpoint, channel);
     }
-    return ClientInterceptors.intercept(channel, interceptors);
+    return channel;
   }
 
   /**

@@ -37,5 +37,26 @@ final class ClientLimits {
   /** How often a client asks who the cluster's members are. */
   static final long MEMBERS_ASKED_MILLIS = 5_000;
 
+  /** A larger request is rejected unsent; no valid one comes near this. */
+  static final int REQUEST_BYTES_MAX = 64 * 1024;
+
+  /** A request id is sent for this long after it may have been applied; nodes keep it 10 min. */
+  static final long REQUEST_RETRY_MILLIS_MAX = 9 * 60_000;
+
+  /** Requests of unknown outcome whose retry window a client remembers. */
+  static final int UNKNOWN_REQUESTS_MAX = 10_000;
+
+  /** A thread that waits for a future checks this often whether the result is held up. */
+  static final long RESULT_WAIT_MILLIS_MAX = 100;
+
+  /** A continuation that holds up results for this long loses the result thread to a new one. */
+  static final long CALLBACK_MILLIS_MAX = 500;
+
+  /** Result threads, those that are left to blocked continuations included. */
+  static final int CALLBACK_THREADS_MAX = 64;
+
+  /** A watcher that has been behind for this long skips to the current state. */
+  static final long WATCH_LAG_MILLIS_MAX = 500;
+
   private ClientLimits() {}
 }

@@ -32,6 +32,12 @@ final class CommandDesk implements LeaderLink.Listener {
   /** How often deadlines, pauses and silence are looked at while commands are unfinished. */
   private static final long TICK_MILLIS = 10;
 
+  /**
+   * How often all deadlines are looked at, not only the first ones: a command whose caller had to
+   * wait for room stands behind commands with later deadlines.
+   */
+  private static final int TICKS_A_SWEEP = 10;
+
   private final Wires wires;
   private final Inbox inbox;
   private final Results results;
@@ -48,6 +54,7 @@ final class CommandDesk implements LeaderLink.Listener {
   private final Sessions sessions;
 
   private boolean ticking;
+  private long ticks;
 
   /** Whether a look at the end of a hold is due. */
   private boolean holding;
@@ -125,7 +132,8 @@ final class CommandDesk implements LeaderLink.Listener {
 
   private void answered(CommandStream stream, PendingCommand command, Reply reply) {
     boolean isSentAgain =
-        reply.getCode() == ResultCode.NOT_LOGGED_IN && wires.identity().renew(stream.openedNanos);
+        reply.getCode() == ResultCode.NOT_LOGGED_IN
+            && wires.identity().renew(stream.openedNanos, command.sentNanos);
     CommandResult.Kind kind =
         isSentAgain ? CommandResult.Kind.RETRY : CommandResult.Kind.of(reply.getCodeValue());
     boolean settles =
@@ -253,6 +261,12 @@ final class CommandDesk implements LeaderLink.Listener {
         break;
       }
       giveUp(oldest, "no final reply by the deadline");
+    }
+    if (++ticks % TICKS_A_SWEEP == 0) {
+      unfinished.stream()
+          .filter(command -> command.deadlineNanos - now <= 0)
+          .toList()
+          .forEach(command -> giveUp(command, "no final reply by the deadline"));
     }
     queue.endPauses(now);
     link.tick();

@@ -2,8 +2,10 @@ package io.rialto.client.sdk;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
@@ -19,12 +21,20 @@ final class EndpointRing {
   private final Pace pace;
   private final LongSupplier nanoTime;
   private final Map<String, Long> failures = new HashMap<>();
+
+  /** Configured or known to answer for this cluster, and without a failure since. */
+  private final Set<String> verified;
+
+  /** Advertised addresses at which another cluster answers. */
+  private final Set<String> foreign = new HashSet<>();
+
   private int position;
   private String leader;
 
   EndpointRing(List<String> endpoints, Pace pace, LongSupplier nanoTime) {
     this.configured = List.copyOf(endpoints);
     this.endpoints = new ArrayList<>(endpoints);
+    this.verified = new HashSet<>(endpoints);
     this.pace = pace;
     this.nanoTime = nanoTime;
   }
@@ -47,6 +57,7 @@ final class EndpointRing {
     endpoints.addAll(configured);
     members.stream()
         .filter(member -> Channels.isAddress(member) && !endpoints.contains(member))
+        .filter(member -> !foreign.contains(member))
         .forEach(endpoints::add);
     position = Math.max(0, endpoints.indexOf(current));
     failures.keySet().retainAll(endpoints);
@@ -59,7 +70,9 @@ final class EndpointRing {
 
   /** Takes a hint, unless it names no node, or one that could not be reached just now. */
   boolean hint(String endpoint) {
-    if (!Channels.isAddress(endpoint) || failedWithin(endpoint, pace.shunned())) {
+    if (!Channels.isAddress(endpoint)
+        || foreign.contains(endpoint)
+        || failedWithin(endpoint, pace.shunned())) {
       return false;
     }
     leader = endpoint;
@@ -71,9 +84,29 @@ final class EndpointRing {
     failures.remove(endpoint);
   }
 
+  boolean isVerified(String endpoint) {
+    return verified.contains(endpoint);
+  }
+
+  /** A node of this cluster has answered at an address. */
+  void verified(String endpoint) {
+    verified.add(endpoint);
+    foreign.remove(endpoint);
+    failures.remove(endpoint);
+  }
+
+  /** Another cluster has answered at an address. The user's word for a configured one stands. */
+  void foreign(String endpoint) {
+    if (!configured.contains(endpoint)) {
+      foreign.add(endpoint);
+      failed(endpoint);
+    }
+  }
+
   /** A node could not be reached, or fell silent. */
   void failed(String endpoint) {
     failures.put(endpoint, nanoTime.getAsLong());
+    verified.remove(endpoint);
     passOver(endpoint);
   }
 

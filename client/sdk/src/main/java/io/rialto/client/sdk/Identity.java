@@ -148,7 +148,17 @@ final class Identity extends CallCredentials {
    *     made for it
    */
   boolean renew(long begunNanos) {
-    if (!logsIn() || (refusal != null && refusedNanos - begunNanos >= 0)) {
+    return renew(begunNanos, begunNanos);
+  }
+
+  /**
+   * The same for a command on a stream, whose token can be much older than the command. A login
+   * that was refused before the command was sent may be accepted by now.
+   *
+   * @param begunNanos when the stream began
+   */
+  boolean renew(long begunNanos, long sentNanos) {
+    if (!logsIn() || (refusal != null && refusedNanos - sentNanos >= 0)) {
       return false;
     }
     if (shown == null || madeNanos - begunNanos > 0) {

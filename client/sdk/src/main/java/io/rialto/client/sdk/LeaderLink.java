@@ -139,6 +139,10 @@ final class LeaderLink implements CommandStream.Owner {
 
   @Override
   public void leaderNamed(CommandStream stream, String endpoint) {
+    wires.routes().forwarded(stream.endpoint, endpoint, () -> follow(stream, endpoint));
+  }
+
+  private void follow(CommandStream stream, String endpoint) {
     if (stream == current
         && !endpoint.equals(stream.endpoint)
         && movesInARow < ClientLimits.QUICK_MOVES_MAX
@@ -233,7 +237,7 @@ final class LeaderLink implements CommandStream.Owner {
     } else if (elapsed(stream.heardNanos, now) > wires.pace().silence() && !stream.probing) {
       stream.probing = true;
       UnaryCall.start(
-          wires.channels().to(stream.endpoint),
+          wires.channels().anonymousTo(stream.endpoint),
           ClusterGrpc.getStatusMethod(),
           StatusRequest.getDefaultInstance(),
           wires.deadlineAfter(wires.pace().probe()),

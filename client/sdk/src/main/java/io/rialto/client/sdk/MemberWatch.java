@@ -1,18 +1,20 @@
 package io.rialto.client.sdk;
 
-import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
-import io.rialto.proto.cluster.StatusRequest;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Learns now and then who the cluster's members are: a client outlives all nodes that it was told
- * of when it began. Loop thread only.
+ * of when it began. A member takes turns only once it has answered. Loop thread only.
  */
 final class MemberWatch {
 
   private final Wires wires;
+  private final Set<String> reached = new HashSet<>();
+  private List<String> members = List.of();
   private int turn;
 
   MemberWatch(Wires wires) {
@@ -24,15 +26,7 @@ final class MemberWatch {
   }
 
   private void look() {
-    if (wires.isClosed()) {
-      return;
-    }
-    UnaryCall.start(
-        wires.channels().to(wires.ring().after(turn)),
-        ClusterGrpc.getStatusMethod(),
-        StatusRequest.getDefaultInstance(),
-        wires.deadlineAfter(wires.pace().probe()),
-        answer -> wires.loop().guarded(() -> heard(answer.reply())).run());
+    wires.routes().askStatus(wires.ring().after(turn), this::heard);
   }
 
   private void heard(NodeStatus status) {
@@ -40,11 +34,36 @@ final class MemberWatch {
       turn++;
     } else {
       turn = 0;
-      List<String> members = status.getMembersList().stream().map(Member::getEndpoint).toList();
-      if (!members.isEmpty()) {
-        wires.ring().learn(members);
+      if (status.getMembersCount() > 0) {
+        learn(status);
       }
     }
     start();
+  }
+
+  private void learn(NodeStatus status) {
+    members =
+        status.getMembersList().stream()
+            .map(Member::getEndpoint)
+            .filter(Channels::isAddress)
+            .toList();
+    reached.retainAll(members);
+    for (String member : members) {
+      if (wires.ring().isVerified(member)) {
+        reached.add(member);
+      } else {
+        wires.routes().verify(status, member, () -> reach(member));
+      }
+    }
+    tellRing();
+  }
+
+  private void reach(String member) {
+    reached.add(member);
+    tellRing();
+  }
+
+  private void tellRing() {
+    wires.ring().learn(members.stream().filter(reached::contains).toList());
   }
 }

@@ -1,5 +1,6 @@
 package io.rialto.client.sdk;
 
+import io.grpc.Deadline;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.io.IOException;
@@ -22,8 +23,9 @@ final class NodeCalls {
   <Q, R> CompletableFuture<R> send(
       String endpoint, MethodDescriptor<Q, R> method, Q request, long timeoutMillis) {
     Channels.address(endpoint);
-    CompletableFuture<R> future = new CompletableFuture<>();
-    wires.loop().execute(() -> start(endpoint, method, request, timeoutMillis, future));
+    ResultFuture<R> future = new ResultFuture<>(resultThread);
+    Deadline deadline = wires.deadlineAfter(timeoutMillis);
+    wires.loop().execute(() -> start(endpoint, method, request, deadline, future));
     return future;
   }
 
@@ -31,10 +33,9 @@ final class NodeCalls {
       String endpoint,
       MethodDescriptor<Q, R> method,
       Q request,
-      long timeoutMillis,
-      CompletableFuture<R> future) {
-    Runnable abandonment =
-        () -> resultThread.fail(future, new IOException("the client was closed"));
+      Deadline deadline,
+      ResultFuture<R> future) {
+    Runnable abandonment = () -> future.deliverFailure(new IOException("the client was closed"));
     if (wires.isClosed()) {
       abandonment.run();
       return;
@@ -45,17 +46,17 @@ final class NodeCalls {
         wires.channels().to(endpoint),
         method,
         request,
-        wires.deadlineAfter(timeoutMillis),
+        deadline,
         answer -> {
           wires.forget(abandonment);
           if (answer.reply() != null) {
-            resultThread.complete(future, answer.reply());
+            future.deliver(answer.reply());
           } else if (answer.status().getCode() == Status.Code.UNAUTHENTICATED
               && wires.identity().renew(begunNanos)) {
-            start(endpoint, method, request, timeoutMillis, future);
+            start(endpoint, method, request, deadline, future);
           } else {
             String reason = endpoint + ": " + Wires.describe(answer.status());
-            resultThread.fail(future, new IOException(reason));
+            future.deliverFailure(new IOException(reason));
           }
         });
   }

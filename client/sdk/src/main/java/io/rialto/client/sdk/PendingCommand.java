@@ -2,7 +2,6 @@ package io.rialto.client.sdk;
 
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Reply;
-import java.util.concurrent.CompletableFuture;
 
 /** One command from its submit to its result. Loop thread only. */
 final class PendingCommand {
@@ -26,7 +25,7 @@ final class PendingCommand {
   final long order;
   final Command command;
   final long deadlineNanos;
-  final CompletableFuture<CommandResult> future;
+  final ResultFuture<CommandResult> future;
 
   /** Whether it counts against the commands in flight. */
   final boolean holdsPermit;
@@ -68,7 +67,7 @@ final class PendingCommand {
       long order,
       Command command,
       long deadlineNanos,
-      CompletableFuture<CommandResult> future,
+      ResultFuture<CommandResult> future,
       boolean holdsPermit) {
     this.order = order;
     this.command = command;
@@ -78,9 +77,10 @@ final class PendingCommand {
   }
 
   /** A command that ended before anybody took it in. */
-  static PendingCommand over(Command command, CommandResult result) {
+  static PendingCommand over(Command command, CommandResult result, ResultThread resultThread) {
     PendingCommand pending =
-        new PendingCommand(0, command, 0, CompletableFuture.completedFuture(result), false);
+        new PendingCommand(0, command, 0, new ResultFuture<>(resultThread), false);
+    pending.future.complete(result);
     pending.state = State.FINISHED;
     pending.result = result;
     return pending;

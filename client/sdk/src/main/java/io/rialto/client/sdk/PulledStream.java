@@ -7,6 +7,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import java.io.InterruptedIOException;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
@@ -18,15 +19,44 @@ final class PulledStream<R> extends ClientCall.Listener<R> implements AutoClosea
 
   private static final int AHEAD = 4;
 
+  private static final Status CLOSED = Status.CANCELLED.withDescription("the client is closed");
+
   /** A reply, or the end. */
   private record Arrival<R>(R reply, Status end) {}
 
   private final BlockingQueue<Arrival<R>> arrivals = new LinkedBlockingQueue<>();
-  private final Scheduler scheduler;
-  private final ClientCall<?, R> call;
+  private final Wires wires;
+  private final Runnable abandonment = () -> arrivals.add(new Arrival<>(null, CLOSED));
 
-  private <Q> PulledStream(Wires wires, String endpoint, MethodDescriptor<Q, R> method, Q request) {
-    scheduler = wires.scheduler();
+  /** Loop thread only; null if the client was closed before it began. */
+  private ClientCall<?, R> call;
+
+  /** When the reader last had to wait for a reply, or took the first. */
+  private long caughtUpNanos;
+
+  private boolean hasTaken;
+
+  private PulledStream(Wires wires) {
+    this.wires = wires;
+  }
+
+  /**
+   * @throws RejectedException if the request is too large to be sent
+   */
+  static <Q, R> PulledStream<R> start(
+      Wires wires, String endpoint, MethodDescriptor<Q, R> method, Q request)
+      throws RejectedException {
+    Optional<String> fault = Wires.sizeFault(request);
+    if (fault.isPresent()) {
+      throw new RejectedException(fault.get(), null);
+    }
+    PulledStream<R> stream = new PulledStream<>(wires);
+    stream.whileOpen(() -> stream.begin(endpoint, method, request));
+    return stream;
+  }
+
+  private <Q> void begin(String endpoint, MethodDescriptor<Q, R> method, Q request) {
+    wires.whenClosed(abandonment);
     ClientCall<Q, R> started = wires.channels().to(endpoint).newCall(method, CallOptions.DEFAULT);
     call = started;
     started.start(this, new Metadata());
@@ -35,9 +65,20 @@ final class PulledStream<R> extends ClientCall.Listener<R> implements AutoClosea
     started.halfClose();
   }
 
-  static <Q, R> PulledStream<R> start(
-      Wires wires, String endpoint, MethodDescriptor<Q, R> method, Q request) {
-    return new PulledStream<>(wires, endpoint, method, request);
+  /**
+   * The call is only touched on the loop: there it cannot race with the client's close, and does
+   * not inherit the deadline or cancellation of the reader's gRPC context.
+   */
+  private void whileOpen(Runnable step) {
+    wires.loop().execute(() -> (wires.isClosed() ? abandonment : step).run());
+  }
+
+  /** For how long replies have been waiting for the reader without a break; 0 if none is. */
+  long millisBehind() {
+    Arrival<R> first = arrivals.peek();
+    return first == null || first.reply() == null
+        ? 0
+        : (wires.now() - caughtUpNanos) / Wires.NANOS_PER_MILLI;
   }
 
   /**
@@ -46,12 +87,16 @@ final class PulledStream<R> extends ClientCall.Listener<R> implements AutoClosea
    * @throws StatusException if the call failed, or nothing came within the time
    */
   R next(long timeoutMillis) throws StatusException, InterruptedIOException {
+    boolean isCaughtUp = !hasTaken || arrivals.isEmpty();
     Arrival<R> arrival;
     try {
-      arrival = scheduler.poll(arrivals, timeoutMillis);
+      arrival = wires.scheduler().poll(arrivals, timeoutMillis);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while waiting for a node");
+    }
+    if (wires.isClosed()) {
+      throw CLOSED.asException();
     }
     if (arrival == null) {
       throw Status.DEADLINE_EXCEEDED
@@ -59,7 +104,9 @@ final class PulledStream<R> extends ClientCall.Listener<R> implements AutoClosea
           .asException();
     }
     if (arrival.end() == null) {
-      call.request(1);
+      hasTaken = true;
+      caughtUpNanos = isCaughtUp ? wires.now() : caughtUpNanos;
+      whileOpen(() -> call.request(1));
       return arrival.reply();
     }
     if (!arrival.end().isOk()) {
@@ -80,6 +127,10 @@ final class PulledStream<R> extends ClientCall.Listener<R> implements AutoClosea
 
   @Override
   public void close() {
-    call.cancel("the reader is done", null);
+    whileOpen(
+        () -> {
+          wires.forget(abandonment);
+          call.cancel("the reader is done", null);
+        });
   }
 }

@@ -15,7 +15,7 @@ final class Resolver {
   private final SeenLog seenLog;
 
   /**
-   * @param deadlineNanos for each question, from when it is asked
+   * @param deadlineNanos for one resolve, with all the questions that it takes
    */
   Resolver(Wires wires, long deadlineNanos, CommandDesk desk, SeenLog seenLog) {
     this.wires = wires;
@@ -29,12 +29,18 @@ final class Resolver {
    * user submits next may be applied, and none of them may be applied after that.
    */
   void resolve(long session, long sequence, Consumer<CommandResult> whenDone) {
+    resolveBy(wires.now() + deadlineNanos, session, sequence, whenDone);
+  }
+
+  private void resolveBy(
+      long endNanos, long session, long sequence, Consumer<CommandResult> whenDone) {
     OptionalLong earlier = desk.sessions().unknownBefore(session, sequence);
     if (earlier.isEmpty()) {
-      resolveOne(session, sequence, whenDone);
+      resolveOne(endNanos, session, sequence, whenDone);
       return;
     }
     resolveOne(
+        endNanos,
         session,
         earlier.getAsLong(),
         result -> {
@@ -43,12 +49,13 @@ final class Resolver {
                 new CommandResult(
                     CommandResult.Kind.UNKNOWN, result.reply(), session, sequence, 0));
           } else {
-            resolve(session, sequence, whenDone);
+            resolveBy(endNanos, session, sequence, whenDone);
           }
         });
   }
 
-  private void resolveOne(long session, long sequence, Consumer<CommandResult> whenDone) {
+  private void resolveOne(
+      long endNanos, long session, long sequence, Consumer<CommandResult> whenDone) {
     CommandResult before = desk.sessions().resolution(session, sequence);
     if (before != null) {
       whenDone.accept(before);
@@ -64,7 +71,7 @@ final class Resolver {
         TradingGrpc.getResolveMethod(),
         () -> request,
         (ResolveReply reply) -> Readings.ofReply(reply.getReply()),
-        deadlineNanos,
+        endNanos - wires.now(),
         ending -> {
           CommandResult meanwhile = desk.sessions().resolution(session, sequence);
           if (meanwhile != null) {

@@ -1,22 +1,33 @@
 package io.rialto.client.sdk;
 
-import java.util.concurrent.CompletableFuture;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The thread on which a client's futures complete, so that user code never runs on the loop. Its
  * queue is bounded by the commands in flight. After its end, futures complete on whoever completes
  * them.
  *
- * <p>It is woken for the first result of many, not for each.
+ * <p>It is woken for the first result of many, not for each. If one continuation blocks it while
+ * results wait, a new thread takes over, and the old one ends with that continuation.
  */
 final class ResultThread {
 
   private static final int RESULTS_A_TURN = 128;
 
+  /** A block is measured in several checks, so that a pause of the whole JVM is not one. */
+  private static final int CHECKS_A_BLOCK = 10;
+
   private final ConcurrentLinkedQueue<Runnable> results = new ConcurrentLinkedQueue<>();
-  private final AtomicBoolean awake = new AtomicBoolean();
+
+  /** Null while the thread rests. */
+  private final AtomicReference<Drain> current = new AtomicReference<>();
+
+  private final AtomicBoolean watched = new AtomicBoolean();
+  private final Set<Thread> standIns = ConcurrentHashMap.newKeySet();
   private final Runnable afterSome;
   private final Scheduler scheduler;
 
@@ -29,49 +40,105 @@ final class ResultThread {
   }
 
   boolean isCurrent() {
-    return scheduler.isCallbackThread();
+    return scheduler.isCallbackThread() || standIns.contains(Thread.currentThread());
+  }
+
+  /**
+   * Runs a task that is held up on the caller's thread; continuations meet the same rules there.
+   */
+  void runInstead(Runnable task) {
+    standIns.add(Thread.currentThread());
+    try {
+      task.run();
+    } finally {
+      standIns.remove(Thread.currentThread());
+    }
+  }
+
+  /** Throws {@link IllegalStateException} in a continuation that runs on this thread. */
+  void refuseToBlock() {
+    if (isCurrent()) {
+      throw new IllegalStateException(
+          "a result's continuation must not block: submit, and chain on the future");
+    }
   }
 
   void run(Runnable task) {
     results.add(task);
     wake();
+    watch();
   }
 
   private void wake() {
-    if (!results.isEmpty() && awake.compareAndSet(false, true)) {
-      scheduler.executeCallbacks(this::runAll);
-    }
-  }
-
-  /** What throws is the caller's own affair: the results behind it are not lost. */
-  private void runAll() {
-    try {
-      while (!results.isEmpty()) {
-        runSome();
+    if (!results.isEmpty() && current.get() == null) {
+      Drain drain = new Drain();
+      if (current.compareAndSet(null, drain)) {
+        scheduler.executeCallbacks(drain);
       }
-    } finally {
-      awake.set(false);
-      wake();
     }
   }
 
-  private void runSome() {
-    try {
-      Runnable task = results.poll();
-      for (int run = 1; task != null; run++) {
-        task.run();
-        task = run < RESULTS_A_TURN ? results.poll() : null;
+  private void watch() {
+    if (!results.isEmpty() && !watched.get() && watched.compareAndSet(false, true)) {
+      checkLater(results.peek(), 1);
+    }
+  }
+
+  private void checkLater(Runnable first, int checks) {
+    scheduler.watchCallbacks(
+        ClientLimits.CALLBACK_MILLIS_MAX / CHECKS_A_BLOCK, () -> check(first, checks));
+  }
+
+  /** The thread is blocked for as long as the same result is the first to wait. */
+  private void check(Runnable first, int checks) {
+    boolean isBlocked = first != null && first.equals(results.peek());
+    if (isBlocked && checks < CHECKS_A_BLOCK) {
+      checkLater(first, checks + 1);
+      return;
+    }
+    if (isBlocked) {
+      scheduler.replaceCallbackThread(this::takeOver);
+    }
+    watched.set(false);
+    watch();
+  }
+
+  private void takeOver() {
+    Drain drain = new Drain();
+    current.set(drain);
+    drain.run();
+  }
+
+  /** Runs results until none is left, or until another thread has taken over. */
+  private final class Drain implements Runnable {
+
+    /** What throws is the caller's own affair: the results behind it are not lost. */
+    @Override
+    public void run() {
+      try {
+        while (isInCharge() && !results.isEmpty()) {
+          runSome();
+        }
+      } finally {
+        current.compareAndSet(this, null);
+        wake();
       }
-    } finally {
-      afterSome.run();
     }
-  }
 
-  <T> void complete(CompletableFuture<T> future, T value) {
-    run(() -> future.complete(value));
-  }
+    private boolean isInCharge() {
+      return equals(current.get());
+    }
 
-  void fail(CompletableFuture<?> future, Throwable failure) {
-    run(() -> future.completeExceptionally(failure));
+    private void runSome() {
+      try {
+        Runnable task = results.poll();
+        for (int run = 1; task != null; run++) {
+          task.run();
+          task = run < RESULTS_A_TURN && isInCharge() ? results.poll() : null;
+        }
+      } finally {
+        afterSome.run();
+      }
+    }
   }
 }

@@ -3,6 +3,7 @@ package io.rialto.client.sdk;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.rialto.proto.trading.ResultCode;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -20,6 +21,14 @@ final class RetryingCall<Q, R> {
     /** Whether the call may be made again though it may have taken effect before. */
     default boolean mayRepeat() {
       return true;
+    }
+
+    /** The latest attempt may have taken effect, and no reply says whether it did. */
+    default void mayHaveTakenEffect() {}
+
+    /** For how much longer attempts may be made, where that is less than the deadline allows. */
+    default long millisLeft() {
+      return Long.MAX_VALUE;
     }
   }
 
@@ -94,7 +103,15 @@ final class RetryingCall<Q, R> {
       ended = true;
       wires.forget(abandonment);
       // A request that is still under way when the client closes may take effect.
-      whenDone.accept(new Ending<>(reply, settled, uncertain || underWay, attempts, trouble));
+      doubt(underWay);
+      whenDone.accept(new Ending<>(reply, settled, uncertain, attempts, trouble));
+    }
+  }
+
+  private void doubt(boolean mayHaveTakenEffect) {
+    if (mayHaveTakenEffect) {
+      uncertain = true;
+      reading.mayHaveTakenEffect();
     }
   }
 
@@ -109,6 +126,12 @@ final class RetryingCall<Q, R> {
       giveUp();
       return;
     }
+    Q asked = request.get();
+    Optional<String> fault = Wires.sizeFault(asked);
+    if (fault.isPresent()) {
+      reject(ResultCode.INVALID_ARGUMENT, fault.get());
+      return;
+    }
     underWay = true;
     begunNanos = wires.now();
     String endpoint = wires.ring().preferred();
@@ -117,7 +140,7 @@ final class RetryingCall<Q, R> {
         UnaryCall.start(
             wires.channels().to(endpoint),
             method,
-            request.get(),
+            asked,
             // Who gives a call up that may not be made again gives up what it was for.
             wires.deadlineAfter(
                 reading.mayRepeat() ? Math.min(left, wires.pace().attempt()) : left),
@@ -137,13 +160,13 @@ final class RetryingCall<Q, R> {
       failed(endpoint, answer);
       return;
     }
-    wires.ring().hint(answer.leader());
+    wires.routes().forwarded(endpoint, answer.leader(), () -> wires.ring().hint(answer.leader()));
     RefusalNote note = reading.of(answer.reply());
     switch (CommandResult.Kind.of(note.code())) {
       case DONE, REJECTED -> settled(answer.reply(), note);
       case RETRY -> refused(endpoint, answer.reply(), note);
       case UNKNOWN -> {
-        uncertain = true;
+        doubt(true);
         refused(endpoint, answer.reply(), note);
       }
     }
@@ -162,9 +185,12 @@ final class RetryingCall<Q, R> {
     if (wires.identity().renew(begunNanos)) {
       attempt();
     } else {
-      OwnReplies.of(method, ResultCode.NOT_LOGGED_IN, why)
-          .ifPresentOrElse(reply -> end(reply, true), this::giveUp);
+      reject(ResultCode.NOT_LOGGED_IN, why);
     }
+  }
+
+  private void reject(ResultCode code, String why) {
+    OwnReplies.of(method, code, why).ifPresentOrElse(reply -> end(reply, true), this::giveUp);
   }
 
   private void failed(String endpoint, UnaryCall.Answer<R> answer) {
@@ -173,7 +199,7 @@ final class RetryingCall<Q, R> {
       notLoggedIn(answer.status().getDescription());
       return;
     }
-    uncertain |= answer.sent();
+    doubt(answer.sent());
     if (!Wires.isPassing(answer.status()) || isOver()) {
       giveUp();
       return;
@@ -229,6 +255,6 @@ final class RetryingCall<Q, R> {
   }
 
   private long millisLeft() {
-    return (deadlineNanos - wires.now()) / Wires.NANOS_PER_MILLI;
+    return Math.min((deadlineNanos - wires.now()) / Wires.NANOS_PER_MILLI, reading.millisLeft());
   }
 }

@@ -24,6 +24,7 @@ import io.rialto.proto.trading.WatchReply;
 import io.rialto.proto.trading.WatchRequest;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -44,8 +45,10 @@ import java.util.function.Supplier;
  * without being sent.
  *
  * <p>Futures complete on one thread of the client's own ({@code rialto-client-N-results}). What
- * hangs on them may submit further commands, but should not block: it would hold up the results of
- * others, though not their sending.
+ * hangs on them may submit further commands, but should not block, and gets an {@link
+ * IllegalStateException} if it waits for a future of this client. One that blocks otherwise delays
+ * other continuations until a new thread takes over; threads that wait for a result do not depend
+ * on it.
  */
 public final class RialtoClient implements Trader, AutoCloseable {
 
@@ -62,6 +65,8 @@ public final class RialtoClient implements Trader, AutoCloseable {
   private final Inbox inbox = new Inbox();
   private final AtomicLong submits = new AtomicLong();
   private final SeenLog seenLog = new SeenLog();
+  private final UnknownRequests unknownRequests = new UnknownRequests();
+  private final Runnable freePermit = permitsToRelease::incrementAndGet;
   private final AtomicBoolean closed = new AtomicBoolean();
 
   /** Nothing is in flight any more, and nothing new begins. */
@@ -128,7 +133,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
           ResultCode.OVERLOADED,
           options.commandsInFlightMax() + " commands were in flight until the deadline");
     }
-    CompletableFuture<CommandResult> future = new CompletableFuture<>();
+    ResultFuture<CommandResult> future = new ResultFuture<>(resultThread);
     PendingCommand pending =
         new PendingCommand(submits.getAndIncrement(), command, deadlineNanos, future, permit);
     if (inbox.add(pending)) {
@@ -140,9 +145,9 @@ public final class RialtoClient implements Trader, AutoCloseable {
     return pending;
   }
 
-  private static PendingCommand refused(
+  private PendingCommand refused(
       Command command, CommandResult.Kind kind, ResultCode code, String message) {
-    return PendingCommand.over(command, Readings.notSent(kind, code, message));
+    return PendingCommand.over(command, Readings.notSent(kind, code, message), resultThread);
   }
 
   /**
@@ -153,7 +158,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
    */
   @Override
   public CommandResult execute(Command command) {
-    refuseToBlockResults();
+    resultThread.refuseToBlock();
     PendingCommand pending = accept(command);
     try {
       return pending.future.get();
@@ -183,7 +188,9 @@ public final class RialtoClient implements Trader, AutoCloseable {
   /**
    * One command without a session, protected against being applied twice by a request id of the
    * caller's choice, for as long as the service keeps it (10 minutes of log time). The future never
-   * fails; an unknown outcome is settled by asking again with the same id.
+   * fails; an unknown outcome is settled by asking again with the same id. Nine minutes after an
+   * attempt that may have been applied, this client sends it no more and answers unknown, whatever
+   * the deadline is: see {@link #safeToRepeatFor}.
    *
    * @param requestId 1 to 64 printable ASCII characters, for example a UUID; if it is empty one is
    *     made up, which protects the retries of this call alone
@@ -196,17 +203,23 @@ public final class RialtoClient implements Trader, AutoCloseable {
     String id = requestId.isEmpty() ? UUID.randomUUID().toString() : requestId;
     ExecuteRequest request =
         ExecuteRequest.newBuilder().setRequestId(id).setCommand(command).build();
-    CompletableFuture<CommandResult> future = new CompletableFuture<>();
-    call(
-        TradingGrpc.getExecuteMethod(),
-        () -> request,
-        Readings::ofReply,
-        ending -> {
-          CommandResult result = Readings.commandResult(command, ending);
-          seen(result.reply().getLogIndex());
-          resultThread.complete(future, result);
-        });
+    ResultFuture<CommandResult> future = new ResultFuture<>(resultThread);
+    new RequestCall(wires, unknownRequests, request)
+        .start(
+            options.deadlineNanos(),
+            result -> {
+              seen(result.reply().getLogIndex());
+              future.deliver(result);
+            });
     return future;
+  }
+
+  /**
+   * For how much longer a {@link #request} that this client ended as unknown can be sent again, by
+   * any client, without being applied twice. Zero: read the account to learn what happened.
+   */
+  public Duration safeToRepeatFor(String requestId) {
+    return Duration.ofMillis(unknownRequests.millisLeft(requestId));
   }
 
   /**
@@ -215,13 +228,8 @@ public final class RialtoClient implements Trader, AutoCloseable {
    * gives the same answer, for its session's latest 65,535 such commands. The future never fails.
    */
   public CompletableFuture<CommandResult> resolve(long session, long sequence) {
-    CompletableFuture<CommandResult> future = new CompletableFuture<>();
-    wires
-        .loop()
-        .execute(
-            () ->
-                resolver.resolve(
-                    session, sequence, result -> resultThread.complete(future, result)));
+    ResultFuture<CommandResult> future = new ResultFuture<>(resultThread);
+    wires.loop().execute(() -> resolver.resolve(session, sequence, future::deliver));
     return future;
   }
 
@@ -230,13 +238,13 @@ public final class RialtoClient implements Trader, AutoCloseable {
    * answer within the deadline, is a reply with that code.
    */
   public CompletableFuture<SummaryReply> summary(String user, Consistency consistency) {
-    CompletableFuture<SummaryReply> future = new CompletableFuture<>();
+    ResultFuture<SummaryReply> future = new ResultFuture<>(resultThread);
     SummaryRead read = new SummaryRead(user, consistency, seenLog);
     call(
         TradingGrpc.getSummaryMethod(),
         read::request,
         read::answered,
-        ending -> resultThread.complete(future, Readings.summaryReply(ending)));
+        ending -> future.deliver(Readings.summaryReply(ending)));
     return future;
   }
 
@@ -248,13 +256,13 @@ public final class RialtoClient implements Trader, AutoCloseable {
    * @param query a request of the machine's own contract
    */
   public CompletableFuture<QueryReply> query(Message query, Consistency consistency) {
-    CompletableFuture<QueryReply> future = new CompletableFuture<>();
+    ResultFuture<QueryReply> future = new ResultFuture<>(resultThread);
     QueryRead read = new QueryRead(MachineCalls.of(query), consistency, seenLog);
     call(
         TradingGrpc.getQueryMethod(),
         read::request,
         read::answered,
-        ending -> resultThread.complete(future, Readings.queryReply(ending)));
+        ending -> future.deliver(Readings.queryReply(ending)));
     return future;
   }
 
@@ -267,7 +275,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
    */
   public long summaries(Consistency consistency, Consumer<SummaryReply> visitor)
       throws IOException {
-    refuseToBlockResults();
+    resultThread.refuseToBlock();
     return streamedReads.summaries(consistency, seenLog, visitor);
   }
 
@@ -289,7 +297,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
    */
   public long dumpLog(String user, long fromLogIndex, long upToLogIndex, OutputStream out)
       throws IOException {
-    refuseToBlockResults();
+    resultThread.refuseToBlock();
     long logIndex = streamedReads.dumpLog(user, fromLogIndex, upToLogIndex, out);
     seen(logIndex);
     return logIndex;
@@ -307,7 +315,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
    *     caller is interrupted
    */
   public void watch(WatchRequest from, Consumer<WatchReply> visitor) throws IOException {
-    refuseToBlockResults();
+    resultThread.refuseToBlock();
     streamedReads.watch(
         from,
         reply -> {
@@ -477,7 +485,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
       if (left.holdsPermit) {
         inFlight.release();
       }
-      left.future.complete(
+      left.future.deliver(
           Readings.notSent(CommandResult.Kind.RETRY, ResultCode.UNAVAILABLE, reason));
     }
   }
@@ -492,13 +500,11 @@ public final class RialtoClient implements Trader, AutoCloseable {
 
   /** On the loop. */
   private void ended(PendingCommand command, CommandResult result) {
-    resultThread.run(
-        () -> {
-          if (command.holdsPermit) {
-            permitsToRelease.incrementAndGet();
-          }
-          command.future.complete(result);
-        });
+    if (command.holdsPermit) {
+      command.future.deliver(result, freePermit);
+    } else {
+      command.future.deliver(result);
+    }
   }
 
   /** Many at once: who waits to submit is woken once for all of them. */
@@ -517,13 +523,6 @@ public final class RialtoClient implements Trader, AutoCloseable {
   /** Before the caller learns of it: a session read from then on is not older. */
   private void seen(long logIndex) {
     seenLog.seen(0, logIndex);
-  }
-
-  private void refuseToBlockResults() {
-    if (resultThread.isCurrent()) {
-      throw new IllegalStateException(
-          "a result's continuation must not block: submit, and chain on the future");
-    }
   }
 
   private static CompletableFuture<CommandResult> notSent(

@@ -13,6 +13,11 @@ interface Scheduler {
   /** The monotonic clock, in the form that gRPC's deadlines take. */
   Deadline.Ticker clock();
 
+  /** The wall clock, which also advances while the host is suspended. Only differences count. */
+  default long wallMillis() {
+    return clock().nanoTime() / Wires.NANOS_PER_MILLI;
+  }
+
   /**
    * Runs a task on the event loop: one at a time, in the order of the calls. Any thread.
    *
@@ -25,6 +30,15 @@ interface Scheduler {
 
   /** Runs a task that completes futures, and so user code, outside the event loop. */
   void executeCallbacks(Runnable task);
+
+  /**
+   * Runs a short task after a delay, also while callbacks block and after {@link #shutdown}. Does
+   * nothing where callbacks have no thread of their own.
+   */
+  default void watchCallbacks(long millis, Runnable check) {}
+
+  /** Leaves the callback thread to its task; a new one, if allowed, begins with this one. */
+  default void replaceCallbackThread(Runnable first) {}
 
   /** Whether the caller runs on the thread of {@link #executeCallbacks}. */
   boolean isCallbackThread();

@@ -54,6 +54,9 @@ final class StreamedReads {
 
     /** How much was handed on: time starts anew when it grows. */
     long progress();
+
+    /** When the time for the next reply began; asked after a failure that followed progress. */
+    long waitingSinceNanos();
   }
 
   long summaries(Consistency consistency, SeenLog seenLog, Consumer<SummaryReply> visitor)
@@ -101,7 +104,7 @@ final class StreamedReads {
       } catch (StatusException failed) {
         if (attempt.progress() > progress) {
           progress = attempt.progress();
-          deadlineNanos = wires.now() + patienceNanos;
+          deadlineNanos = attempt.waitingSinceNanos() + patienceNanos;
         }
         if (trouble.isEmpty() || failed.getStatus().getCode() != Status.Code.DEADLINE_EXCEEDED) {
           // What a node said tells more than that in the end there was no time left.
@@ -111,12 +114,17 @@ final class StreamedReads {
         if (isRejected) {
           throw new RejectedException(failed.getStatus().getDescription(), failed);
         }
+        boolean isLoginRenewed = failed.getStatus().getCode() == Status.Code.UNAUTHENTICATED;
         boolean again =
-            Wires.isPassing(failed.getStatus()) && attempt.mayResume() && !wires.isClosed();
+            (isLoginRenewed || Wires.isPassing(failed.getStatus()))
+                && attempt.mayResume()
+                && !wires.isClosed();
         if (!again || millisUntil(deadlineNanos) == 0) {
           throw new IOException(trouble, failed);
         }
-        wires.loop().execute(() -> wires.ring().failed(endpoint));
+        if (!isLoginRenewed) {
+          wires.loop().execute(() -> wires.ring().failed(endpoint));
+        }
         pauseFor(Math.min(wires.pace().backoff(failures), millisUntil(deadlineNanos)));
       }
     }
@@ -129,6 +137,11 @@ final class StreamedReads {
       case UNAUTHENTICATED -> !onLoop(() -> wires.identity().renew(begunNanos));
       default -> false;
     };
+  }
+
+  /** How long a stream that has begun may be silent. */
+  private long silenceMillis() {
+    return Math.min(wires.pace().silenceMax(), patienceNanos / Wires.NANOS_PER_MILLI);
   }
 
   private long millisUntil(long nanos) {
@@ -154,6 +167,7 @@ final class StreamedReads {
     private final SeenLog seenLog;
     private final Consumer<SummaryReply> visitor;
     private long handedOn;
+    private long handedOnNanos;
     private long logIndex;
 
     SummariesAttempt(Consistency consistency, SeenLog seenLog, Consumer<SummaryReply> visitor) {
@@ -174,7 +188,7 @@ final class StreamedReads {
           PulledStream.start(wires, endpoint, TradingGrpc.getSummariesMethod(), request)) {
         for (SummaryReply reply = replies.next(firstMillis);
             reply != null;
-            reply = replies.next(wires.pace().silenceMax())) {
+            reply = replies.next(silenceMillis())) {
           seenLog.answered(question, reply);
           accept(reply);
         }
@@ -189,6 +203,7 @@ final class StreamedReads {
           if (reply.hasSummary()) {
             handedOn++;
             visitor.accept(reply);
+            handedOnNanos = wires.now();
           }
         }
         case REJECTED ->
@@ -210,6 +225,11 @@ final class StreamedReads {
     public long progress() {
       return handedOn;
     }
+
+    @Override
+    public long waitingSinceNanos() {
+      return handedOnNanos;
+    }
   }
 
   private final class DumpAttempt implements Attempt {
@@ -219,6 +239,7 @@ final class StreamedReads {
     private final OutputStream out;
     private long upToLogIndex;
     private long written;
+    private long writtenNanos;
 
     DumpAttempt(String user, long fromLogIndex, long upToLogIndex, OutputStream out) {
       this.user = user;
@@ -240,7 +261,7 @@ final class StreamedReads {
           PulledStream.start(wires, endpoint, TradingGrpc.getDumpLogMethod(), request)) {
         for (DumpLogChunk chunk = chunks.next(firstMillis);
             chunk != null;
-            chunk = chunks.next(wires.pace().silenceMax())) {
+            chunk = chunks.next(silenceMillis())) {
           if (chunk.getUpToLogIndex() != 0) {
             upToLogIndex = chunk.getUpToLogIndex();
           }
@@ -261,6 +282,7 @@ final class StreamedReads {
       if (end > written) {
         chunk.getXml().substring((int) (written - position)).writeTo(out);
         written = end;
+        writtenNanos = wires.now();
       }
       return end;
     }
@@ -273,6 +295,11 @@ final class StreamedReads {
     @Override
     public long progress() {
       return written;
+    }
+
+    @Override
+    public long waitingSinceNanos() {
+      return writtenNanos;
     }
   }
 
@@ -289,12 +316,27 @@ final class StreamedReads {
 
     @Override
     public void from(String endpoint, long firstMillis) throws StatusException, IOException {
+      followUntilBehind(endpoint, firstMillis);
+      while (true) {
+        followUntilBehind(endpoint, wires.pace().silence() + wires.pace().probe());
+      }
+    }
+
+    /**
+     * A node cannot see that its replies pile up in gRPC's buffers, which hold minutes of them. So
+     * a reader that is behind drops them, and the next call gets all their changes in one reply.
+     */
+    private void followUntilBehind(String endpoint, long firstMillis)
+        throws StatusException, IOException {
       try (PulledStream<WatchReply> replies =
           PulledStream.start(wires, endpoint, TradingGrpc.getWatchMethod(), request)) {
         for (WatchReply reply = replies.next(firstMillis);
             reply != null;
             reply = replies.next(wires.pace().silence() + wires.pace().probe())) {
           accept(reply);
+          if (!reply.getGoesOn() && replies.millisBehind() > ClientLimits.WATCH_LAG_MILLIS_MAX) {
+            return;
+          }
         }
       }
       throw Status.UNAVAILABLE.withDescription("it ended the watch").asException();
@@ -321,6 +363,12 @@ final class StreamedReads {
     public long progress() {
       return handedOn;
     }
+
+    /** A watch is silent between replies by nature: its time begins when it is found broken. */
+    @Override
+    public long waitingSinceNanos() {
+      return wires.now();
+    }
   }
 
   private final class WholeAttempt<Q, R> implements Attempt {
@@ -340,7 +388,7 @@ final class StreamedReads {
       try (PulledStream<R> stream = PulledStream.start(wires, endpoint, method, request)) {
         for (R reply = stream.next(firstMillis);
             reply != null;
-            reply = stream.next(wires.pace().silenceMax())) {
+            reply = stream.next(silenceMillis())) {
           read.add(reply);
         }
       }
@@ -355,6 +403,11 @@ final class StreamedReads {
     @Override
     public long progress() {
       return 0;
+    }
+
+    @Override
+    public long waitingSinceNanos() {
+      return wires.now();
     }
   }
 }

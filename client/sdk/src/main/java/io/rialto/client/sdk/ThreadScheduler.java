@@ -1,7 +1,10 @@
 package io.rialto.client.sdk;
 
 import io.grpc.Deadline;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -14,8 +17,9 @@ final class ThreadScheduler implements Scheduler {
   private static final AtomicInteger NUMBER = new AtomicInteger();
 
   private final ScheduledThreadPoolExecutor loop;
-  private final ThreadPoolExecutor callbacks;
-  private volatile Thread callbackThread;
+  private final String name = "rialto-client-" + NUMBER.incrementAndGet();
+  private final Set<Thread> callbackThreads = ConcurrentHashMap.newKeySet();
+  private volatile ThreadPoolExecutor callbacks;
 
   ThreadScheduler() {
     this(new ScheduledThreadPoolExecutor(1));
@@ -25,23 +29,39 @@ final class ThreadScheduler implements Scheduler {
    * @param loop with one thread, not yet started
    */
   ThreadScheduler(ScheduledThreadPoolExecutor loop) {
-    String name = "rialto-client-" + NUMBER.incrementAndGet();
     this.loop = loop;
     loop.setThreadFactory(task -> daemon(task, name));
     loop.setRemoveOnCancelPolicy(true);
     loop.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-    callbacks =
-        new ThreadPoolExecutor(
-            1,
-            1,
-            0,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            task -> {
-              callbackThread = daemon(task, name + "-results");
-              return callbackThread;
-            },
-            (task, ended) -> task.run());
+    callbacks = newCallbackThread();
+  }
+
+  private ThreadPoolExecutor newCallbackThread() {
+    return new ThreadPoolExecutor(
+        1,
+        1,
+        0,
+        TimeUnit.SECONDS,
+        new LinkedBlockingQueue<>(),
+        task -> daemon(() -> runAsCallbackThread(task), name + "-results"),
+        this::runRejected);
+  }
+
+  private void runAsCallbackThread(Runnable worker) {
+    callbackThreads.add(Thread.currentThread());
+    try {
+      worker.run();
+    } finally {
+      callbackThreads.remove(Thread.currentThread());
+    }
+  }
+
+  private void runRejected(Runnable task, ThreadPoolExecutor ended) {
+    if (ended.equals(callbacks)) {
+      task.run();
+    } else {
+      executeCallbacks(task);
+    }
   }
 
   private static Thread daemon(Runnable task, String name) {
@@ -53,6 +73,11 @@ final class ThreadScheduler implements Scheduler {
   @Override
   public Deadline.Ticker clock() {
     return Deadline.getSystemTicker();
+  }
+
+  @Override
+  public long wallMillis() {
+    return System.currentTimeMillis();
   }
 
   /**
@@ -77,8 +102,27 @@ final class ThreadScheduler implements Scheduler {
   }
 
   @Override
+  public void watchCallbacks(long millis, Runnable check) {
+    CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run).execute(check);
+  }
+
+  @Override
+  public synchronized void replaceCallbackThread(Runnable first) {
+    if (callbackThreads.size() >= ClientLimits.CALLBACK_THREADS_MAX) {
+      return;
+    }
+    ThreadPoolExecutor blocked = callbacks;
+    callbacks = newCallbackThread();
+    callbacks.execute(first);
+    blocked.shutdown();
+    if (loop.isShutdown()) {
+      callbacks.shutdown();
+    }
+  }
+
+  @Override
   public boolean isCallbackThread() {
-    return Thread.currentThread().equals(callbackThread);
+    return callbackThreads.contains(Thread.currentThread());
   }
 
   @Override

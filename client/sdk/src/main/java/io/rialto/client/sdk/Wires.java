@@ -1,10 +1,13 @@
 package io.rialto.client.sdk;
 
+import com.google.protobuf.MessageLite;
 import io.grpc.Deadline;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -30,7 +33,11 @@ final class Wires {
   private final Identity identity;
   private final Channels channels;
   private final EndpointRing ring;
-  private final Set<Runnable> endings = new LinkedHashSet<>();
+  private final Routes routes = new Routes(this);
+
+  /** Synchronized: after the loop's end its tasks run on the callers' threads. */
+  private final Set<Runnable> endings = Collections.synchronizedSet(new LinkedHashSet<>());
+
   private volatile boolean closed;
 
   /**
@@ -83,6 +90,10 @@ final class Wires {
     return ring;
   }
 
+  Routes routes() {
+    return routes;
+  }
+
   /** The monotonic clock, in nanoseconds. */
   long now() {
     return clock.nanoTime();
@@ -131,6 +142,19 @@ final class Wires {
         new RetryingCall<>(
             this, method, request, reading, now() + deadlineNanos, this::isClosed, whenDone);
     loop.execute(call::start);
+  }
+
+  /** Why no node would take a request; a node's own refusal would look like a passing failure. */
+  static Optional<String> sizeFault(Object request) {
+    int bytes = request instanceof MessageLite message ? message.getSerializedSize() : 0;
+    return bytes <= ClientLimits.REQUEST_BYTES_MAX
+        ? Optional.empty()
+        : Optional.of(
+            "a request of "
+                + bytes
+                + " bytes is over the limit of "
+                + ClientLimits.REQUEST_BYTES_MAX
+                + "; it was not sent");
   }
 
   /** Whether another attempt may fare better than one that ended with the status. */

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** It does what a sorted map would; {@code -Drialto.seed} repeats a run. */
@@ -75,6 +74,6 @@ class CommandRingTest {
   }
 
   private static PendingCommand command() {
-    return new PendingCommand(0, Command.getDefaultInstance(), 0, new CompletableFuture<>(), false);
+    return new PendingCommand(0, Command.getDefaultInstance(), 0, VirtualClients.future(), false);
   }
 }

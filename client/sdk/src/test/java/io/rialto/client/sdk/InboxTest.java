@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.proto.trading.Command;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -72,6 +71,6 @@ class InboxTest {
 
   private static PendingCommand command(long order) {
     return new PendingCommand(
-        order, Command.getDefaultInstance(), 0, new CompletableFuture<>(), false);
+        order, Command.getDefaultInstance(), 0, VirtualClients.future(), false);
   }
 }

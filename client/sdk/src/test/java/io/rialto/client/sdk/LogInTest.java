@@ -75,6 +75,23 @@ class LogInTest {
   }
 
   @Test
+  void aLoginThatWasRefusedWhileAStreamStoodOpenIsTriedAgainForALaterCommand() {
+    VirtualClients virtual = new VirtualClients(node);
+    try (RialtoClient client = virtual.connect(options().withLogIn("alice", PASSWORD))) {
+      client.execute(add("alice", 1));
+      virtual.advance(Duration.ofSeconds(2));
+      node.guard.password = "as if the user were disabled";
+      node.guard.endLogIns();
+      assertThat(client.summary("alice", Consistency.STRICT).join().getCode())
+          .isEqualTo(ResultCode.NOT_LOGGED_IN);
+
+      node.guard.password = PASSWORD;
+      virtual.advance(Duration.ofSeconds(2));
+      assertThat(client.execute(add("alice", 2)).kind()).isEqualTo(Kind.DONE);
+    }
+  }
+
+  @Test
   void aWrongPasswordIsToldAtOnceAndTriedOnce() {
     try (RialtoClient client =
         new VirtualClients(node).connect(options().withLogIn("alice", "wrong"))) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.client.sdk.CommandResult.Kind;
 import io.rialto.proto.trading.Reply;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -61,7 +60,7 @@ class SessionWindowTest {
 
   private PendingCommand assign() {
     PendingCommand command =
-        new PendingCommand(0, add("alice", 1), 0, new CompletableFuture<>(), false);
+        new PendingCommand(0, add("alice", 1), 0, VirtualClients.future(), false);
     window.assign(command);
     return command;
   }

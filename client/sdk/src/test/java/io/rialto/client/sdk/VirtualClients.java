@@ -1,8 +1,9 @@
 package io.rialto.client.sdk;
 
 import io.rialto.client.scripted.InMemoryNetwork;
-import io.rialto.client.scripted.ScriptedNode;
+import io.rialto.client.scripted.InMemoryServer;
 import io.rialto.client.scripted.VirtualClock;
+import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -12,10 +13,28 @@ import java.util.SplittableRandom;
  */
 final class VirtualClients extends VirtualClock implements Scheduler {
 
-  final InMemoryNetwork network;
+  private static final ResultThread NO_CLIENT = new ResultThread(new VirtualClients(), () -> {});
 
-  VirtualClients(ScriptedNode... nodes) {
+  final InMemoryNetwork network;
+  private Duration suspended = Duration.ZERO;
+
+  VirtualClients(InMemoryServer... nodes) {
     network = new InMemoryNetwork(this, List.of(nodes));
+  }
+
+  /** For a command that is made without a client. */
+  static ResultFuture<CommandResult> future() {
+    return new ResultFuture<>(NO_CLIENT);
+  }
+
+  /** Time passes that only the wall clock sees. */
+  void suspend(Duration time) {
+    suspended = suspended.plus(time);
+  }
+
+  @Override
+  public long wallMillis() {
+    return elapsed().plus(suspended).toMillis();
   }
 
   Wires wires(ClientOptions options) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 
+import io.grpc.Context;
 import io.rialto.client.scripted.ScriptedLog;
 import io.rialto.client.scripted.ScriptedNode;
 import io.rialto.client.sdk.CommandResult.Kind;
@@ -195,6 +196,17 @@ class WaitingTest {
     try (RialtoClient impatient = virtual.connect(options(Duration.ofMillis(500)))) {
       assertThatIOException().isThrownBy(() -> read.through(impatient));
       assertThat(virtual.elapsed()).hasMillis(500);
+    }
+  }
+
+  /** As in a gRPC server's handler whose own call has ended. */
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("readsThatBlock")
+  void aReadDoesNotInheritItsCallersGrpcContext(String name, Read read) throws Exception {
+    try (RialtoClient own = connect(SOON);
+        Context.CancellableContext ended = Context.current().withCancellation()) {
+      ended.cancel(null);
+      assertThat(ended.call(() -> read.through(own))).isPositive();
     }
   }
 

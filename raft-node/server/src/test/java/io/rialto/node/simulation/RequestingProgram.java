@@ -74,8 +74,17 @@ final class RequestingProgram {
   private void send(Request request, boolean first) {
     ClientProcess process = request.process();
     process.when(
-        process.sdk().request("request" + request.command().getNumber(), request.command()),
+        process.sdk().request(idOf(request), request.command()),
         result -> ended(request, first, result));
+  }
+
+  private static String idOf(Request request) {
+    return "request" + request.command().getNumber();
+  }
+
+  private static boolean isUnknownForLackOfALogin(CommandResult result) {
+    return result.kind() == CommandResult.Kind.UNKNOWN
+        && result.reply().getMessage().contains("NOT_LOGGED_IN");
   }
 
   private void ended(Request request, boolean first, CommandResult result) {
@@ -86,12 +95,12 @@ final class RequestingProgram {
     boolean refused = world.isLoginRefusal(result);
     if (first && (refused || result.kind() == CommandResult.Kind.RETRY)) {
       world.examiner().promisedNothing(number);
-    } else if (refused) {
+    } else if (refused || (!first && isUnknownForLackOfALogin(result))) {
       // It says nothing of the first attempt, and a caller without a login would ask for ever.
       world.event("caller", "gives number " + number + " up");
     } else if (remembered && settled) {
       world.examiner().answered(number, result.reply());
-    } else if (remembered) {
+    } else if (remembered && !request.process().sdk().safeToRepeatFor(idOf(request)).isZero()) {
       send(request, false);
       return;
     }

@@ -1,0 +1,92 @@
+package io.rialto.client.sdk;
+
+import io.rialto.proto.trading.ExecuteRequest;
+import io.rialto.proto.trading.Reply;
+import io.rialto.proto.trading.TradingGrpc;
+import java.util.function.Consumer;
+
+/**
+ * A command with a request id. The cluster forgets the id ten minutes after it applied the command,
+ * so from the first attempt that may have been applied, the retries have less than that, whatever
+ * the deadline is. Loop thread only, but for {@link #start}.
+ */
+final class RequestCall implements RetryingCall.Reading<Reply> {
+
+  private final Wires wires;
+  private final UnknownRequests unknown;
+  private final ExecuteRequest request;
+
+  /** The window that the latest attempt opens if it ends without a reply. */
+  private RetryWindow latest;
+
+  /** Null while no attempt, of this call or an earlier one, can have been applied. */
+  private RetryWindow window;
+
+  RequestCall(Wires wires, UnknownRequests unknown, ExecuteRequest request) {
+    this.wires = wires;
+    this.unknown = unknown;
+    this.request = request;
+    this.window = unknown.windowOf(request);
+  }
+
+  /**
+   * @param deadlineNanos from now on
+   * @param whenDone called on the loop
+   */
+  void start(long deadlineNanos, Consumer<CommandResult> whenDone) {
+    wires.call(
+        TradingGrpc.getExecuteMethod(),
+        this::attempt,
+        this,
+        deadlineNanos,
+        ending -> whenDone.accept(result(ending)));
+  }
+
+  private ExecuteRequest attempt() {
+    latest = RetryWindow.fromNow(wires.scheduler());
+    return request;
+  }
+
+  @Override
+  public RetryingCall.RefusalNote of(Reply reply) {
+    return Readings.ofReply(reply);
+  }
+
+  @Override
+  public void mayHaveTakenEffect() {
+    window = window == null ? latest : window;
+  }
+
+  @Override
+  public long millisLeft() {
+    return window == null ? Long.MAX_VALUE : window.millisLeft();
+  }
+
+  private CommandResult result(RetryingCall.Ending<Reply> ending) {
+    CommandResult result =
+        Readings.commandResult(
+            request.getCommand(),
+            new RetryingCall.Ending<>(
+                ending.reply(),
+                ending.settled(),
+                window != null,
+                ending.attempts(),
+                ending.trouble()));
+    if (result.kind() != CommandResult.Kind.UNKNOWN) {
+      unknown.forget(request);
+      return result;
+    }
+    unknown.remember(request, window);
+    if (millisLeft() > 0) {
+      return result;
+    }
+    Reply expired =
+        result.reply().toBuilder()
+            .setMessage(
+                "no final reply while its request id was safe to repeat; it may or may not have"
+                    + " been applied, and sending it again could apply it twice"
+                    + (ending.trouble().isEmpty() ? "" : " (" + ending.trouble() + ")"))
+            .build();
+    return new CommandResult(result.kind(), expired, 0, 0, result.attempts());
+  }
+}

@@ -1,0 +1,42 @@
+package io.rialto.client.sdk;
+
+import io.rialto.proto.trading.Command;
+import io.rialto.proto.trading.ExecuteRequest;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The latest requests that ended as unknown. A caller settles one by sending it again, and that
+ * call must stay within the retry window of the first. Thread-safe.
+ */
+final class UnknownRequests {
+
+  private record Unknown(Command command, RetryWindow window) {}
+
+  private final Map<String, Unknown> byId = new LinkedHashMap<>();
+
+  /** Null unless the same command ended as unknown under the same id. */
+  synchronized RetryWindow windowOf(ExecuteRequest request) {
+    Unknown known = byId.get(request.getRequestId());
+    return known != null && known.command().equals(request.getCommand()) ? known.window() : null;
+  }
+
+  /** The whole window for an id that did not end as unknown. */
+  synchronized long millisLeft(String requestId) {
+    Unknown known = byId.get(requestId);
+    return known == null ? ClientLimits.REQUEST_RETRY_MILLIS_MAX : known.window().millisLeft();
+  }
+
+  synchronized void remember(ExecuteRequest request, RetryWindow window) {
+    byId.put(request.getRequestId(), new Unknown(request.getCommand(), window));
+    if (byId.size() > ClientLimits.UNKNOWN_REQUESTS_MAX) {
+      byId.remove(byId.keySet().iterator().next());
+    }
+  }
+
+  synchronized void forget(ExecuteRequest request) {
+    if (windowOf(request) != null) {
+      byId.remove(request.getRequestId());
+    }
+  }
+}
