@@ -1,5 +1,6 @@
 package io.rialto.node.backup;
 
+import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.store.StoreException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -30,6 +31,7 @@ public final class BackupMain {
   private BackupMain() {}
 
   public static void main(String[] arguments) {
+    MachineOption.replayQuietly();
     java.util.logging.Logger.getLogger("").setLevel(java.util.logging.Level.WARNING);
     System.exit(commandLine().execute(arguments));
   }

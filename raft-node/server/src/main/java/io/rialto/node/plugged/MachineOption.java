@@ -15,6 +15,14 @@ public final class MachineOption {
       description = "The cluster's machine, if that is not trading: its jar, or bookstore.")
   private String named;
 
+  /**
+   * For a program that only replays, before its first entry: a rule's exception is not logged,
+   * since the nodes did that when they rejected the command.
+   */
+  public static void replayQuietly() {
+    System.setProperty("org.slf4j.simpleLogger.log." + ServiceCallGuard.class.getName(), "error");
+  }
+
   /** Loads it; throws {@link IllegalArgumentException} with a message fit for users. */
   public Blueprint blueprint() {
     return named == null

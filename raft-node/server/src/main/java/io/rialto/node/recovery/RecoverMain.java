@@ -7,6 +7,7 @@ import io.rialto.node.offline.ReplicaMachine;
 import io.rialto.node.offline.Scratch;
 import io.rialto.node.ops.NodeFiles;
 import io.rialto.node.ops.Reasons;
+import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.store.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,6 +76,7 @@ public final class RecoverMain implements Callable<Integer> {
   private String machine;
 
   public static void main(String[] arguments) {
+    MachineOption.replayQuietly();
     System.exit(new CommandLine(new RecoverMain()).execute(arguments));
   }
 

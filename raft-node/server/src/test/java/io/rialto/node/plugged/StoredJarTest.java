@@ -21,6 +21,7 @@ import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -95,6 +96,13 @@ class StoredJarTest {
       assertThatThrownBy(() -> node.ingress.upgradeRows().join())
           .hasMessageContaining("the rows have version 2");
     }
+  }
+
+  @Test
+  void aJarOverTheLimitIsNotPutInForce() {
+    Plugged large =
+        Plugged.of(new Code(Arrays.copyOf(FIRST.bytes(), PluggedLimits.JAR_BYTES_MAX + 1)));
+    assertThat(large.whyUnfitFor(large.mark()).orElseThrow()).contains("over the limit");
   }
 
   @Test

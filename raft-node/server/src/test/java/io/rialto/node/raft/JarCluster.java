@@ -23,6 +23,7 @@ import io.rialto.node.store.StoreOptions;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.StatusRequest;
+import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.Reply;
@@ -66,7 +67,12 @@ public final class JarCluster implements AutoCloseable {
     return new Member.Address("127.0.0.1", FreePorts.next());
   }
 
-  public void start(String id, Plugged machine) throws IOException {
+  /**
+   * Starts a node.
+   *
+   * @param first entries that a lone node puts into its log before its sequencer starts
+   */
+  public void start(String id, Plugged machine, LogEntry... first) throws IOException {
     Membership membership = new Membership("test", id, members);
     FailStop failStop = (code, reason, cause) -> halts.add(id + ": " + code + " " + reason);
     RaftNode node =
@@ -93,6 +99,10 @@ public final class JarCluster implements AutoCloseable {
     Ingress ingress = new Ingress(node, options, node::stepDown, failStop, List.of(status));
     status.serves(ingress);
     node.start();
+    for (LogEntry entry : first) {
+      await().atMost(PATIENCE).until(() -> node.leadership().leading());
+      node.submit(entry).join();
+    }
     ManagedChannel channel =
         NettyChannelBuilder.forAddress("127.0.0.1", ingress.start()).usePlaintext().build();
     nodes.put(id, new Running(node, ingress, bootstrap, channel));

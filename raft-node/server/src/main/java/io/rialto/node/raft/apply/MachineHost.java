@@ -300,7 +300,9 @@ public final class MachineHost extends BaseStateMachine {
       return entry;
     }
     Optional<Entry> admitted = gate.get().admit(entry, standing, () -> !closing && isApplying());
-    hasGap |= admitted.isEmpty();
+    if (admitted.isEmpty()) {
+      hasGap = true;
+    }
     return admitted.orElse(null);
   }
 

@@ -45,7 +45,7 @@ public final class ApplyProgress implements AutoCloseable {
   private void read(Path path) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(CONTENT_BYTES + Integer.BYTES);
     if (file.read(bytes.array()) != bytes.capacity()
-        || bytes.getInt(CONTENT_BYTES) != checksum(bytes)) {
+        || bytes.getInt(CONTENT_BYTES) != checksum(bytes.array())) {
       throw new IOException(path + " is damaged");
     }
     begunIndex = bytes.getLong();
@@ -118,7 +118,7 @@ public final class ApplyProgress implements AutoCloseable {
   private void write() throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(CONTENT_BYTES + Integer.BYTES);
     bytes.putLong(begunIndex).putLong(appliedIndex).putLong(heldIndex).put(hash);
-    bytes.put((byte) (isStopped ? 1 : 0)).putInt(checksum(bytes));
+    bytes.put((byte) (isStopped ? 1 : 0)).putInt(checksum(bytes.array()));
     file.seek(0);
     file.write(bytes.array());
   }
@@ -127,9 +127,9 @@ public final class ApplyProgress implements AutoCloseable {
     file.getFD().sync();
   }
 
-  private static int checksum(ByteBuffer bytes) {
+  private static int checksum(byte[] bytes) {
     CRC32C crc = new CRC32C();
-    crc.update(bytes.array(), 0, CONTENT_BYTES);
+    crc.update(bytes, 0, CONTENT_BYTES);
     return (int) crc.getValue();
   }
 

@@ -1,0 +1,66 @@
+package io.rialto.node.backup;
+
+import static io.rialto.node.plugged.Edition.jar;
+import static io.rialto.node.plugged.Edition.pin;
+import static io.rialto.node.raft.InProcessCluster.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.rialto.node.plugged.Edition;
+import io.rialto.node.plugged.Plugged;
+import io.rialto.node.raft.JarCluster;
+import io.rialto.proto.log.ClusterLife;
+import io.rialto.proto.log.LogEntry;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Storage format 5 holds no jar, so a backup replays old log with the jar that it is given. */
+class ChangedJarBackupTest {
+  private static final Plugged FIRST = Plugged.of(jar(Edition.First.class, 0));
+  private static final Plugged TIGHTER = Plugged.of(jar(Edition.Tighter.class, 0));
+
+  @TempDir Path directory;
+
+  private final List<String> remarks = new ArrayList<>();
+
+  @Test
+  void backupsGoOnAfterACleanStopAndNameTheJar() throws Exception {
+    try (JarCluster cluster = new JarCluster(directory, "n1")) {
+      cluster.start(
+          "n1",
+          FIRST,
+          LogEntry.newBuilder()
+              .setFormatVersion(2)
+              .setLife(ClusterLife.newBuilder().setId(7).setFirstSession(1L << 40))
+              .setMachine("board")
+              .setMachineVersion(1)
+              .build());
+      backUp(cluster, FIRST);
+      cluster.execute(pin("old sale"));
+      cluster.stop("n1");
+      cluster.start("n1", TIGHTER);
+
+      backUp(cluster, TIGHTER);
+
+      assertThat(remarks)
+          .singleElement()
+          .asString()
+          .contains("jar " + TIGHTER.code().orElseThrow() + " answers the log differently");
+      assertThat(cluster.node("n1").standing().rowForm()).isEqualTo(5);
+    }
+  }
+
+  private void backUp(JarCluster cluster, Plugged machine) throws IOException {
+    await().atMost(PATIENCE).until(() -> cluster.node("n1").ready());
+    try (Nodes nodes = new Nodes(List.of(cluster.endpoint("n1")), null, null, null)) {
+      BackupFolder folder = new BackupFolder(directory.resolve("backup"));
+      new Backup(folder, machine, nodes, new FileChecks(), Clock.systemUTC(), remarks::add)
+          .take(null);
+    }
+  }
+}
