@@ -19,7 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Log entries for people, a line for each operation. Password hashes and tokens are never shown.
+ * Log entries for people, a line for each operation: index, time, the leader that wrote it, and
+ * what it is. Password hashes and tokens are never shown.
  *
  * @param contract of a custom state machine; without it, its commands show field numbers
  */
@@ -57,7 +58,8 @@ public record EntryText(Optional<Contract> contract) {
     if (parsed.isEmpty()) {
       return List.of(stored.index() + "  " + stored.content().size() + " bytes that are no entry");
     }
-    String place = stored.index() + "  " + Instant.ofEpochMilli(parsed.get().getStampMillis());
+    Instant stamp = Instant.ofEpochMilli(parsed.get().getStampMillis());
+    String place = stored.index() + "  " + stamp + "  " + parsed.get().getServer();
     return parts(parsed.get(), all).stream().map(part -> place + "  " + part).toList();
   }
 

@@ -8,6 +8,7 @@ import io.rialto.node.offline.Scratch;
 import io.rialto.node.ops.NodeFiles;
 import io.rialto.node.ops.Reasons;
 import io.rialto.node.plugged.MachineOption;
+import io.rialto.node.raft.ratis.StoredLog;
 import io.rialto.node.store.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -125,7 +126,7 @@ public final class RecoverMain implements Callable<Integer> {
     say(
         "all nodes go on from "
             + best.name()
-            + "'s data. Whatever was acknowledged after its last entry is missing");
+            + "'s data. Whatever was acknowledged after that entry is missing");
     if (!code.hasCode()) {
       say("the nodes need --machine with the jar of " + code.mark());
     }
@@ -156,18 +157,13 @@ public final class RecoverMain implements Callable<Integer> {
   private void describe(NodeDisk disk) throws IOException {
     History history = disk.history();
     long last = history.lastIndex();
-    StringBuilder line =
-        new StringBuilder(disk.name() + ": log index " + last + " of term " + history.lastTerm());
-    history
-        .log()
-        .forEach(
-            last,
-            last,
-            stored ->
-                EntryText.parsed(stored)
-                    .ifPresent(
-                        entry -> line.append(", " + Instant.ofEpochMilli(entry.getStampMillis()))));
-    say(line.toString());
+    say(
+        disk.name()
+            + ": log index "
+            + last
+            + " of term "
+            + history.lastTerm()
+            + lastStamp(history.log()).map(stamp -> ", " + stamp).orElse(""));
     if (disk.diverged() != null) {
       say("  diverged: " + disk.diverged());
     }
@@ -175,6 +171,20 @@ public final class RecoverMain implements Callable<Integer> {
       say("  removed: " + disk.removed());
     }
     history.damage().forEach(fault -> say("  " + fault));
+  }
+
+  /** Each election adds an entry without a time, so the search goes back until it finds one. */
+  private static Optional<Instant> lastStamp(StoredLog log) throws IOException {
+    List<Instant> stamps = new ArrayList<>();
+    for (long back = 1; stamps.isEmpty() && back <= 2 * log.lastIndex(); back *= 2) {
+      log.forEach(
+          log.lastIndex() - back,
+          log.lastIndex(),
+          stored ->
+              EntryText.parsed(stored)
+                  .ifPresent(entry -> stamps.add(Instant.ofEpochMilli(entry.getStampMillis()))));
+    }
+    return stamps.stream().reduce((earlier, later) -> later);
   }
 
   private void say(String line) {

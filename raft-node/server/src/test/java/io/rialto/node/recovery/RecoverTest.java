@@ -144,8 +144,9 @@ class RecoverTest {
 
     assertThat(recovered(all.toArray()))
         .containsSubsequence(
+            "n1: log index 7 of term 1, 2023-11-14T22:13:27Z",
             "dropping entries 4 to 7",
-            "  6  2023-11-14T22:13:26Z  ADD,bob,5.50 (request id r6)",
+            "  6  2023-11-14T22:13:26Z  n1  ADD,bob,5.50 (request id r6)",
             "commands dropped: " + (isParsable ? 1 : 2),
             "recovered log index 3",
             "the live database at 2, and entries 3 replayed")
