@@ -1,5 +1,6 @@
 package io.rialto.node.recovery;
 
+import com.google.protobuf.ByteString;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Chassis;
@@ -7,6 +8,7 @@ import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.offline.Checkpoint;
+import io.rialto.node.offline.EntryText;
 import io.rialto.node.offline.History;
 import io.rialto.node.offline.History.Replay;
 import io.rialto.node.offline.Watchdog.RuleFailure;
@@ -19,25 +21,39 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
  * Makes what every node of the new cluster starts with.
  *
+ * @param nodeId under which the source node reported its hashes
  * @param work a scratch directory, where the result lies too
  * @param say takes lines for the operator
  */
-record RecoveredState(History history, Path work, Consumer<String> say) {
+record RecoveredState(History history, String nodeId, Path work, Consumer<String> say) {
 
   /**
    * One snapshot and no log. Entries are replayed here, once, so that all nodes start equal even if
    * the rules are not deterministic, and no old hash report can halt them.
    */
   StoredReplica replayedTo(long index, Blueprint machine) throws IOException {
-    try (Replay replay = history.replay(index, machine, work)) {
+    Map<Long, ByteString> reported = reportedHashes(index);
+    AtomicLong differsAt = new AtomicLong();
+    Consumer<AppliedMark> check =
+        mark -> {
+          ByteString hash = reported.get(mark.index());
+          if (hash != null && !hash.equals(ByteString.copyFrom(mark.hash()))) {
+            differsAt.compareAndSet(0, mark.index());
+          }
+        };
+    try (Replay replay = history.replay(index, index, machine, work, check)) {
       AppliedMark applied = replay.state().applied();
+      check.accept(applied);
       if (applied.index() == 0) {
         throw new IOException("up to log index " + index + " the cluster held nothing");
       }
@@ -49,6 +65,15 @@ record RecoveredState(History history, Path work, Consumer<String> say) {
               + Instant.ofEpochMilli(applied.logTimeMillis())
               + "): "
               + replay.origin());
+      if (differsAt.get() > 0) {
+        say.accept(
+            "WARNING: after entry "
+                + differsAt
+                + " the replay has another hash than "
+                + nodeId
+                + " had, so some results differ from the replies that clients got. Either this is"
+                + " not the jar that applied the log, or its rules are not deterministic");
+      }
       try (StateView rows = replay.state().view()) {
         Optional<Code> inForce = StoredCode.in(rows);
         if (inForce.isPresent()) {
@@ -58,6 +83,22 @@ record RecoveredState(History history, Path work, Consumer<String> say) {
       tryTick(replay.state().view(), machine, index);
       return saved;
     }
+  }
+
+  /** What the source node reported into the log of the entries that may be replayed. */
+  private Map<Long, ByteString> reportedHashes(long index) throws IOException {
+    Map<Long, ByteString> hashes = new HashMap<>();
+    history
+        .log()
+        .forEach(
+            history.base(index, index).index(),
+            history.lastIndex(),
+            stored ->
+                EntryText.parsed(stored).stream()
+                    .flatMap(entry -> entry.getHashReportsList().stream())
+                    .filter(report -> report.getNodeId().equals(nodeId))
+                    .forEach(report -> hashes.put(report.getLogIndex(), report.getHash())));
+    return hashes;
   }
 
   /** A rule that fails as time passes would halt the new cluster at its first tick. */

@@ -86,7 +86,7 @@ record Recovery(
       sayDropped(index);
     }
     int known = history.damage().size();
-    RecoveredState recovered = new RecoveredState(history, work, say);
+    RecoveredState recovered = new RecoveredState(history, disk.name(), work, say);
     boolean mayLeaveReplayToNodes = at.isEmpty() && disk.diverged() == null;
     StoredReplica state =
         !machine.hasCode() && mayLeaveReplayToNodes

@@ -13,7 +13,9 @@ import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.RaftSettings.UpkeepSettings;
 import io.rialto.node.raft.membership.Removal;
+import io.rialto.node.store.CheckpointMark;
 import io.rialto.node.store.Directories;
+import io.rialto.node.store.LiveDirectory;
 import io.rialto.proto.log.LogEntry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -248,6 +250,11 @@ class RaftNodeTest {
       assertThat(cluster.halts()).singleElement().asString().startsWith(corrupted + ": DIVERGED");
       assertThat(DirectoryMark.diverged(cluster.directoryOf(corrupted)).reason())
           .contains("after entry " + differs.index());
+      Path live =
+          cluster.directoryOf(corrupted).resolve("live/" + RaftNode.groupId("test").getUuid());
+      assertThat(CheckpointMark.read(new LiveDirectory(live).current()).index())
+          .as("the rows that differ are on disk")
+          .isGreaterThanOrEqualTo(differs.index());
     }
   }
 

@@ -223,6 +223,19 @@ class RecoverTest {
   }
 
   @Test
+  void aReplayThatGivesOtherResultsThanTheNodeHadIsAnnounced() throws Exception {
+    try (TestDisk disk = new TestDisk(old, "n1")) {
+      disk.diverge(disk.add("alice", 100), disk.add("alice", 101));
+      disk.apply(disk.tick().addHashReports(disk.report()));
+    }
+    assertThat(recovered("--from", old.resolve("n1"))).doesNotContain("WARNING");
+    to = work.resolve("second");
+
+    assertThat(recovered("--from", old.resolve("n1"), "--at=2"))
+        .contains("WARNING: after entry 2 the replay has another hash than n1 had");
+  }
+
+  @Test
   void aDiskThatCannotStartCountsForNoMajority() throws Exception {
     DirectoryMark.removed(sixAdds("n1").directory).set("let go");
 
@@ -273,7 +286,7 @@ class RecoverTest {
     List<String> said = new ArrayList<>();
 
     new RecoveredState(
-            NodeDisk.read(old.resolve("n1"), work).orElseThrow().history(), work, said::add)
+            NodeDisk.read(old.resolve("n1"), work).orElseThrow().history(), "n1", work, said::add)
         .replayedTo(1, machine);
 
     assertThat(said).last().asString().contains("WARNING", "too late", "FailsLater.timePassed");

@@ -285,7 +285,7 @@ public final class MachineHost extends BaseStateMachine {
 
   private String advice() {
     return gate.isEmpty()
-        ? ""
+        ? ". Keep the data directory; if every node halts here, see docs/operating/recovery.md"
         : " by the state machine. If the fault is in its jar, start every node with a fixed one"
             + " (docs/operating/state-machines.md)";
   }
@@ -383,6 +383,8 @@ public final class MachineHost extends BaseStateMachine {
     if (verdict != null) {
       String reason = verdict + blueprint.code().map(this::likelyCause).orElse("");
       diverged.accept(reason);
+      // No replay gives these rows again, and inspection and recovery need them.
+      flush();
       failStop.halt(ExitCode.DIVERGED, reason, null);
     }
   }
