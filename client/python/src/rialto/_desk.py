@@ -24,7 +24,9 @@ class Desk:
         self._calls = calls
         self._sessions = sessions
         self._seen_log = seen_log
-        self._changed = threading.Condition()
+        # Entered directly: an exception from a signal handler in a Condition's __enter__ would leave it held.
+        self._lock = threading.RLock()
+        self._changed = threading.Condition(self._lock)
         self._busy: dict[str, object] = {}
 
     def execute(self, command: trading.Command, deadline: float) -> trading.Reply:
@@ -45,14 +47,14 @@ class Desk:
     def _turn_of(self, user: str, deadline: float) -> Iterator[None]:
         turn = object()
         try:
-            with self._changed:
+            with self._lock:
                 if not self._changed.wait_for(lambda: user not in self._busy, max(0.0, deadline - time.monotonic())):
                     message = f"other commands of {user} were under way until the deadline"
                     raise RetryError(ResultCode.OVERLOADED, message)
                 self._busy[user] = turn
             yield
         finally:
-            with self._changed:
+            with self._lock:
                 if self._busy.get(user) is turn:
                     del self._busy[user]
                     self._changed.notify_all()

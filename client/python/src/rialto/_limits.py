@@ -37,6 +37,8 @@ LOG_IN_SECONDS_MAX = 6 * 3600.0
 """A log-in that the client has made is renewed after so long, half of its life."""
 LOG_IN_SECONDS_MIN = 1.0
 """One that is not believed so soon after it was made will not be when it is made anew."""
+SIGNAL_SECONDS = 0.2
+"""How often the main thread looks for a signal that another thread has received, while it waits for a node."""
 END_SESSION_SECONDS = 1.0
 """How long a client that closes tries to end its session."""
 DEADLINE_SECONDS_MAX = 100 * 365 * 86_400.0

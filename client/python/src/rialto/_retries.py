@@ -16,6 +16,7 @@ from ._connections import Connections, NoConnectionError
 from ._endpoints import EndpointRing
 from ._identity import Identity
 from ._methods import Answer, Coded, Metadata, Method, NoReplyError
+from ._signals import off_main_thread
 from .codes import Family, ResultCode
 from .errors import RejectedError, RialtoError
 
@@ -73,10 +74,13 @@ class Calls:
         """
         require_small(request())
         attempts = _Attempts(self, method, request, deadline)
-        ending = attempts.next()
-        while ending is None:
+        try:
             ending = attempts.next()
-        return ending
+            while ending is None:
+                ending = attempts.next()
+            return ending
+        finally:
+            attempts.is_awaited = False
 
 
 def require_small(request: Any) -> None:
@@ -91,6 +95,7 @@ class _Attempts(Generic[Q, R]):
     """One call; each step returns its ending, or None if it goes on."""
 
     def __init__(self, calls: Calls, method: Method[Q, R], request: Callable[[], Q], deadline: float) -> None:
+        self.is_awaited = True
         self._calls = calls
         self._ring = calls.ring
         self._method = method
@@ -110,7 +115,8 @@ class _Attempts(Generic[Q, R]):
         begun = time.monotonic()
         endpoint = self._ring.preferred()
         try:
-            answer = self._attempt(endpoint, self._metadata())
+            metadata = self._metadata()
+            answer = off_main_thread(lambda: self._attempt(endpoint, metadata))
         except NoConnectionError as failure:
             self._failed(endpoint, failure)
             return None
@@ -128,6 +134,8 @@ class _Attempts(Generic[Q, R]):
 
     def _attempt(self, endpoint: str, metadata: Metadata) -> Answer[R]:
         with self._calls.connections.to(endpoint, self._seconds_left()) as connection:
+            if not self.is_awaited:
+                raise NoConnectionError("the caller was interrupted while the connection was made")
             left = max(0.0, self._seconds_left())
             # Who gives a call up that may not be made again gives up what it was for.
             seconds = min(left, _limits.ATTEMPT_SECONDS) if self._method.may_repeat else left

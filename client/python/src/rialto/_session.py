@@ -24,7 +24,9 @@ class Session:
         self.life = life
         # Set when the service no longer knows the session.
         self.has_ended = False
-        self._changed = threading.Condition()
+        # Entered directly: an exception from a signal handler in a Condition's __enter__ would leave it held.
+        self._lock = threading.RLock()
+        self._changed = threading.Condition(self._lock)
         self._next = 1
         self._unanswered: dict[int, str] = {}
         # By sequence, whose command it was; and the same sequences, with some that are known by now, as a heap.
@@ -38,7 +40,7 @@ class Session:
 
     def begin(self, user: str, deadline: float) -> int:
         """The next sequence; raises RetryError if there is no room for it by the deadline."""
-        with self._changed:
+        with self._lock:
             if not self._changed.wait_for(self._make_room, max(0.0, deadline - time.monotonic())):
                 raise RetryError(ResultCode.OVERLOADED, "the session's window was full until the deadline")
             sequence = self._next
@@ -62,7 +64,7 @@ class Session:
 
     def message(self, sequence: int, command: trading.Command) -> trading.SessionCommand:
         """A command as it is sent now."""
-        with self._changed:
+        with self._lock:
             return trading.SessionCommand(
                 session=self.number,
                 sequence=sequence,
@@ -73,7 +75,7 @@ class Session:
 
     def answered(self, sequence: int, has_result: bool = False) -> None:
         """A sequence needs no reply any more. With a result in the log, all the user's earlier ones have one, too."""
-        with self._changed:
+        with self._lock:
             user = self._unanswered.pop(sequence)
             if has_result:
                 self._unsettled.pop(user, None)
@@ -81,7 +83,7 @@ class Session:
 
     def ended_unknown(self, sequence: int) -> None:
         """The command may have been applied, or may yet be."""
-        with self._changed:
+        with self._lock:
             user = self._unanswered.pop(sequence)
             self._unknown[sequence] = user
             heapq.heappush(self._unknown_heap, sequence)
@@ -90,7 +92,7 @@ class Session:
 
     def interrupt(self, user: str) -> int | None:
         """The user's call has ended by an exception from outside; returns its sequence if that is still open."""
-        with self._changed:
+        with self._lock:
             sequence = next((each for each, whose in self._unanswered.items() if whose == user), None)
             if sequence is not None:
                 self.ended_unknown(sequence)
@@ -99,35 +101,35 @@ class Session:
 
     def interrupted(self, user: str) -> int | None:
         """The sequence that the client has to resolve itself before the user's next command."""
-        with self._changed:
+        with self._lock:
             return self._interrupted.get(user)
 
     def is_settled(self) -> bool:
         """Whether nobody can want to ask about any sequence."""
-        with self._changed:
+        with self._lock:
             return not self._unanswered and not self._unknown
 
     def unknown_until(self, sequence: int) -> list[int]:
         """The sequences of the same user that ended as unknown before this one, and this one."""
-        with self._changed:
+        with self._lock:
             user = self._unknown.get(sequence)
             earlier = [each for each, whose in self._unknown.items() if each < sequence and whose == user]
             return [*sorted(earlier), sequence]
 
     def resolve_request(self, sequence: int) -> trading.ResolveRequest:
         """The question what became of a sequence."""
-        with self._changed:
+        with self._lock:
             lowest = min(self._lowest(), sequence)
             return trading.ResolveRequest(session=self.number, sequence=sequence, lowest_unanswered=lowest)
 
     def resolution(self, sequence: int) -> trading.Reply | None:
         """How a sequence was resolved before; the service may have forgotten it since."""
-        with self._changed:
+        with self._lock:
             return self._resolutions.get(sequence)
 
     def resolved(self, sequence: int, reply: trading.Reply) -> None:
         """A sequence that ended as unknown has been settled."""
-        with self._changed:
+        with self._lock:
             self._resolutions[sequence] = reply
             if len(self._resolutions) > _limits.SEQUENCE_WINDOW:
                 del self._resolutions[next(iter(self._resolutions))]
