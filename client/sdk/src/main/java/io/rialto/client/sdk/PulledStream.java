@@ -26,7 +26,7 @@ final class PulledStream<R> extends ClientCall.Listener<R> implements AutoClosea
 
   private final BlockingQueue<Arrival<R>> arrivals = new LinkedBlockingQueue<>();
   private final Wires wires;
-  private final Runnable abandonment = () -> arrivals.add(new Arrival<>(null, CLOSED));
+  private final Runnable abandonment = this::wakeReader;
 
   /** Loop thread only; null if the client was closed before it began. */
   private ClientCall<?, R> call;
@@ -71,6 +71,10 @@ final class PulledStream<R> extends ClientCall.Listener<R> implements AutoClosea
    */
   private void whileOpen(Runnable step) {
     wires.loop().execute(() -> (wires.isClosed() ? abandonment : step).run());
+  }
+
+  private void wakeReader() {
+    arrivals.add(new Arrival<>(null, CLOSED));
   }
 
   /** For how long replies have been waiting for the reader without a break; 0 if none is. */

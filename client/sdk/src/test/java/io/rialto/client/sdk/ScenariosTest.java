@@ -459,6 +459,7 @@ class ScenariosTest {
 
   /** Ten changes a second, and a second for each visit. */
   private String slowWatcher(ScenarioCall call) throws IOException {
+    assertThat(call).isEqualTo(ScenarioCall.WATCH);
     AtomicLong newest = new AtomicLong(1);
     try {
       virtual
