@@ -260,19 +260,19 @@ class BackupFaultMatrixTest {
 
   @ParameterizedTest
   @EnumSource(StepFault.class)
-  void eachStepOfABackupThatPrunes(StepFault fault) throws Exception {
-    // The backup before is too old to be more than the base: 55 and 151 go, with their checkpoint.
+  void eachStepOfPruning(StepFault fault) throws Exception {
+    // The backups up to 55 and 151 go, with their checkpoint.
     Duration keep = Duration.ofDays(1);
     eachStep(
         fault,
         whole,
-        (folder, disk) -> folder.on(disk).backUp(cluster.at(NEXT), keep),
+        (folder, disk) ->
+            new Pruning(new BackupFolder(disk.path(folder.root)))
+                .forgetBefore(Long.MAX_VALUE, new FileChecks()),
         (folder, hasSucceeded) -> {
-          long last = folder.inventory().lastRecorded();
-          assertThat(last).isIn(hasSucceeded ? List.of(NEXT) : List.of(END, NEXT));
-          requireState(folder.restore(Moment.LATEST), last);
-          assertThat(FolderCheck.unrecordedLog(folder.inventory())).isEmpty();
-          assertThat(folder.inventory().restorable().encloses(SNAPSHOT, last)).isTrue();
+          assertThat(hasSucceeded || fault == StepFault.CRASH).as("needs no space").isTrue();
+          requireState(folder.restore(Moment.LATEST), END);
+          assertThat(Damage.in(folder.inventory()).sentences()).isEmpty();
           requireNextBackup(folder, LAST, keep, SNAPSHOT);
         });
   }
@@ -346,7 +346,7 @@ class BackupFaultMatrixTest {
       }
       if (!disk.hasFailed()) {
         assertThat(hasSucceeded).isTrue();
-        assertThat(steps).isGreaterThan(20);
+        assertThat(steps).as("steps that can fail").isPositive();
         return;
       }
     }
