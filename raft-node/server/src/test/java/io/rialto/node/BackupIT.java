@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -45,6 +46,8 @@ class BackupIT {
         new NodeProcesses(former, NodeProcesses.NO_ENVIRONMENT, "--log-entries-kept=0")) {
       nodes.startAll();
       nodes.awaitAdded("n1", "one");
+      assertThat(Files.getPosixFilePermissions(former.resolve("n1")))
+          .isEqualTo(PosixFilePermissions.fromString("rwx------"));
       formerLife = nodes.status("n1").getClusterLife();
       formerGroup = nodes.status("n1").getGroupId();
       first = index(backUp(nodes));

@@ -214,6 +214,10 @@ final class Backup {
   private Optional<Taken> commit(Inventory before, Staging staging, BackupContents sent, long bytes)
       throws IOException {
     long end = sent.getLastLogIndex();
+    if (end <= before.lastRecorded()) {
+      throw new IOException(
+          sent.getNodeId() + " has applied nothing since the last backup: try again in a second");
+    }
     BackupRecord.Builder record = BackupRecord.newBuilder().setFormat(RecordFile.FORMAT);
     record.setContents(sent).getContentsBuilder().setFirstLogIndex(firstNew(before, sent));
     Inventory after = staging.plan(record.build(), sent.getFirstLogIndex());

@@ -1,9 +1,7 @@
 package io.rialto.node.backup;
 
 import io.rialto.node.raft.ratis.LogSegment;
-import io.rialto.node.store.Directories;
 import io.rialto.node.store.PrivateFiles;
-import io.rialto.proto.cluster.BackupCheckpoint;
 import io.rialto.proto.cluster.BackupFile;
 import io.rialto.proto.cluster.BackupRecord;
 import java.io.Closeable;
@@ -159,18 +157,6 @@ public final class BackupFolder {
     }
     segments.sort(Comparator.comparingLong(LogSegment::start));
     return segments;
-  }
-
-  /** Lays a checkpoint's files out under their names, as hard links or else as copies. */
-  public void layOut(BackupCheckpoint checkpoint, Path directory) throws IOException {
-    Files.createDirectories(directory);
-    for (BackupFile file : checkpoint.getFilesList()) {
-      Path held = place(file);
-      if (!Files.exists(held) || Files.size(held) != file.getLengthBytes()) {
-        throw new IOException(held + " is missing or cut short");
-      }
-      Directories.linkOrCopy(directory.resolve(file.getName()), held);
-    }
   }
 
   /** A new, empty directory to work in. Nothing in it is ever part of a backup. */

@@ -6,7 +6,9 @@ import io.rialto.proto.cluster.BackupFile;
 import io.rialto.proto.cluster.BackupRecord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -26,7 +28,7 @@ final class RecordFile {
 
   private RecordFile() {}
 
-  /** The file can be read, but is no record. */
+  /** The file holds no record. */
   static final class DamagedException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -63,10 +65,10 @@ final class RecordFile {
    * Reads and checks one.
    *
    * @throws DamagedException if it is damaged
-   * @throws IOException if it cannot be read, or a later release wrote it
+   * @throws IOException if it is gone or may not be read, or a later release wrote it
    */
   static BackupRecord read(Path file) throws IOException {
-    String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    String text = text(file);
     if (text.startsWith(CHECKSUM)
         && !text.startsWith(checksum(text.substring(text.indexOf('\n') + 1)))) {
       throw new DamagedException("its checksum is wrong", null);
@@ -88,6 +90,16 @@ final class RecordFile {
       throw new DamagedException("it does not describe a backup up to " + lastIndex(file), null);
     }
     return read.build();
+  }
+
+  private static String text(Path file) throws IOException {
+    try {
+      return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    } catch (AccessDeniedException | NoSuchFileException notDamage) {
+      throw notDamage;
+    } catch (IOException badSector) {
+      throw new DamagedException("it cannot be read: " + BackupMain.reason(badSector), badSector);
+    }
   }
 
   /** Names in it become paths, so none may lead out of its directory. */

@@ -9,7 +9,9 @@ import io.rialto.node.store.Directories;
 import io.rialto.node.store.FragileDisk;
 import io.rialto.proto.cluster.BackupContents;
 import io.rialto.proto.cluster.BackupFile;
+import io.rialto.proto.cluster.BackupPart;
 import io.rialto.proto.cluster.BackupRecord;
+import io.rialto.proto.cluster.BackupRequest;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -215,6 +218,33 @@ class BackupFolderTest {
 
     assertThat(names("log")).containsExactly("log_101-130", "log_56-100");
     assertThat(root).isDirectoryRecursivelyContaining("glob:**/set-aside-*/log_101-120");
+  }
+
+  @Test
+  void aRecordIsNeverReplaced() throws IOException {
+    backUpAt(100);
+    SortedMap<String, String> before = folder.files();
+    Sources node = cluster.at(100);
+    // As a node answers whose next entry is a change of members.
+    Sources idle =
+        new Sources() {
+          @Override
+          public List<Node> members() throws IOException {
+            return node.members();
+          }
+
+          @Override
+          public void logIn() {}
+
+          @Override
+          public Iterator<BackupPart> backup(Node asked, BackupRequest request) {
+            return node.backup(asked, request.toBuilder().clearMinLogIndex().build());
+          }
+        };
+
+    assertThatThrownBy(() -> folder.backUp(idle)).hasMessageContaining("has applied nothing");
+
+    assertThat(folder.files()).isEqualTo(before);
   }
 
   @Test

@@ -46,7 +46,7 @@ final class RecordedCluster {
     backups = Inventory.of(released, new FileChecks()).backups();
     BackupCheckpoint first = backups.get(0).getCheckpoint();
     Path work = directory.resolve("replayed");
-    released.layOut(first, work.resolve("files"));
+    Inventory.of(released, new FileChecks()).layOut(first, work.resolve("files"));
     NativeCode.load(work);
     try (ReplayedState state =
         ReplayedState.open(
