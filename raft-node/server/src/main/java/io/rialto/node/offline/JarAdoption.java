@@ -150,7 +150,7 @@ public final class JarAdoption {
     return new RefusedJarException(
         "jar %s answers the log differently than the jar before%s: %s. Start the node with that jar"
                 .formatted(jar, before.isEmpty() ? "" : ", " + Code.abbreviated(before), how)
-            + "; after `cluster upgrade` any jar can follow it");
+            + "; after `cluster upgrade` and a clean stop, any jar can follow it");
   }
 
   private RefusedJarException sameVersion(String before, long firstIndex) {
