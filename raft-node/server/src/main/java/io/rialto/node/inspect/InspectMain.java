@@ -2,6 +2,7 @@ package io.rialto.node.inspect;
 
 import io.rialto.node.offline.Scratch;
 import io.rialto.node.ops.Reasons;
+import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.raft.ratis.StoredLog.Range;
 import io.rialto.node.store.StoreException;
 import java.io.IOException;
@@ -55,6 +56,7 @@ public final class InspectMain implements Callable<Integer> {
   private String machine;
 
   public static void main(String[] arguments) {
+    MachineOption.replayQuietly();
     System.exit(new CommandLine(new InspectMain()).setExpandAtFiles(false).execute(arguments));
   }
 
