@@ -6,8 +6,10 @@ import io.grpc.util.AdvancedTlsX509KeyManager;
 import io.grpc.util.AdvancedTlsX509TrustManager;
 import io.grpc.util.AdvancedTlsX509TrustManager.Verification;
 import io.grpc.util.CertificateUtils;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -127,7 +129,14 @@ public record TlsFolder(Path path) {
   /** The key of a certificate; refused if it is another one's. */
   PrivateKey key(String name, X509Certificate certificate) throws IOException {
     try (InputStream in = open(name)) {
-      PrivateKey key = CertificateUtils.getPrivateKey(in);
+      byte[] pem = in.readAllBytes();
+      if (!new String(pem, StandardCharsets.US_ASCII).contains("-----BEGIN PRIVATE KEY-----")) {
+        throw new IOException(
+            path.resolve(name)
+                + " holds no unencrypted PKCS #8 key; `openssl pkcs8 -topk8 -nocrypt` converts"
+                + " other formats");
+      }
+      PrivateKey key = CertificateUtils.getPrivateKey(new ByteArrayInputStream(pem));
       if (!belong(key, certificate)) {
         throw new IOException(path.resolve(name) + " is not the key of the certificate beside it");
       }
