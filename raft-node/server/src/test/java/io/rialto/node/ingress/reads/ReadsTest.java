@@ -65,6 +65,12 @@ class ReadsTest {
     assertThat(read.getSummary().getCashCents()).isEqualTo(100_00);
     assertThat(read.getLogIndex()).isGreaterThan(added.getLogIndex());
     assertThat(read.getTerm()).isEqualTo(1);
+    // A tick may pass for one read's entry, but not for each one's.
+    for (int i = 0; i < 20; i++) {
+      long before = read.getLogIndex();
+      read = get(read());
+      assertThat(read.getLogIndex()).isGreaterThan(before);
+    }
   }
 
   @Test

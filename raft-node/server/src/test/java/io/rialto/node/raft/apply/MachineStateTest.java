@@ -139,7 +139,7 @@ class MachineStateTest {
       CompletableFuture<List<StoredSnapshot>> making =
           CompletableFuture.supplyAsync(() -> make(SNAPSHOTS, state, snapshots))
               .whenComplete((ignored, failure) -> done.set(true));
-      for (long index = 3; !done.get(); index++) {
+      for (long index = 4; !done.get(); index++) {
         hashes.put(index, state.apply(entry(index, deposit(index - 1, "alice")), false).hash());
       }
       for (StoredSnapshot made : making.get()) {
@@ -177,18 +177,38 @@ class MachineStateTest {
     try (MachineState state = open("one", null)) {
       state.apply(entry(1, new Operation.OpenSession()), false);
       state.apply(entry(2, deposit(1, "alice")), false);
+      state.store(viewedWhileStored(state.compute(entry(3, deposit(2, "alice")), false), state));
       CompletableFuture<Void> viewing =
-          CompletableFuture.runAsync(() -> assertEffectsHaveReplies(state))
+          CompletableFuture.runAsync(() -> assertEffectsHaveReplies(state, VIEWS))
               .whenComplete((ignored, failure) -> done.set(true));
-      for (long index = 3; !done.get(); index++) {
+      for (long index = 4; !done.get(); index++) {
         state.apply(entry(index, deposit(index - 1, "alice")), false);
       }
       viewing.get();
     }
   }
 
-  private static void assertEffectsHaveReplies(MachineState state) {
-    for (int i = 0; i < VIEWS; i++) {
+  /** Looks each time that the store takes changes, which another thread does only by chance. */
+  private static EntryResult viewedWhileStored(EntryResult result, MachineState state) {
+    return new EntryResult(
+        result.index(),
+        result.term(),
+        result.logTimeMillis(),
+        result.hash(),
+        result.results(),
+        result.acceptedFacts(),
+        result.clusterLife(),
+        result.rowForm(),
+        result.machineVersion(),
+        result.moreIsDue(),
+        writer -> {
+          assertEffectsHaveReplies(state, 1);
+          result.changes().forEach(writer);
+        });
+  }
+
+  private static void assertEffectsHaveReplies(MachineState state, int views) {
+    for (int i = 0; i < views; i++) {
       try (StateView view = state.view()) {
         long deposits = AccountReader.summary(view, "alice").cashCents() / 100;
         assertThat(view.get(Table.REPLIES, repliesKey(deposits + 1)))
