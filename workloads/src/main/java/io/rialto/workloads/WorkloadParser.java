@@ -53,6 +53,8 @@ public final class WorkloadParser {
   }
 
   /**
+   * Parses a line under a header.
+   *
    * @param header null if the file has none
    * @return a comment as a malformed line
    */

@@ -239,7 +239,7 @@ public final class SnapshotDirectory {
   }
 
   private static StoredSnapshot named(Path directory, List<Path> files) {
-    String[] name = directory.getFileName().toString().split("_");
+    String[] name = directory.getFileName().toString().split("_", -1);
     return new StoredSnapshot(Long.parseLong(name[0]), Long.parseLong(name[1]), directory, files);
   }
 
