@@ -139,7 +139,7 @@ class MachineStateTest {
       CompletableFuture<List<StoredSnapshot>> making =
           CompletableFuture.supplyAsync(() -> make(SNAPSHOTS, state, snapshots))
               .whenComplete((ignored, failure) -> done.set(true));
-      for (long index = 4; !done.get(); index++) {
+      for (long index = 3; !done.get(); index++) {
         hashes.put(index, state.apply(entry(index, deposit(index - 1, "alice")), false).hash());
       }
       for (StoredSnapshot made : making.get()) {
