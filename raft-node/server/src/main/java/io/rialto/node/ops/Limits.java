@@ -286,6 +286,9 @@ public final class Limits {
   /** How often a node that waits at a halting entry asks the other members. */
   public static final long TAKEOVER_LOOK_MILLIS = 100;
 
+  /** How long a node that starts with another jar waits to hear of a halt from every member. */
+  public static final long TAKEOVER_START_MILLIS_MAX = 30_000;
+
   /** How long it may take to fetch the jar that took over there. */
   public static final long JAR_FETCH_MILLIS_MAX = 60_000;
 

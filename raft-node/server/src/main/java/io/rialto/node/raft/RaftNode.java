@@ -11,6 +11,7 @@ import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Health;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.NodeClock;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.plugged.Takeovers;
 import io.rialto.node.raft.apply.ApplyFigures;
@@ -130,7 +131,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
     if (blueprint instanceof Plugged plugged && plugged.code().isPresent()) {
       Plugged withTakeovers = plugged.with(Takeovers.in(directory));
       machine = withTakeovers;
-      gate = Optional.of(new TakeoverGate(directory, withTakeovers, membership));
+      gate = Optional.of(new TakeoverGate(directory, withTakeovers, membership, NodeClock.SYSTEM));
     } else {
       gate = Optional.empty();
     }

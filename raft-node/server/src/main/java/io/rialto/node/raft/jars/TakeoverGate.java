@@ -8,6 +8,7 @@ import io.rialto.node.ops.DurableFile;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.NodeClock;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.plugged.Takeovers;
 import io.rialto.node.store.Directories;
@@ -53,6 +54,8 @@ public final class TakeoverGate {
   private final Membership membership;
   private final List<Member> firstOthers;
   private final ApplyProgress progress;
+  private final NodeClock clock;
+  private final long startedNanos;
 
   /** Where the previous process ended, or 0. */
   private final long haltedIndex;
@@ -71,7 +74,10 @@ public final class TakeoverGate {
    *
    * @param machine has a jar, and the takeovers of this data directory
    */
-  public TakeoverGate(Path directory, Plugged machine, Membership membership) throws IOException {
+  public TakeoverGate(Path directory, Plugged machine, Membership membership, NodeClock clock)
+      throws IOException {
+    this.clock = clock;
+    this.startedNanos = clock.nanos();
     this.directory = directory;
     this.machine = machine;
     this.configured = machine.code().orElseThrow();
@@ -141,10 +147,12 @@ public final class TakeoverGate {
   private boolean mayGoOn(long index, String inForce, Standing state)
       throws IOException, InterruptedException {
     boolean hasOtherJar = !configured.digest().equals(inForce);
-    if (!hasAsked && (hasOtherJar || haltedIndex != 0 || !isInformed()) && !askAtStart()) {
-      return waitFor("waits for the other members to say whether a fixed jar has taken over");
+    if (!hasAsked && (hasOtherJar || haltedIndex != 0 || !isInformed())) {
+      hasAsked = askAtStart(hasOtherJar);
+      if (!hasAsked) {
+        return waitFor("waits for the other members to say whether an entry has halted them");
+      }
     }
-    hasAsked = true;
     boolean isInQuestion =
         progress.heldIndex() == index || (hasOtherJar && suspects.contains(index));
     return !isInQuestion
@@ -158,12 +166,12 @@ public final class TakeoverGate {
   }
 
   /** The first members too: a newcomer's log may begin with members that are long gone. */
-  private boolean askAtStart() throws IOException, InterruptedException {
+  private boolean askAtStart(boolean hasOtherJar) throws IOException, InterruptedException {
     Set<Member> others = new LinkedHashSet<>(firstOthers);
     others.addAll(membership.others());
     Map<Member, JarReport> reports = ask(others);
     reports.values().forEach(report -> suspects.add(report.getHaltedLogIndex()));
-    if (!learn(reports)) {
+    if (!learn(reports) || (hasOtherJar && isWorthWaitingFor(reports.keySet()))) {
       return false;
     }
     // A majority of new directories is a new cluster, or a restored one.
@@ -176,6 +184,17 @@ public final class TakeoverGate {
       Directories.sync(directory);
     }
     return isInformed();
+  }
+
+  /**
+   * A leader can halt before any follower has begun the entry. Then it alone knows that the entry
+   * halts, and it may be the last to start.
+   */
+  private boolean isWorthWaitingFor(Set<Member> answered) {
+    return !answered.containsAll(firstOthers)
+        && !answered.containsAll(membership.others())
+        && clock.nanos() - startedNanos
+            < TimeUnit.MILLISECONDS.toNanos(Limits.TAKEOVER_START_MILLIS_MAX);
   }
 
   private Map<Member, JarReport> ask(Set<Member> others) throws InterruptedException {

@@ -3,12 +3,14 @@ package io.rialto.node.raft.jars;
 import static io.rialto.node.plugged.Edition.jar;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.node.ingress.TestClock;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Standing;
+import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.plugged.Edition;
@@ -46,6 +48,7 @@ class TakeoverGateTest {
   @TempDir Path directory;
 
   private final Map<String, TakeoverGate> gates = new HashMap<>();
+  private final TestClock clock = new TestClock();
 
   @BeforeEach
   void haltOneNode() throws Exception {
@@ -74,11 +77,33 @@ class TakeoverGateTest {
     assertThat(List.of(jarAt("n1"), jarAt("n2"), jarAt("n1"))).containsOnly(WAITS);
 
     restart("n3", TIGHTER);
-    assertThat(List.of(jarAt("n3"), jarAt("n1"))).containsOnly(WAITS);
+    assertThat(List.of(jarAt("n3"), jarAt("n2"), jarAt("n1"))).containsOnly(WAITS);
 
     restart("n3", FIXED);
     assertThat(jarAt("n1")).as("n3 has not come to the entry").isEqualTo(WAITS);
     assertThat(List.of(jarAt("n3"), jarAt("n2"), jarAt("n1"))).containsOnly(FIXED.digest());
+  }
+
+  @Test
+  void theOthersWaitForTheOnlyNodeThatKnowsOfTheHalt() throws Exception {
+    restartAll(FIXED);
+    stop("n1");
+    assertThat(List.of(jarAt("n2"), jarAt("n3"))).containsOnly(WAITS);
+
+    restart("n1", FIXED);
+    jarAt("n2");
+    jarAt("n3");
+    assertThat(jarAt("n1")).isEqualTo(FIXED.digest());
+  }
+
+  @Test
+  void aMemberThatStaysAwayHoldsUpAnotherJarOnlyForAWhile() throws Exception {
+    restartAll(FIXED);
+    stop("n1");
+
+    clock.skip(Limits.TAKEOVER_START_MILLIS_MAX);
+
+    assertThat(jarAt("n2")).isEqualTo(FIRST.digest());
   }
 
   @Test
@@ -168,7 +193,10 @@ class TakeoverGateTest {
     Path data = Files.createDirectories(directory.resolve(id));
     TakeoverGate gate =
         new TakeoverGate(
-            data, Plugged.of(jar).with(Takeovers.in(data)), new Membership("test", id, MEMBERS));
+            data,
+            Plugged.of(jar).with(Takeovers.in(data)),
+            new Membership("test", id, MEMBERS),
+            clock);
     gate.connect(
         new JarPeers() {
           @Override
