@@ -107,8 +107,7 @@ final class Pruning {
     Set<Path> files = checkpointFiles(backups);
     Ranges entries = new Ranges();
     for (BackupRecord backup : backups) {
-      entries.add(
-          Damage.firstEntry(backup.getContents()), backup.getContents().getLastLogIndex());
+      entries.add(Damage.firstEntry(backup.getContents()), backup.getContents().getLastLogIndex());
     }
     for (LogSegment segment : folder.logFiles()) {
       if (entries.contains(segment.end())
