@@ -110,11 +110,13 @@ class BookstoreIT {
       throws IOException, InterruptedException {
     rialto("restock 1 5");
     assertThat(rialto("backup kept")).contains("replayed");
-    assertThat(rialto("restore kept --data restored")).contains("proven by the hash chain");
-    Path jar = checkout.path("restored").resolve("machine.jar");
+    Path restored = checkout.path("restored");
+    assertThat(checkout.ok("rialto", "restore", "kept", "--data", restored.toString()))
+        .contains("proven by the hash chain");
+    Path jar = restored.resolve("machine.jar");
     assertThat(jar).hasSameBinaryContentAs(BuiltPrograms.find().machine("bookstore").path());
     Files.delete(jar);
-    assertThat(checkout.run("rialto", "cluster", "up", "--data", "restored").words())
+    assertThat(checkout.run("rialto", "cluster", "up", "--data", restored.toString()).words())
         .contains("(IDENTITY)", "the cluster's machine is bookstore");
   }
 
