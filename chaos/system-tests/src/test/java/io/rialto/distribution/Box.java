@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /** A container in which one command after the other is run. */
 final class Box implements AutoCloseable {
   private static final int MINUTES_MAX = 5;
+  private static final int LINES_SHOWN = 30;
 
   /** It ends by itself even if the test that started it was killed. */
   private static final String SECONDS_MAX = "900";
@@ -22,7 +23,13 @@ final class Box implements AutoCloseable {
   private final String id;
 
   /** How a command ended, and what it said. */
-  record Ended(int exitCode, String words) {}
+  record Ended(int exitCode, String words) {
+    /** Where a script says why it failed; reports cut long messages at their end. */
+    String lastLines() {
+      List<String> lines = words.lines().toList();
+      return String.join("\n", lines.subList(Math.max(0, lines.size() - LINES_SHOWN), lines.size()));
+    }
+  }
 
   private Box(String id) {
     this.id = id;
@@ -111,7 +118,7 @@ final class Box implements AutoCloseable {
   /** The same; fails unless it ends well. */
   String ok(String user, String line) throws IOException, InterruptedException {
     Ended ended = run(user, line);
-    assertThat(ended.exitCode()).as("%s: %s", line, ended.words()).isZero();
+    assertThat(ended.exitCode()).as("%s ended with:%n%s", line, ended.lastLines()).isZero();
     return ended.words();
   }
 
