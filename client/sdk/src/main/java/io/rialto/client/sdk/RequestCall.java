@@ -8,7 +8,8 @@ import java.util.function.Consumer;
 /**
  * A command with a request id. The cluster forgets the id ten minutes after it applied the command,
  * so from the first attempt that may have been applied, the retries have less than that, whatever
- * the deadline is. Loop thread only, but for {@link #start}.
+ * the deadline is. Each attempt carries a timestamp, so that the leader refuses one that was held
+ * up on its way. Loop thread only, but for {@link #start}.
  */
 final class RequestCall implements RetryingCall.Reading<Reply> {
 
@@ -43,12 +44,15 @@ final class RequestCall implements RetryingCall.Reading<Reply> {
   }
 
   private ExecuteRequest attempt() {
-    latest = RetryWindow.fromNow(wires.scheduler());
-    return request;
+    latest = RetryWindow.fromNow(wires);
+    return request.toBuilder().setSentMillis(latest.sentMillis()).build();
   }
 
   @Override
   public RetryingCall.RefusalNote of(Reply reply) {
+    if (reply.getClusterTimeMillis() != 0) {
+      wires.clusterClock().set(reply.getClusterTimeMillis());
+    }
     return Readings.ofReply(reply);
   }
 

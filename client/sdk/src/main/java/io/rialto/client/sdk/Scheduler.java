@@ -13,7 +13,7 @@ interface Scheduler {
   /** The monotonic clock, in the form that gRPC's deadlines take. */
   Deadline.Ticker clock();
 
-  /** The wall clock, which also advances while the host is suspended. Only differences count. */
+  /** The wall clock, which also advances while the host is suspended. */
   default long wallMillis() {
     return clock().nanoTime() / Wires.NANOS_PER_MILLI;
   }

@@ -28,6 +28,7 @@ final class Wires {
 
   private final Scheduler scheduler;
   private final Deadline.Ticker clock;
+  private final ClusterClock clusterClock;
   private final Loop loop;
   private final Pace pace;
   private final Identity identity;
@@ -58,6 +59,7 @@ final class Wires {
   Wires(ClientOptions options, Scheduler scheduler, Transport transport, RandomGenerator random) {
     this.scheduler = scheduler;
     this.clock = scheduler.clock();
+    this.clusterClock = new ClusterClock(scheduler);
     this.loop = new Loop(scheduler);
     this.pace = Pace.standard(random);
     this.identity = new Identity(options, this);
@@ -67,6 +69,10 @@ final class Wires {
 
   Scheduler scheduler() {
     return scheduler;
+  }
+
+  ClusterClock clusterClock() {
+    return clusterClock;
   }
 
   Loop loop() {

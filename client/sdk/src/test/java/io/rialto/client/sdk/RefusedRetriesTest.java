@@ -6,6 +6,7 @@ import io.rialto.client.scripted.ScriptedLog;
 import io.rialto.client.scripted.ScriptedNode;
 import io.rialto.client.sdk.CommandResult.Kind;
 import io.rialto.proto.trading.Command;
+import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -81,6 +82,25 @@ class RefusedRetriesTest {
     assertThat(node.requests.get(1).getRequestId())
         .isNotEmpty()
         .isEqualTo(node.requests.get(0).getRequestId());
+  }
+
+  @Test
+  void aRequestIsNotRepeatedWhileAnAttemptFromAFastClockCouldOutliveItsId() {
+    Reply anHourEarlier =
+        ScriptedLog.refusal(ResultCode.UNAVAILABLE).toBuilder()
+            .setClusterTimeMillis(-3_600_000)
+            .build();
+    node.refusal =
+        () ->
+            switch (node.requests.size()) {
+              case 1 -> ScriptedLog.refusal(ResultCode.UNKNOWN_OUTCOME);
+              case 2 -> anHourEarlier;
+              default -> null;
+            };
+
+    assertThat(client.request("held", Commands.add("alice", 1)).join().kind())
+        .isEqualTo(Kind.UNKNOWN);
+    assertThat(log.applied()).isEmpty();
   }
 
   private static Command commandRefusedWith(ResultCode code) throws GeneralSecurityException {

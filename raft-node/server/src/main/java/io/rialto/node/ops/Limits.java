@@ -86,6 +86,9 @@ public final class Limits {
   /** How far a sequence may lie above the lowest unanswered one, exclusive. */
   public static final int SEQUENCE_WINDOW = 65_536;
 
+  /** How far an attempt's sent_millis may lie from log time, in either direction. */
+  public static final long REQUEST_SKEW_MILLIS_MAX = 25_000;
+
   /** Characters of a request id. */
   public static final int REQUEST_ID_LENGTH_MAX = 64;
 

@@ -109,7 +109,11 @@ final class EntryAssembly {
     Waiting head = lane.waiting.element();
     String priced = head.pricedSymbol();
     boolean lacksPrice = priced != null && !prices.valid(priced, logTime);
-    if (lacksPrice && isAskedForCommands(priced)) {
+    if (head.isUntimely(logTime)) {
+      Refusal refusal = Refusal.untimely(head.sentMillis(), logTime);
+      endPriceWait(lane);
+      surroundings.sendBack(lanes.takeToSendBack(lane), refusal, refusal);
+    } else if (lacksPrice && isAskedForCommands(priced)) {
       awaitPrice(lane, head, logTime);
     } else if (lacksPrice && lane.inFlight > 0) {
       lanes.awaitApplied(lane, surroundings.nanos());

@@ -121,11 +121,12 @@ public final class Operations {
             .setCommand(checked(sent.getCommand()))
             .build();
     return Waiting.of(
-        caller.operation().setRequestCommand(checked).build(),
-        sent.getRequestId().isEmpty()
-            ? null
-            : new Attempt.OfRequest(caller.request(sent.getRequestId())),
-        replyTo);
+            caller.operation().setRequestCommand(checked).build(),
+            sent.getRequestId().isEmpty()
+                ? null
+                : new Attempt.OfRequest(caller.request(sent.getRequestId())),
+            replyTo)
+        .sentAt(sent.getSentMillis());
   }
 
   public static Waiting openSession(Caller caller, ReplyTo replyTo) {

@@ -9,8 +9,14 @@ import io.rialto.proto.trading.ResultCode;
  *
  * @param retryAfterMillis when to send again; 0 for at once, or not at all
  * @param leader who leads, for NOT_LEADER; null if that is not known
+ * @param clusterTimeMillis log time, for a request whose timestamp is too far from it; else 0
  */
-public record Refusal(ResultCode code, String message, int retryAfterMillis, Leader leader) {
+public record Refusal(
+    ResultCode code, String message, int retryAfterMillis, Leader leader, long clusterTimeMillis) {
+
+  private Refusal(ResultCode code, String message, int retryAfterMillis, Leader leader) {
+    this(code, message, retryAfterMillis, leader, 0);
+  }
 
   public static Refusal invalid(String fault) {
     return new Refusal(ResultCode.INVALID_ARGUMENT, fault, 0, null);
@@ -35,6 +41,19 @@ public record Refusal(ResultCode code, String message, int retryAfterMillis, Lea
 
   public static Refusal unavailable(String message) {
     return new Refusal(ResultCode.UNAVAILABLE, message, Limits.RETRY_SOON_MILLIS, null);
+  }
+
+  static Refusal untimely(long sentMillis, long logTimeMillis) {
+    return new Refusal(
+        ResultCode.UNAVAILABLE,
+        "the request was sent at "
+            + sentMillis
+            + " and log time is "
+            + logTimeMillis
+            + ": it was held up, or its sender's clock is off",
+        Limits.RETRY_SOON_MILLIS,
+        null,
+        logTimeMillis);
   }
 
   static Refusal diskLow(String message) {

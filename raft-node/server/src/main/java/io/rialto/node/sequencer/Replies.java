@@ -65,7 +65,9 @@ public final class Replies {
   }
 
   public static Reply reply(Refusal refusal) {
-    return refused(Reply.newBuilder(), refusal).build();
+    return refused(Reply.newBuilder(), refusal)
+        .setClusterTimeMillis(refusal.clusterTimeMillis())
+        .build();
   }
 
   public static OpenSessionReply openSessionReply(Result result) {

@@ -1,5 +1,6 @@
 package io.rialto.node.sequencer;
 
+import io.rialto.node.ops.Limits;
 import io.rialto.proto.log.LoggedOperation;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
@@ -15,6 +16,7 @@ import io.rialto.proto.trading.CommandKind;
  * @param bytes of the operation in the log
  * @param attempt null for an operation that is not protected against being sent twice
  * @param arrivedNanos when it was received ({@link System#nanoTime})
+ * @param sentMillis when its client says it sent it; 0 if it does not
  */
 public record Waiting(
     LoggedOperation operation,
@@ -24,7 +26,8 @@ public record Waiting(
     int bytes,
     Attempt attempt,
     ReplyTo replyTo,
-    long arrivedNanos) {
+    long arrivedNanos,
+    long sentMillis) {
 
   /** An operation received at a time ({@link System#nanoTime}). */
   static Waiting of(
@@ -40,7 +43,20 @@ public record Waiting(
         operation.getSerializedSize(),
         attempt,
         replyTo,
-        arrivedNanos);
+        arrivedNanos,
+        0);
+  }
+
+  Waiting sentAt(long millis) {
+    return new Waiting(
+        operation, command, laneName, pricedSymbol, bytes, attempt, replyTo, arrivedNanos, millis);
+  }
+
+  /** Whether an earlier attempt's request id may have expired, for all that its timestamp says. */
+  boolean isUntimely(long logTime) {
+    return sentMillis != 0
+        && (sentMillis < logTime - Limits.REQUEST_SKEW_MILLIS_MAX
+            || sentMillis > logTime + Limits.REQUEST_SKEW_MILLIS_MAX);
   }
 
   private static Command commandOf(LoggedOperation operation) {
