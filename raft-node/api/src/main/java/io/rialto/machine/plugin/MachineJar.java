@@ -2,6 +2,7 @@ package io.rialto.machine.plugin;
 
 import io.rialto.machine.Model;
 import io.rialto.machine.Service;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -12,6 +13,8 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
 
 /**
  * A jar with a machine. Its code runs with all rights of the process, and stays loaded as long. Any
@@ -56,10 +59,24 @@ public final class MachineJar {
                 () ->
                     new IllegalArgumentException(
                         "there is no machine " + named + ": name its jar, or bookstore"));
+    requireJar(path);
     try {
       return new MachineJar(path.toAbsolutePath().normalize());
     } catch (IOException | LinkageError e) {
       throw new IllegalArgumentException(path + " cannot be loaded: " + e, e);
+    }
+  }
+
+  /** A class loader treats a file that it cannot open as an empty jar. */
+  private static void requireJar(Path path) {
+    try {
+      new ZipFile(path.toFile()).close();
+    } catch (ZipException | EOFException e) {
+      throw new IllegalArgumentException(
+          path + " is not a jar, or only part of one: build or copy it again", e);
+    } catch (IOException e) {
+      throw new IllegalArgumentException(
+          path + " cannot be read: " + (Files.isReadable(path) ? e : "permission denied"), e);
     }
   }
 
