@@ -196,9 +196,8 @@ public final class Plugged implements Blueprint {
     return watch.inQuery(
         method.name(),
         () ->
-            ServiceCallGuard.of(
+            ServiceCallGuard.ofQuery(
                 method,
-                PluggedLimits.QUERY_REPLY_BYTES_MAX,
                 new PluggedRows(view),
                 rows -> rules.service().query(query, context, rows)));
   }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -18,6 +19,7 @@ import org.slf4j.LoggerFactory;
 public final class RuleWatch {
   private static final Logger LOG = LoggerFactory.getLogger(RuleWatch.class);
   private static final long QUERY = 0;
+  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final LongSupplier nanos;
   private final Map<Thread, Call> running = new ConcurrentHashMap<>();
@@ -46,9 +48,23 @@ public final class RuleWatch {
     return running.values().stream().filter(Call::hangs).map(Call::report).distinct().toList();
   }
 
-  /** Whether the thread that applies entries hangs in a rule. */
+  /**
+   * Whether the thread that applies entries hangs in a rule; if so, that is logged. Blocks until a
+   * running rule has returned or counts as hanging, at most {@link PluggedLimits#RULE_HANG_MILLIS}.
+   */
   public boolean blocksTheLog() {
-    return running.values().stream().anyMatch(call -> call.logIndex != QUERY && call.hangs());
+    return running.values().stream().anyMatch(call -> call.logIndex != QUERY && awaitHang(call));
+  }
+
+  private boolean awaitHang(Call call) {
+    while (running.get(call.thread) == call) {
+      if (call.hangs()) {
+        call.report();
+        return true;
+      }
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+    return false;
   }
 
   private final class Call {

@@ -30,12 +30,28 @@ final class ServiceCallGuard {
     } catch (Rejection rejection) {
       return rejected(rejection.getMessage());
     } catch (RuntimeException bug) {
-      LOG.warn("the machine failed at {}", method.name(), bug);
-      // Its message depends on the JVM.
-      return rejected(Contract.FAILURE + bug.getClass().getName() + "; the node's log says where");
+      return failed(method, bug);
     } finally {
       rows.requireSound();
     }
+  }
+
+  /**
+   * Also rejects on an {@link Error}. In a command that halts the node, because stack and heap
+   * differ between nodes; a query changes nothing, so no other node has to agree.
+   */
+  static Answer ofQuery(Contract.Method method, PluggedRows rows, Rule rule) {
+    try {
+      return of(method, PluggedLimits.QUERY_REPLY_BYTES_MAX, rows, rule);
+    } catch (Error bug) {
+      return failed(method, bug);
+    }
+  }
+
+  private static Answer failed(Contract.Method method, Throwable bug) {
+    LOG.warn("the machine failed at {}", method.name(), bug);
+    // Its message depends on the JVM.
+    return rejected(Contract.FAILURE + bug.getClass().getName() + "; the node's log says where");
   }
 
   private static Answer done(Contract.Method method, Message reply, int bytesMax) {

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,7 +60,11 @@ class HangingRuleTest {
 
     @Override
     public Message query(Message query, Context context, RowReader rows) {
-      loopIf(((Prefix) query).getText().equals("loop"));
+      String prefix = ((Prefix) query).getText();
+      if (prefix.equals("recurse")) {
+        throw new StackOverflowError();
+      }
+      loopIf(prefix.equals("loop"));
       return super.query(query, context, rows);
     }
   }
@@ -91,6 +96,45 @@ class HangingRuleTest {
         loops.released.complete(null);
       }
       await().atMost(TestNode.PATIENCE).until(() -> cluster.node("n1").ready());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aStopWaitsToSeeWhetherARunningRuleHangs(boolean hangs) throws Exception {
+    RuleWatch watch = machine.watch();
+    new Thread(() -> watch.inEntry(7, "Pin", () -> loops.execute(Board.note("loop"), null, null)))
+        .start();
+    try {
+      await().atMost(TestNode.PATIENCE).until(() -> loops.stuck.get() == 1);
+      FutureTask<Boolean> blocks = new FutureTask<>(watch::blocksTheLog);
+      Thread stop = new Thread(blocks);
+      stop.start();
+      await()
+          .atMost(TestNode.PATIENCE)
+          .until(() -> blocks.isDone() || stop.getState() == Thread.State.TIMED_WAITING);
+
+      if (hangs) {
+        clock.skip(PluggedLimits.RULE_HANG_MILLIS);
+      } else {
+        loops.released.complete(null);
+      }
+
+      assertThat(blocks.get()).isEqualTo(hangs);
+    } finally {
+      loops.released.complete(null);
+    }
+  }
+
+  @Test
+  void aQueryThatRecursesWithoutEndIsRejected() {
+    try (TestNode node = new TestNode(machine, clock)) {
+      node.execute(Edition.pin("a"));
+
+      QueryReply reply = node.calls().query(query("recurse"));
+
+      assertThat(reply.getCode()).isEqualTo(ResultCode.RULE_FAILED);
+      assertThat(reply.getMessage()).contains("java.lang.StackOverflowError");
     }
   }
 
