@@ -168,7 +168,7 @@ public final class Plugged implements Blueprint {
       return takeover.isEmpty() ? entry : takenOver(entry, takeover.get().read());
     } catch (IOException e) {
       throw new StoreException(
-          "the jar that took over at entry " + entry.index() + " cannot be read: " + e, e);
+          "the jar that took over at entry " + entry.index() + " cannot be read", e);
     }
   }
 

@@ -19,6 +19,7 @@ import io.rialto.node.raft.JarCluster;
 import io.rialto.node.store.Directories;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.Reply;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -71,6 +72,7 @@ class TakeoverTest {
       assertThat(run("restore", directory.resolve("backup"), "--data", restored))
           .contains("proven by the hash chain");
       assertThat(restored.resolve("machine.jar")).hasBinaryContent(TIGHTER.bytes());
+      aDamagedJarInTheBackupIsRefusedAndFetchedAgain(cluster);
 
       String follower = cluster.leader().equals("n3") ? "n2" : "n3";
       cluster.stop(follower);
@@ -94,6 +96,24 @@ class TakeoverTest {
                       .hasMessageContaining(follower + " was started with jar " + FIRST));
       assertThat(cluster.halts).isEmpty();
     }
+  }
+
+  private void aDamagedJarInTheBackupIsRefusedAndFetchedAgain(JarCluster cluster)
+      throws IOException {
+    Path backup = directory.resolve("backup");
+    Path kept = Files.write(backup.resolve("files/" + TIGHTER.digest()), FIRST.bytes());
+    Path restored = directory.resolve("refused");
+
+    TestDisk.Said said =
+        TestDisk.run(BackupMain.commandLine().getCommand(), "restore", backup, "--data", restored);
+
+    assertThat(said.exitCode()).as(said.text()).isOne();
+    assertThat(said.text())
+        .contains("cannot be read: " + kept + " is damaged")
+        .containsOnlyOnce("its SHA-256 is not");
+    assertThat(restored.resolve("n1")).doesNotExist();
+    backUp(cluster);
+    assertThat(kept).hasBinaryContent(TIGHTER.bytes());
   }
 
   /** Nobody names a jar. */
