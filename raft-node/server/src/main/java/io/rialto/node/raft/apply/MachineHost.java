@@ -138,17 +138,17 @@ public final class MachineHost extends BaseStateMachine {
   public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage)
       throws IOException {
     super.initialize(server, group, storage);
+    getLifeCycle().startAndTransition(() -> open(storage), IOException.class);
+  }
+
+  /** Halts inside the transition: Ratis logs a stack trace of its own for one that fails. */
+  private void open(RaftStorage storage) throws IOException {
     try {
-      getLifeCycle()
-          .startAndTransition(
-              () -> {
-                snapshots.init(storage);
-                keptLog = RetainedLog.in(storage.getStorageDir().getRoot().toPath());
-                long start = System.nanoTime();
-                load();
-                maker.opened(state.applied().index(), millisSince(start));
-              },
-              IOException.class);
+      snapshots.init(storage);
+      keptLog = RetainedLog.in(storage.getStorageDir().getRoot().toPath());
+      long start = System.nanoTime();
+      load();
+      maker.opened(state.applied().index(), millisSince(start));
     } catch (SnapshotDamagedException e) {
       failStop.halt(ExitCode.SNAPSHOT, e.getMessage() + ". " + Advice.REBUILD_OR_RECOVER, e);
       throw e;
