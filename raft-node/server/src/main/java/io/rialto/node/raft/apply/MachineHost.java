@@ -3,7 +3,6 @@ package io.rialto.node.raft.apply;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Chassis;
-import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.OtherMachineException;
@@ -29,11 +28,9 @@ import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
 import io.rialto.node.store.StoreException;
 import io.rialto.node.store.StoreFigures;
 import io.rialto.node.store.StoreOptions;
-import io.rialto.proto.log.HashReport;
 import io.rialto.proto.log.LogEntry;
 import java.io.IOException;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -50,7 +47,6 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -81,10 +77,9 @@ public final class MachineHost extends BaseStateMachine {
   private final FailStop failStop;
   private final Runnable leadershipChanged;
   private final Membership membership;
-  private final HashJury jury;
+  private final DivergenceDetector divergence;
+  private final RatisShutdown shutdown;
   private final Upkeep upkeep;
-  private final Consumer<String> diverged;
-  private final Consumer<String> removed;
   private final UnaryOperator<Entry> received;
   private final AppliedEntries applied = new AppliedEntries();
   private final SuccessionWatch succession = new SuccessionWatch();
@@ -123,11 +118,11 @@ public final class MachineHost extends BaseStateMachine {
     this.blueprint = blueprint;
     this.gate = gate;
     this.membership = membership;
-    this.jury = new HashJury(membership.nodeId(), membership::ids);
+    this.divergence =
+        new DivergenceDetector(membership, blueprint, applied, diverged, this::flush, failStop);
+    this.shutdown = new RatisShutdown(this::division, membership, removed, failStop);
     this.upkeep = upkeep;
     this.failStop = failStop;
-    this.diverged = diverged;
-    this.removed = removed;
     this.received = received;
     this.leadershipChanged = leadershipChanged;
   }
@@ -238,7 +233,7 @@ public final class MachineHost extends BaseStateMachine {
   @Override
   public void close() {
     if (!closing) {
-      ended("the engine closed its state machine");
+      shutdown.halt("the engine closed its state machine");
     }
     lock.lock();
     try {
@@ -310,7 +305,7 @@ public final class MachineHost extends BaseStateMachine {
     EntryResult result = state.compute(entry, withBodies);
     Standing after = state.machine().standing();
     if (gate.isPresent()) {
-      haltIf(gate.get().contradiction(result, after.codeDigest()));
+      divergence.haltIf(gate.get().contradiction(result, after.codeDigest()), standing);
       gate.get().applied(result);
     }
     state.store(result);
@@ -338,7 +333,7 @@ public final class MachineHost extends BaseStateMachine {
         return;
       }
       if (decoded != null) {
-        compare(entry.getHashReportsList());
+        divergence.compare(entry.getHashReportsList(), standing);
         result = apply(received.apply(decoded), own != null);
         applying.applied(decoded.operations().size(), System.nanoTime() - start);
         applying.holds(state.machine().openSessions());
@@ -364,38 +359,6 @@ public final class MachineHost extends BaseStateMachine {
     return own != null
         ? own.entry()
         : LogEntry.parseFrom(logged.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
-  }
-
-  /**
-   * A node that is wrong says so to nobody any more: it halts before it applies or answers anything
-   * else.
-   */
-  private void compare(List<HashReport> reports) {
-    for (HashReport report : reports) {
-      long index = report.getLogIndex();
-      haltIf(
-          jury.hear(
-              report.getNodeId(), index, report.getHash().toByteArray(), applied.hashAt(index)));
-    }
-  }
-
-  private void haltIf(String verdict) {
-    if (verdict != null) {
-      String reason = verdict + blueprint.code().map(this::likelyCause).orElse("");
-      diverged.accept(reason);
-      // No replay gives these rows again, and inspection and recovery need them.
-      flush();
-      failStop.halt(ExitCode.DIVERGED, reason, null);
-    }
-  }
-
-  private String likelyCause(Code configured) {
-    return (standing.codeDigest().isEmpty()
-            ? "; this node's jar " + configured + " answers the log differently than theirs, or its"
-            : "; all nodes run jar "
-                + Code.abbreviated(standing.codeDigest())
-                + ", so probably its")
-        + " rules use a clock, randomness or a field (docs/operating/state-machines.md)";
   }
 
   // Flushes and snapshots.
@@ -509,31 +472,12 @@ public final class MachineHost extends BaseStateMachine {
   @Override
   public void notifyServerShutdown(RoleInfoProto role, boolean allServers) {
     if (!closing) {
-      ended("the engine shut down");
+      shutdown.halt("the engine shut down");
     }
   }
 
-  private void ended(String how) {
-    if (isLetGo()) {
-      String reason = "this node is no member any more";
-      removed.accept(reason);
-      failStop.halt(ExitCode.REMOVED, reason, null);
-    } else {
-      failStop.halt(ExitCode.ENGINE, how, null);
-    }
-  }
-
-  private boolean isLetGo() {
-    try {
-      RaftConfiguration latest = getServer().join().getDivision(getGroupId()).getRaftConf();
-      return latest.getPreviousPeers().isEmpty()
-          ? !membership.has(membership.nodeId())
-          : latest.getCurrentPeers().stream()
-              .noneMatch(peer -> peer.getId().toString().equals(membership.nodeId()));
-    } catch (IOException e) {
-      LOG.debug("the engine does not say any more who the members are", e);
-      return false;
-    }
+  private RaftServer.Division division() throws IOException {
+    return getServer().join().getDivision(getGroupId());
   }
 
   // What the rest of the node asks.

@@ -1,0 +1,59 @@
+package io.rialto.node.raft.apply;
+
+import io.rialto.node.ops.ExitCode;
+import io.rialto.node.ops.FailStop;
+import io.rialto.node.ops.Membership;
+import java.io.IOException;
+import java.util.function.Consumer;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.function.CheckedSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Halts a node whose Ratis server has stopped by itself. Ratis does that after a failure and after
+ * the node's removal alike, so the configuration decides the exit code. Any thread.
+ */
+final class RatisShutdown {
+  private static final Logger LOG = LoggerFactory.getLogger(RatisShutdown.class);
+
+  private final CheckedSupplier<RaftServer.Division, IOException> division;
+  private final Membership membership;
+  private final Consumer<String> removed;
+  private final FailStop failStop;
+
+  RatisShutdown(
+      CheckedSupplier<RaftServer.Division, IOException> division,
+      Membership membership,
+      Consumer<String> removed,
+      FailStop failStop) {
+    this.division = division;
+    this.membership = membership;
+    this.removed = removed;
+    this.failStop = failStop;
+  }
+
+  void halt(String how) {
+    if (isRemoved()) {
+      String reason = "this node is no member any more";
+      removed.accept(reason);
+      failStop.halt(ExitCode.REMOVED, reason, null);
+    } else {
+      failStop.halt(ExitCode.ENGINE, how, null);
+    }
+  }
+
+  private boolean isRemoved() {
+    try {
+      RaftConfiguration latest = division.get().getRaftConf();
+      return latest.getPreviousPeers().isEmpty()
+          ? !membership.has(membership.nodeId())
+          : latest.getCurrentPeers().stream()
+              .noneMatch(peer -> peer.getId().toString().equals(membership.nodeId()));
+    } catch (IOException e) {
+      LOG.debug("the engine does not say any more who the members are", e);
+      return false;
+    }
+  }
+}
