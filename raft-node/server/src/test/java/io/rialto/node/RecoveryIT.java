@@ -80,7 +80,8 @@ class RecoveryIT {
   }
 
   private Said recover(Path data, String... nodes) {
-    List<String> arguments = new ArrayList<>(List.of("--to", recovered().toString(), "--from"));
+    List<String> arguments =
+        new ArrayList<>(List.of("--cluster-id", NEXT, "--to", recovered().toString(), "--from"));
     arguments.addAll(
         List.of(nodes).stream()
             .map(node -> data.resolve(node).toString())

@@ -8,9 +8,12 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -171,9 +174,19 @@ public final class BackupFolder {
         .toList();
   }
 
-  /** In order; nothing if there is no such directory. */
-  static List<Path> inside(Path directory) throws IOException {
-    if (!Files.isDirectory(directory)) {
+  /**
+   * In order; nothing if there is no such directory.
+   *
+   * @throws AccessDeniedException if this user may not look: that must not pass for "no data"
+   */
+  public static List<Path> inside(Path directory) throws IOException {
+    try {
+      if (!Files.readAttributes(directory, BasicFileAttributes.class).isDirectory()) {
+        return List.of();
+      }
+    } catch (AccessDeniedException denied) {
+      throw denied;
+    } catch (FileSystemException absent) {
       return List.of();
     }
     try (Stream<Path> files = Files.list(directory)) {

@@ -7,6 +7,7 @@ import io.rialto.node.raft.ratis.StoredLog.Range;
 import io.rialto.node.store.StoreException;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
@@ -69,6 +70,8 @@ public final class InspectMain implements Callable<Integer> {
     try (Scratch work =
         Scratch.in(Path.of(System.getProperty("java.io.tmpdir")), "rialto-inspect-")) {
       return inspect(work.path(), spec.commandLine().getOut()) ? DONE : FAILED;
+    } catch (AccessDeniedException denied) {
+      return fail(FAILED, "permission denied: " + denied.getFile());
     } catch (IOException | StoreException | IllegalStateException | IllegalArgumentException e) {
       return fail(FAILED, Reasons.of(e));
     } finally {

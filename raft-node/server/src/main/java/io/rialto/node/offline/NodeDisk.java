@@ -1,5 +1,6 @@
 package io.rialto.node.offline;
 
+import io.rialto.node.backup.BackupFolder;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.Identity;
@@ -14,6 +15,7 @@ import io.rialto.node.store.SnapshotDirectory;
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
 import io.rialto.node.store.StoreException;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The data directory of a stopped node.
@@ -55,6 +56,7 @@ public record NodeDisk(
    *
    * @param work a scratch directory
    * @return empty if the directory holds neither an entry nor rows
+   * @throws AccessDeniedException if this user may not read the log
    */
   public static Optional<NodeDisk> read(Path directory, Path work) throws IOException {
     Optional<Identity> identity = identity(directory);
@@ -66,6 +68,7 @@ public record NodeDisk(
       return Optional.empty();
     }
     Path group = found.get();
+    requireReadable(group.resolve("current"));
     if (StoredReplica.isInUse(group)) {
       throw new InUseException(directory);
     }
@@ -113,8 +116,17 @@ public record NodeDisk(
     }
   }
 
+  /** A log that belongs to another user is neither short nor damaged. */
+  private static void requireReadable(Path log) throws IOException {
+    for (Path file : BackupFolder.inside(log)) {
+      if (!Files.isReadable(file) && Files.exists(file)) {
+        throw new AccessDeniedException(file.toString());
+      }
+    }
+  }
+
   private static Optional<Path> onlyGroup(Path directory) throws IOException {
-    List<Path> groups = children(directory.resolve("raft"));
+    List<Path> groups = BackupFolder.inside(directory.resolve("raft"));
     return groups.size() == 1 ? Optional.of(groups.get(0)) : Optional.empty();
   }
 
@@ -134,7 +146,7 @@ public record NodeDisk(
       if (database == null) {
         return Optional.empty();
       }
-      Map<String, Path> files = byName(children(database));
+      Map<String, Path> files = byName(BackupFolder.inside(database));
       AppliedMark mark = CheckpointMark.read(new Checkpoint("", 0, 0, files).layOut(work));
       return mark.index() == 0
           ? Optional.empty()
@@ -152,14 +164,5 @@ public record NodeDisk(
         .filter(Files::isRegularFile)
         .filter(file -> !file.getFileName().toString().matches("LOCK|LOG(\\..*)?"))
         .collect(Collectors.toMap(file -> file.getFileName().toString(), file -> file));
-  }
-
-  private static List<Path> children(Path directory) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      return List.of();
-    }
-    try (Stream<Path> inside = Files.list(directory)) {
-      return inside.toList();
-    }
   }
 }

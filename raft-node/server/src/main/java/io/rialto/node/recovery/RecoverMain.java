@@ -11,6 +11,7 @@ import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.raft.ratis.StoredLog;
 import io.rialto.node.store.StoreException;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -67,7 +68,7 @@ public final class RecoverMain implements Callable<Integer> {
   @Option(
       names = "--cluster-id",
       paramLabel = "NAME",
-      description = "The cluster's new id (default: the old one with -life-2, -life-3, …).")
+      description = "The cluster's new id (default: the old one with -life- and a random suffix).")
   private String clusterId;
 
   @Option(names = "--at", paramLabel = "INDEX", description = "The last log entry to keep.")
@@ -89,11 +90,17 @@ public final class RecoverMain implements Callable<Integer> {
         recover(work.path());
       }
       return DONE;
+    } catch (AccessDeniedException denied) {
+      return fail("permission denied: " + denied.getFile());
     } catch (IOException | StoreException | IllegalStateException | IllegalArgumentException e) {
-      spec.commandLine().getErr().println("recover: " + Reasons.of(e));
-      spec.commandLine().getErr().flush();
-      return FAILED;
+      return fail(Reasons.of(e));
     }
+  }
+
+  private int fail(String why) {
+    spec.commandLine().getErr().println("recover: " + why);
+    spec.commandLine().getErr().flush();
+    return FAILED;
   }
 
   private void requireEmptyTarget() throws IOException {
@@ -145,8 +152,8 @@ public final class RecoverMain implements Callable<Integer> {
         } else {
           say(directory + ": holds no node's data");
         }
-      } catch (NodeDisk.InUseException running) {
-        throw running;
+      } catch (NodeDisk.InUseException | AccessDeniedException mayBeTheBest) {
+        throw mayBeTheBest;
       } catch (IOException unreadable) {
         say(directory + ": " + Reasons.of(unreadable));
       }

@@ -19,8 +19,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * One recovery from one disk.
@@ -35,8 +33,6 @@ record Recovery(
   /** Beside the new data directories; {@code cluster recover} and {@code cluster up} know it. */
   static final String JAR = "machine.jar";
 
-  private static final Pattern NUMBERED = Pattern.compile("(.*)-life-(\\d{1,9})");
-
   /**
    * Makes a data directory for each member, and returns the new cluster's id.
    *
@@ -46,11 +42,8 @@ record Recovery(
     StoredReplica state = state();
     String former = disk.identity().map(Identity::clusterId).orElse("rialto");
     NewIncarnation drawn = NewIncarnation.of(former);
-    // Several attempts on the same data may differ in their state, so they must not share an id.
-    boolean isOneOfMany = at.isPresent() || disk.diverged() != null || disk.identity().isEmpty();
-    NewIncarnation next =
-        new NewIncarnation(
-            drawn.id(), clusterId.orElse(isOneOfMany ? drawn.clusterId() : numbered(former)));
+    // Two recoveries may differ in their state, from the same disk or another: they share no id.
+    NewIncarnation next = new NewIncarnation(drawn.id(), clusterId.orElse(drawn.clusterId()));
     Path made = Files.createDirectory(work.resolve("made"));
     next.begin(members, state, made);
     Optional<Path> jar = machine.jar().map(MachineJar::path);
@@ -125,12 +118,5 @@ record Recovery(
     } else if (index == last) {
       say.accept("no entry is dropped");
     }
-  }
-
-  private static String numbered(String clusterId) {
-    Matcher numbered = NUMBERED.matcher(clusterId);
-    return numbered.matches()
-        ? numbered.group(1) + "-life-" + (Long.parseLong(numbered.group(2)) + 1)
-        : clusterId + "-life-2";
   }
 }

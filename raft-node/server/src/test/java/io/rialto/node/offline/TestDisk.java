@@ -1,5 +1,7 @@
 package io.rialto.node.offline;
 
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import io.rialto.node.machine.chassis.Blueprint;
@@ -26,8 +28,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -209,6 +213,14 @@ public final class TestDisk implements AutoCloseable {
       }
     }
     return all;
+  }
+
+  /** Takes all permissions away until closed. Skips the test for root, who reads anyway. */
+  public static AutoCloseable deny(Path path) throws IOException {
+    Set<PosixFilePermission> before = Files.getPosixFilePermissions(path);
+    Files.setPosixFilePermissions(path, Set.of());
+    assumeFalse(Files.isReadable(path), "this user may read everything");
+    return () -> Files.setPosixFilePermissions(path, before);
   }
 
   /** Runs a program in this process. */

@@ -167,6 +167,36 @@ class RecoverTest {
   }
 
   @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aDiskThatThisUserMayNotReadIsNotPassedOverForAStaleOne(boolean isOnlyItsLog)
+      throws Exception {
+    TestDisk best = sixAdds("n1");
+    Path stale;
+    try (TestDisk disk = new TestDisk(old, "n2")) {
+      disk.apply(disk.add("alice", 1));
+      stale = disk.directory;
+    }
+
+    AutoCloseable denial = TestDisk.deny(isOnlyItsLog ? best.openSegment() : best.directory);
+    try (denial) {
+      Said said = TestDisk.run(new RecoverMain(), "--to", to, "--from", best.directory, stale);
+      assertThat(said.exitCode()).as(said.text()).isOne();
+      assertThat(said.text()).contains("permission denied: " + best.directory);
+    }
+  }
+
+  @Test
+  void recoveriesFromTwoDisksCannotFormOneCluster() throws Exception {
+    Path first = to;
+    recovered("--from", sixAdds("n1").directory);
+    to = work.resolve("second");
+    recovered("--from", sixAdds("n2").directory);
+
+    assertThat(Identity.in(first.resolve("n1")).orElseThrow().clusterId())
+        .isNotEqualTo(Identity.in(to.resolve("n2")).orElseThrow().clusterId());
+  }
+
+  @ParameterizedTest
   @ValueSource(ints = {0, 2, 5, 8})
   void anIndexOutOfReachIsRefusedWithThoseInReach(int at) throws Exception {
     TestDisk disk = sixAdds("n1");
