@@ -55,6 +55,11 @@ final class RecordFile {
     return (checksum(text) + text).getBytes(StandardCharsets.UTF_8);
   }
 
+  /** Whether a release wrote it that also leaves a pending record for an unfinished backup. */
+  static boolean hasChecksum(Path file) throws IOException {
+    return text(file).startsWith(CHECKSUM);
+  }
+
   private static String checksum(String text) {
     CRC32C crc = new CRC32C();
     crc.update(text.getBytes(StandardCharsets.UTF_8));

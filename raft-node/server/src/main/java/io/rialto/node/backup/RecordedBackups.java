@@ -22,6 +22,14 @@ public final class RecordedBackups {
     return folder.backups();
   }
 
+  /** A sentence for each record that is damaged, and for log that has lost its record. */
+  public List<String> damage() throws IOException {
+    Inventory inventory = Inventory.of(folder, new FileChecks());
+    List<String> sentences = new Damage(inventory.records().damaged(), new Ranges()).sentences();
+    FolderCheck.unrecordedLog(inventory).ifPresent(sentences::add);
+    return sentences;
+  }
+
   /** The directory of the log's segments. */
   public Path log() {
     return folder.log();

@@ -8,6 +8,7 @@ import io.rialto.node.raft.backup.ReplayedState;
 import io.rialto.node.raft.ratis.LogSegment;
 import io.rialto.proto.cluster.BackupCheckpoint;
 import io.rialto.proto.cluster.BackupContents;
+import io.rialto.proto.cluster.BackupRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -70,7 +71,7 @@ final class Restoration {
     BackupCheckpoint checkpoint = checkpoint(moment);
     Chain chain = inventory.chain(checkpoint.getLogIndex(), bound);
     if (moment.equals(Moment.LATEST)) {
-      FolderCheck.unrecordedLog(inventory).ifPresent(remarks);
+      requireNoLaterBackup();
     }
     return new Verification(inventory, machine, work)
         .open(
@@ -92,6 +93,21 @@ final class Restoration {
               }
               return made;
             });
+  }
+
+  /**
+   * Log without a record, pending or committed, shows that a later backup has lost its record. Only
+   * an earlier release left such log behind when it was killed, and then the last record counts.
+   */
+  private void requireNoLaterBackup() throws IOException {
+    Optional<String> unrecorded = FolderCheck.unrecordedLog(inventory);
+    BackupRecord last = inventory.records().last().orElseThrow();
+    if (unrecorded.isPresent()
+        && RecordFile.hasChecksum(inventory.folder().place(last, BackupFolder.RECORD))) {
+      throw new IOException(
+          Moment.LATEST + " cannot be restored: " + unrecorded.get() + available());
+    }
+    unrecorded.ifPresent(remarks);
   }
 
   private long lastRecorded() {

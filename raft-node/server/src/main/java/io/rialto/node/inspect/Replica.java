@@ -67,6 +67,10 @@ record Replica(
     }
     RecordedBackups backups = new RecordedBackups(directory);
     if (backups.records().isEmpty()) {
+      List<String> damage = backups.damage();
+      if (!damage.isEmpty()) {
+        throw new IOException(directory + " holds no intact backup: " + String.join("; ", damage));
+      }
       throw new IOException(
           directory
               + (Files.exists(directory.resolve("cluster.json"))
@@ -128,7 +132,7 @@ record Replica(
             + Instant.ofEpochMilli(latest.getTakenMillis()));
     facts.put("members", String.join(", ", contents.getMembersList()));
     StoredLog log = StoredLog.in(List.of(backups.log()), contents.getLastLogIndex());
-    List<String> damage = new ArrayList<>();
+    List<String> damage = new ArrayList<>(backups.damage());
     if (log.reachFrom(contents.getCheckpoint().getLogIndex()) < contents.getLastLogIndex()) {
       damage.add("the log of the latest backup is incomplete");
     }

@@ -3,6 +3,7 @@ package io.rialto.node.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.node.ReleasedData;
+import io.rialto.node.offline.TestDisk;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -14,9 +15,12 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A restore gives the state that was asked for, or fails. The folder has checkpoints at log indexes
@@ -80,11 +84,49 @@ class RestorationTest {
   }
 
   @Test
-  void afterAnUnfinishedBackupTheLastGoodOneIsRestored() throws IOException {
+  void afterAnUnfinishedBackupOfAnEarlierReleaseTheLastGoodOneIsRestored() throws IOException {
     Files.delete(folder.resolve("backups/0000000000000000256.txt"));
 
     assertThat(restore(null)).as("%s", output).isZero();
     assertThat(output.toString()).contains("restored log index 151 (");
+  }
+
+  @Test
+  void aDeletedNewestRecordIsNotPassedOver() throws IOException {
+    Path earlier = folder.resolve("backups/0000000000000000151.txt");
+    Files.write(earlier, RecordFile.bytes(RecordFile.read(earlier)));
+    Files.delete(folder.resolve("backups/0000000000000000256.txt"));
+
+    assertThat(restore(null)).isEqualTo(1);
+    assertThat(output.toString()).contains("entries 152 to 256", "--at: log index 55 (", "to 151");
+    assertThat(restore("151")).as("%s", output).isZero();
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aRecordOnABadSectorIsDamageAndEarlierPointsRemain() throws IOException {
+    Path newest = folder.resolve("backups/0000000000000000256.txt");
+    Files.delete(newest);
+    // A regular file whose first byte gives an I/O error.
+    Files.createSymbolicLink(newest, Path.of("/proc/self/mem"));
+
+    assertThat(restore(null)).isEqualTo(1);
+    assertThat(output.toString()).contains(newest + " is damaged: it cannot be read");
+    assertThat(restore("151")).as("%s", output).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "backups", "backups/0000000000000000256.txt"})
+  void whatThisUserMayNotReadIsNeitherAbsentNorDamaged(String name) throws Exception {
+    AutoCloseable denial = TestDisk.deny(folder.resolve(name));
+    try (denial) {
+      assertThat(restore(null)).isEqualTo(1);
+      assertThat(run("backup", folder.toString(), "--verify")).isEqualTo(1);
+    }
+
+    assertThat(output.toString().lines())
+        .hasSize(2)
+        .allMatch(line -> line.contains("permission denied: " + folder));
   }
 
   @Test

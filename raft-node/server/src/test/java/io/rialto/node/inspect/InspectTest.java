@@ -75,6 +75,32 @@ class InspectTest {
     assertThat(inspect(1, backup)).contains("DAMAGE", "reachable       55 to 199, 226");
   }
 
+  @Test
+  void aBackupsDamagedOrMissingRecordIsNamed() throws IOException {
+    Path backup = ReleasedData.unpack("backup.zip", work);
+    Path newest = backup.resolve("backups/0000000000000000256.txt");
+
+    Files.writeString(newest, "{");
+    assertThat(inspect(1, backup)).contains("DAMAGE          " + newest + " is damaged");
+
+    Files.delete(newest);
+    assertThat(inspect(1, backup)).contains("DAMAGE", "entries 152 to 256, but no record");
+
+    Files.delete(backup.resolve("backups/0000000000000000151.txt"));
+    Files.writeString(backup.resolve("backups/0000000000000000055.txt"), "{");
+    assertThat(inspect(1, backup)).contains("holds no intact backup", "55.txt is damaged");
+  }
+
+  @Test
+  void anotherUsersDirectoryIsNotCalledEmpty() throws Exception {
+    Path node = ReleasedData.unpack("users.zip", work.resolve("node"));
+
+    AutoCloseable denial = TestDisk.deny(node);
+    try (denial) {
+      assertThat(TestDisk.run(new InspectMain(), node).text()).contains("permission denied");
+    }
+  }
+
   private static List<String> tables(String checksums) {
     return checksums.lines().filter(line -> line.contains("  rows: ")).toList();
   }
