@@ -8,6 +8,10 @@ node=$1
 # The folder of a node's data lies beside its log.
 log=$("$rialto" cluster status --json | grep -o "\"log\":\"[^\"]*/$node.log\"" | cut -d '"' -f 4)
 data=${log%.log}
+if ! grep -qsxF "node=$node" "$data/identity.properties"; then
+  echo "found no data of $node beside its log: name its exact id, in a cluster without its own --data" >&2
+  exit 1
+fi
 
 "$rialto" cluster kill "$node"
 lost=$(mktemp -d "$data.lost.XXXXXX")
