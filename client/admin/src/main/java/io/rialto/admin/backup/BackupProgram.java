@@ -1,8 +1,10 @@
 package io.rialto.admin.backup;
 
+import io.rialto.admin.cluster.OfflineProgram;
 import io.rialto.admin.cluster.Programs;
 import io.rialto.client.cli.Checkout;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 
@@ -24,6 +26,10 @@ final class BackupProgram {
     builder.environment().putAll(environment);
     Process program = builder.start();
     Runtime.getRuntime().addShutdownHook(new Thread(program::destroy, "end-backup"));
-    return program.waitFor();
+    int exitCode = program.waitFor();
+    // SIGINT and SIGTERM are how `backup --every` is meant to end.
+    return exitCode == 130 || exitCode == 143
+        ? exitCode
+        : OfflineProgram.outcome(exitCode, new PrintWriter(System.err));
   }
 }

@@ -23,14 +23,20 @@ public final class OfflineProgram {
     errors.start();
     pass(program.inputReader(), out);
     errors.join();
-    int exitCode = program.waitFor();
-    if (exitCode == OUT_OF_MEMORY) {
-      error.println(
-          "out of memory: repeat this with a larger heap, such as"
-              + " RIALTO_CLUSTER_JVM_OPTIONS=-Xmx4g");
-      error.flush();
+    return outcome(program.waitFor(), error);
+  }
+
+  /** The subcommand's exit code for that of its program; explains those that the JVM caused. */
+  public static int outcome(int exitCode, PrintWriter error) {
+    if (exitCode <= ExitCodes.USAGE) {
+      return exitCode;
     }
-    return exitCode <= ExitCodes.USAGE ? exitCode : ExitCodes.FAILED;
+    error.println(
+        exitCode == OUT_OF_MEMORY
+            ? "out of memory: repeat this with a larger heap, such as RIALTO_JVM_OPTIONS=-Xmx4g"
+            : "the JVM that did the work was stopped or has crashed (exit code " + exitCode + ")");
+    error.flush();
+    return ExitCodes.FAILED;
   }
 
   private static void pass(BufferedReader from, PrintWriter to) {

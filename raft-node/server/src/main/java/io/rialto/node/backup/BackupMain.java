@@ -65,7 +65,10 @@ public final class BackupMain {
   static String reason(Exception failure, Path place) {
     String reason = reason(failure);
     boolean isBare = failure.getClass() == IOException.class && !reason.matches("(?s).*[/:].*");
-    return isBare || failure instanceof StoreException ? place + ": " + reason : reason;
+    boolean namesPlace = reason.startsWith(place + " ");
+    return (isBare && !namesPlace) || failure instanceof StoreException
+        ? place + ": " + reason
+        : reason;
   }
 
   /** Of a file's failure the message may be no more than the file's name. */

@@ -150,7 +150,10 @@ final class TakeCommand implements Callable<Integer> {
       } else if (!json) {
         spec.commandLine()
             .getOut()
-            .println("the nodes no longer keep log or raise alarms for " + request.getFolder());
+            .println(
+                "the nodes keep no log and raise no alarm for "
+                    + request.getFolder()
+                    + ". If `cluster status` still has an alarm, it names another path");
       }
       return deaf.isEmpty();
     }

@@ -36,6 +36,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -333,6 +334,25 @@ final class ClusterUpVerb implements Callable<Integer> {
     }
   }
 
+  /** A restored or recovered cluster has its users, but no file with a password. */
+  static String next(Optional<Path> password, boolean needsLogin, Supplier<String> verbs) {
+    if (password.isPresent()) {
+      return "./rialto login " + ClusterAccess.ADMINISTRATOR + " --password-file " + password.get();
+    }
+    return needsLogin
+        ? "./rialto login USER (authentication is enabled; users and passwords are as before)"
+        : verbs.get() + ", ./rialto cluster kill leader";
+  }
+
+  /** The cluster is up, so a missing answer may cost a hint but not the exit code. */
+  private static boolean needsLogin(ProcessCluster cluster) {
+    try {
+      return ClusterAccess.isClosed(cluster.file());
+    } catch (ClusterException unanswered) {
+      return cluster.file().tls() != null;
+    }
+  }
+
   private static String verbs(ClusterFile cluster) {
     return cluster.machine() == null
         ? "./rialto add alice 1000, ./rialto buy alice ABC 200"
@@ -364,13 +384,10 @@ final class ClusterUpVerb implements Callable<Integer> {
       health(cluster)
           .forEach(
               (program, at) -> out.printf(Locale.ROOT, "%-15s http://%s/metrics%n", program, at));
-      out.println(
-          recoverAccess != null || Files.exists(password(cluster))
-              ? "Next: ./rialto login "
-                  + ClusterAccess.ADMINISTRATOR
-                  + " --password-file "
-                  + (recoverAccess == null ? password(cluster) : recoverAccess)
-              : "Next: " + verbs(cluster.file()) + ", ./rialto cluster kill leader");
+      Optional<Path> password =
+          Optional.ofNullable(recoverAccess)
+              .or(() -> Optional.of(password(cluster)).filter(Files::exists));
+      out.println("Next: " + next(password, needsLogin(cluster), () -> verbs(cluster.file())));
       page.ifPresent(address -> out.println("Or in a browser: " + address));
     }
     out.flush();

@@ -1,0 +1,19 @@
+package io.rialto.admin.cluster.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ClusterUpVerbTest {
+
+  @Test
+  void withAuthenticationTheNextStepIsALoginAlsoWithoutAPasswordFile() {
+    assertThat(ClusterUpVerb.next(Optional.empty(), true, () -> "add"))
+        .startsWith("./rialto login USER");
+    assertThat(ClusterUpVerb.next(Optional.of(Path.of("first")), true, () -> "add"))
+        .isEqualTo("./rialto login root --password-file first");
+    assertThat(ClusterUpVerb.next(Optional.empty(), false, () -> "add")).startsWith("add, ");
+  }
+}
