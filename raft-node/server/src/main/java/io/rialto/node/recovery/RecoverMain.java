@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -147,7 +148,7 @@ public final class RecoverMain implements Callable<Integer> {
       try {
         Optional<NodeDisk> disk = NodeDisk.read(directory, work);
         if (disk.isPresent()) {
-          describe(disk.get());
+          describe(disk.get(), work);
           disks.add(disk.get());
         } else {
           say(directory + ": holds no node's data");
@@ -161,7 +162,7 @@ public final class RecoverMain implements Callable<Integer> {
     return disks;
   }
 
-  private void describe(NodeDisk disk) throws IOException {
+  private void describe(NodeDisk disk, Path work) throws IOException {
     History history = disk.history();
     long last = history.lastIndex();
     say(
@@ -170,7 +171,7 @@ public final class RecoverMain implements Callable<Integer> {
             + last
             + " of term "
             + history.lastTerm()
-            + lastStamp(history.log()).map(stamp -> ", " + stamp).orElse(""));
+            + lastTime(history, work).map(stamp -> ", " + stamp).orElse(""));
     if (disk.diverged() != null) {
       say("  diverged: " + disk.diverged());
     }
@@ -178,6 +179,17 @@ public final class RecoverMain implements Callable<Integer> {
       say("  removed: " + disk.removed());
     }
     history.damage().forEach(fault -> say("  " + fault));
+  }
+
+  /** Operators compare it with a backup's. A damaged or purged log may end long before the rows. */
+  private static Optional<Instant> lastTime(History history, Path work) throws IOException {
+    Optional<Instant> ofRows =
+        history.log().lastIndex() < history.lastIndex()
+            ? history.headers(work).values().stream()
+                .map(header -> Instant.ofEpochMilli(header.applied().logTimeMillis()))
+                .max(Comparator.naturalOrder())
+            : Optional.empty();
+    return ofRows.isPresent() ? ofRows : lastStamp(history.log());
   }
 
   /** Each election adds an entry without a time, so the search goes back until it finds one. */

@@ -186,6 +186,15 @@ class RecoverTest {
   }
 
   @Test
+  void aDisksTimeIsThatOfItsRowsIfItsLogEndsBeforeThem() throws Exception {
+    TestDisk disk = sixAdds("n1");
+    Files.delete(disk.openSegment());
+
+    assertThat(recovered("--from", disk.directory, "--at=7"))
+        .contains("n1: log index 7 of term 1, 2023-11-14T22:13:27Z");
+  }
+
+  @Test
   void recoveriesFromTwoDisksCannotFormOneCluster() throws Exception {
     Path first = to;
     recovered("--from", sixAdds("n1").directory);
