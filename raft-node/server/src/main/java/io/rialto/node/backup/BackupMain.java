@@ -8,6 +8,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
@@ -65,7 +66,7 @@ public final class BackupMain {
   static String reason(Exception failure, Path place) {
     String reason = reason(failure);
     boolean isBare = failure.getClass() == IOException.class && !reason.matches("(?s).*[/:].*");
-    boolean namesPlace = reason.startsWith(place + " ");
+    boolean namesPlace = List.of(reason.split(" ")).contains(String.valueOf(place));
     return (isBare && !namesPlace) || failure instanceof StoreException
         ? place + ": " + reason
         : reason;
