@@ -1,5 +1,6 @@
 package io.rialto.admin.cluster;
 
+import io.rialto.client.cli.AccessChanges;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.sdk.AccessClient;
 import io.rialto.client.sdk.ClientOptions;
@@ -35,7 +36,7 @@ public final class ClusterAccess {
     try (AccessClient client = AccessClient.connect(cluster.clientOptions())) {
       CloseRequest close =
           CloseRequest.newBuilder().setUser(ADMINISTRATOR).setPassword(password).build();
-      AccessReply closed = client.call(AccessGrpc.getCloseMethod(), close);
+      AccessReply closed = AccessChanges.close(client, close);
       if (closed.getCode() != ResultCode.OK) {
         throw new ClusterException(
             "the cluster could not be closed: " + closed.getCode() + ": " + closed.getMessage());

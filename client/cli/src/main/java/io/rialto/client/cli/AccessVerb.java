@@ -110,12 +110,13 @@ final class AccessVerb implements Runnable {
             String password = passwords.read("New password of " + name, true);
             CloseRequest request =
                 CloseRequest.newBuilder().setUser(name).setPassword(password).build();
-            AccessReply reply = client.call(AccessGrpc.getCloseMethod(), request);
+            AccessReply reply = AccessChanges.close(client, request);
+            String at = reply.getLogIndex() == 0 ? "" : " at log index " + reply.getLogIndex();
             return tell(
                 console,
                 reply.getCode(),
                 reply.getMessage(),
-                "closed at log index " + reply.getLogIndex() + ". Next: ./rialto login " + name);
+                "closed" + at + ". Next: ./rialto login " + name);
           });
     }
   }

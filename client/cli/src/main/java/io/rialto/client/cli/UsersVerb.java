@@ -2,6 +2,7 @@ package io.rialto.client.cli;
 
 import io.rialto.proto.access.AccessEvent;
 import io.rialto.proto.access.AccessGrpc;
+import io.rialto.proto.access.AccessReply;
 import io.rialto.proto.access.ListUsersRequest;
 import io.rialto.proto.access.MakeCodeReply;
 import io.rialto.proto.access.MakeCodeRequest;
@@ -61,8 +62,18 @@ final class UsersVerb implements Runnable {
       if (role != null) {
         request.setRole(roleOf(role));
       }
-      return change(
-          AccessGrpc.getPutUserMethod(), request.build(), String.format(Locale.ROOT, done, name));
+      return run(
+          (client, console) -> {
+            AccessReply reply =
+                request.getIsNew()
+                    ? AccessChanges.addUser(client, request.build())
+                    : client.call(AccessGrpc.getPutUserMethod(), request.build());
+            return tell(
+                console,
+                reply.getCode(),
+                reply.getMessage(),
+                String.format(Locale.ROOT, done, name));
+          });
     }
 
     private Role roleOf(String text) {

@@ -10,13 +10,19 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.AccessReply;
+import io.rialto.proto.access.CloseRequest;
+import io.rialto.proto.access.ListUsersRequest;
 import io.rialto.proto.access.LogInReply;
 import io.rialto.proto.access.LogInRequest;
 import io.rialto.proto.access.PutUserRequest;
 import io.rialto.proto.access.Role;
+import io.rialto.proto.access.UserEntry;
 import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.access.WhoAmIRequest;
 import io.rialto.proto.trading.ResultCode;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Says who may come in at a {@link ScriptedNode}: everybody, until there is a password. */
@@ -28,8 +34,14 @@ public final class ScriptedGuard extends AccessGrpc.AccessImplBase implements Se
 
   public final AtomicInteger logIns = new AtomicInteger();
 
-  /** Users that were to be changed; the answer is lost each time. */
+  /** Calls of PutUser and Close. */
   public final AtomicInteger changes = new AtomicInteger();
+
+  /** Answers to PutUser and Close, in their order; without one the answer is lost. */
+  public final Queue<ResultCode> answers = new ConcurrentLinkedQueue<>();
+
+  /** What ListUsers answers. */
+  public volatile List<UserEntry> users = List.of();
 
   /** Null while everybody may come in. */
   public volatile String password;
@@ -58,7 +70,7 @@ public final class ScriptedGuard extends AccessGrpc.AccessImplBase implements Se
     String token = "token-" + logIns.incrementAndGet();
     if (request.getPassword().equals(password)) {
       valid = token;
-      response.onNext(LogInReply.newBuilder().setToken(token).build());
+      response.onNext(LogInReply.newBuilder().setToken(token).setRole(Role.ADMINISTRATOR).build());
     } else {
       response.onNext(LogInReply.newBuilder().setCode(ResultCode.WRONG_PASSWORD).build());
     }
@@ -77,8 +89,29 @@ public final class ScriptedGuard extends AccessGrpc.AccessImplBase implements Se
 
   @Override
   public void putUser(PutUserRequest request, StreamObserver<AccessReply> response) {
+    change(response);
+  }
+
+  @Override
+  public void close(CloseRequest request, StreamObserver<AccessReply> response) {
+    change(response);
+  }
+
+  private void change(StreamObserver<AccessReply> response) {
     changes.incrementAndGet();
-    response.onError(Status.UNAVAILABLE.withDescription("scripted break").asException());
+    ResultCode code = answers.poll();
+    if (code == null) {
+      response.onError(Status.UNAVAILABLE.withDescription("scripted break").asException());
+    } else {
+      response.onNext(AccessReply.newBuilder().setCode(code).build());
+      response.onCompleted();
+    }
+  }
+
+  @Override
+  public void listUsers(ListUsersRequest request, StreamObserver<UserEntry> response) {
+    users.forEach(response::onNext);
+    response.onCompleted();
   }
 
   @Override

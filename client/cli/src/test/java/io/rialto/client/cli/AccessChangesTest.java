@@ -1,0 +1,57 @@
+package io.rialto.client.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rialto.client.scripted.ScriptedLog;
+import io.rialto.client.scripted.ScriptedNode;
+import io.rialto.client.sdk.AccessClient;
+import io.rialto.client.sdk.ClientOptions;
+import io.rialto.proto.access.CloseRequest;
+import io.rialto.proto.access.Role;
+import io.rialto.proto.access.UserEntry;
+import io.rialto.proto.trading.ResultCode;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The first attempt ends as unknown, as when its leader is deposed. */
+class AccessChangesTest {
+
+  @ParameterizedTest
+  @CsvSource({
+    "OK,              VIEWER, 0",
+    "USER_EXISTS,     VIEWER, 0",
+    "USER_EXISTS,     TRADER, 4",
+    "NOT_LOGGED_IN,   VIEWER, 4",
+    "UNKNOWN_OUTCOME, VIEWER, 4"
+  })
+  void aUserIsAddedIfTheSecondAttemptOrTheListSaysSo(ResultCode second, Role listed, int exitCode)
+      throws IOException {
+    try (ScriptedNode node = new ScriptedNode(new ScriptedLog())) {
+      node.guard.answers.addAll(List.of(ResultCode.UNKNOWN_OUTCOME, second));
+      node.guard.users = List.of(UserEntry.newBuilder().setUser("vera").setRole(listed).build());
+
+      CommandLineRun run =
+          CommandLineRun.of(
+              "users", "add", "vera", "--role", "viewer", "--endpoints", node.endpoint());
+
+      assertThat(run.exitCode()).as(run.error()).isEqualTo(exitCode);
+      assertThat(node.guard.changes).hasValue(2);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ours, OK", "another administrator's, UNKNOWN_OUTCOME"})
+  void authenticationIsEnabledByUsIfOurPasswordIsInForce(String inForce, ResultCode expected)
+      throws IOException {
+    try (ScriptedNode node = new ScriptedNode(new ScriptedLog());
+        AccessClient client = AccessClient.connect(ClientOptions.of(List.of(node.endpoint())))) {
+      node.guard.answers.addAll(List.of(ResultCode.UNKNOWN_OUTCOME, ResultCode.NOT_LOGGED_IN));
+      node.guard.password = inForce;
+      CloseRequest request = CloseRequest.newBuilder().setUser("root").setPassword("ours").build();
+
+      assertThat(AccessChanges.close(client, request).getCode()).isEqualTo(expected);
+    }
+  }
+}
