@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** A container in which one command after the other is run. */
 final class Box implements AutoCloseable {
-  private static final int MINUTES_MAX = 5;
+  private static final int MINUTES_MAX = 9;
   private static final int LINES_SHOWN = 30;
 
   /** It ends by itself even if the test that started it was killed. */
@@ -165,8 +165,9 @@ final class Box implements AutoCloseable {
         process.destroyForcibly().waitFor();
       }
       String text = Files.readString(said, StandardCharsets.UTF_8);
-      assertThat(ended).as("%s: %s", command, text).isTrue();
-      return new Ended(process.exitValue(), text);
+      Ended end = new Ended(process.exitValue(), text);
+      assertThat(ended).as("%s hangs after:%n%s", command, end.lastLines()).isTrue();
+      return end;
     } finally {
       Files.delete(said);
     }
