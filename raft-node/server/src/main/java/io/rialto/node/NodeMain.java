@@ -35,6 +35,7 @@ import io.rialto.node.ops.Reasons;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.plugged.Plugged;
+import io.rialto.node.plugged.RuleWatch;
 import io.rialto.node.quotes.QuoteKeys;
 import io.rialto.node.raft.LogDamagedException;
 import io.rialto.node.raft.RaftNode;
@@ -56,6 +57,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -420,11 +423,8 @@ public final class NodeMain implements Callable<Integer> {
         .addShutdownHook(
             new Thread(
                 () -> {
-                  if (node.blueprint() instanceof Plugged plugged
-                      && plugged.watch().blocksTheLog()) {
-                    FailStop.process()
-                        .halt(
-                            ExitCode.APPLY, "a rule hangs, so the node cannot stop cleanly", null);
+                  if (node.blueprint() instanceof Plugged plugged) {
+                    haltOnceARuleHangs(plugged.watch());
                   }
                   bootstrap.close();
                   ingress.close();
@@ -437,5 +437,20 @@ public final class NodeMain implements Callable<Integer> {
                 },
                 "stop"));
     return stopped;
+  }
+
+  /** Entries are applied during a stop too, and the stop would wait for such a rule for ever. */
+  private static void haltOnceARuleHangs(RuleWatch watch) {
+    Executors.newSingleThreadScheduledExecutor()
+        .scheduleWithFixedDelay(
+            () -> {
+              if (watch.blocksTheLog()) {
+                FailStop.process()
+                    .halt(ExitCode.APPLY, "a rule hangs, so the node cannot stop cleanly", null);
+              }
+            },
+            0,
+            100,
+            TimeUnit.MILLISECONDS);
   }
 }

@@ -95,7 +95,8 @@ public final class NodeOrders implements AutoCloseable {
       String leader = awaitLeader(statuses);
       requireNewVersion(statuses);
       String endpoint = cluster.node(leader).endpoint();
-      return await(client.upgradeRows(endpoint), "the rows stay as they are");
+      return await(
+          client.upgradeRows(endpoint), "the upgrade is not confirmed, and is safe to repeat");
     }
   }
 
