@@ -21,7 +21,10 @@ record DiskChoice(List<NodeDisk> disks, boolean isNamed) {
   /** Raft's rule: the greater log holds all that the other one acknowledged. */
   private static final Comparator<NodeDisk> BY_LAST_ENTRY =
       Comparator.comparingLong((NodeDisk disk) -> disk.history().lastTerm())
-          .thenComparingLong(disk -> disk.history().lastIndex())
+          .thenComparingLong(disk -> disk.history().lastIndex());
+
+  private static final Comparator<NodeDisk> BY_MERIT =
+      BY_LAST_ENTRY
           .thenComparing(disk -> isWhole(disk.history()))
           .thenComparingLong(DiskChoice::newestRows);
 
@@ -40,15 +43,24 @@ record DiskChoice(List<NodeDisk> disks, boolean isNamed) {
       throw new IOException("there is nothing to recover from");
     }
     requireOneCluster();
-    return disks.stream()
-        .filter(disk -> isNamed || (disk.diverged() == null && disk.identity().isPresent()))
-        .max(BY_LAST_ENTRY)
-        .orElseThrow(
-            () ->
-                new IOException(
-                    "each of these disks has diverged or lost its identity, so you have to choose."
-                        + " Compare them with `rialto inspect --diff A B`, and name one with"
-                        + " --from"));
+    NodeDisk best =
+        disks.stream()
+            .filter(disk -> isNamed || (disk.diverged() == null && disk.identity().isPresent()))
+            .max(BY_MERIT)
+            .orElseThrow(
+                () ->
+                    new IOException(
+                        "each of these disks has diverged or lost its identity, so you have to choose."
+                            + " Compare them with `rialto inspect --diff A B`, and name one with"
+                            + " --from"));
+    for (NodeDisk other : disks) {
+      if (BY_LAST_ENTRY.compare(other, best) > 0) {
+        throw new IOException(
+            "%s has diverged or lost its identity, but its log is later than that of %s and may hold acknowledged commands, so you have to choose. Compare them with `rialto inspect --diff A B`, and name one with --from"
+                .formatted(other.name(), best.name()));
+      }
+    }
+    return best;
   }
 
   private void requireOneCluster() throws IOException {

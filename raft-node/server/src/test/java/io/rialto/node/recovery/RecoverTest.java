@@ -262,6 +262,17 @@ class RecoverTest {
   }
 
   @Test
+  void aSoundDiskIsNotPreferredToADivergedOneWithMoreCommands() throws Exception {
+    DirectoryMark.diverged(sixAdds("n1").directory).set("after entry 2");
+    try (TestDisk lagging = new TestDisk(old, "n2")) {
+      lagging.apply(lagging.add("alice", 1));
+    }
+
+    assertThat(refused("--from", old.resolve("n1"), old.resolve("n2")))
+        .contains("n1 has diverged", "later than that of n2", "have to choose");
+  }
+
+  @Test
   void aReplayThatGivesOtherResultsThanTheNodeHadIsAnnounced() throws Exception {
     try (TestDisk disk = new TestDisk(old, "n1")) {
       disk.diverge(disk.add("alice", 100), disk.add("alice", 101));
