@@ -8,6 +8,7 @@ import io.rialto.client.cli.Reason;
 import io.rialto.client.sdk.ClientOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -111,7 +112,8 @@ public final class BackupVerb implements Callable<Integer> {
       }
       ClientOptions cluster = passwordFile == null ? place.options(user) : place.options();
       return BackupProgram.run(
-          words(place.machine(), reaching(cluster)),
+          // From storage format 6 on, the state holds the jar.
+          words(place.machine().filter(jar -> Files.exists(Path.of(jar))), reaching(cluster)),
           passwordFile == null
               ? Map.of("RIALTO_TOKEN", cluster.credentials().token())
               : Map.of("RIALTO_BACKUP_PASSWORD", password()));

@@ -2,6 +2,7 @@ package io.rialto.node.backup;
 
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.raft.ratis.LogSegment;
+import io.rialto.node.store.StoreException;
 import io.rialto.proto.cluster.BackupCheckpoint;
 import io.rialto.proto.cluster.BackupContents;
 import java.io.IOException;
@@ -70,6 +71,11 @@ record FolderCheck(
         long proven =
             ends(inventory).stream().filter(end -> end < e.index()).reduce(first - 1, Math::max);
         unproven.add(proven + 1, Math.min(last, next - 1));
+      } catch (StoreException e) {
+        String cause = e.getCause() == null ? "" : ": " + e.getCause().getMessage();
+        findings.add(
+            "the log after entry " + first + " cannot be replayed: " + e.getMessage() + cause);
+        unproven.add(first, Math.min(last, next - 1));
       }
     }
     return unproven;

@@ -122,7 +122,9 @@ final class ClusterReportText {
                 + " that answer hold the same at log index "
                 + at
             : "what the nodes hold could not be shown to be the same at log index " + at;
-    return report.leader().map(leader -> leader + " leads; ").orElse("no leader; ") + hashes + ".";
+    return report.leader().map(leader -> leader + " leads; ").orElse("no leader is ready; ")
+        + hashes
+        + ".";
   }
 
   static ObjectNode json(ClusterReport report) {

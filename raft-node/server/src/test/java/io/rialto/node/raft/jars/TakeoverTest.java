@@ -112,6 +112,10 @@ class TakeoverTest {
         .contains("cannot be read: " + kept + " is damaged")
         .containsOnlyOnce("its SHA-256 is not");
     assertThat(restored.resolve("n1")).doesNotExist();
+    TestDisk.Said verified =
+        TestDisk.run(BackupMain.commandLine().getCommand(), "backup", backup, "--verify");
+    assertThat(verified.exitCode()).as(verified.text()).isOne();
+    assertThat(verified.text()).contains("damage:", "restorable:");
     backUp(cluster);
     assertThat(kept).hasBinaryContent(TIGHTER.bytes());
   }
