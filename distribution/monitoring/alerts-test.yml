@@ -162,6 +162,22 @@ tests:
           - labels: '{alertname="RialtoCertificateEnds"}'
             value: 1
 
+  - name: refused certificate files are reported, but not while they are being copied
+    interval: 1m
+    input_series:
+      - series: rialto_certificate_reload_failed{job="rialto", instance="n1"}
+        values: 1x10
+      - series: rialto_certificate_reload_failed{job="rialto", instance="n2"}
+        values: 0x8 1x1
+    alert_rule_test:
+      - alertname: RialtoCertificateRefused
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rialto, instance: n1}
+            exp_annotations:
+              summary: n1 refuses its new certificate files
+              runbook: docs/operating/metrics.md#alerts
+
   - name: a cluster that was never backed up is reported, one with a new node is not
     interval: 1m
     input_series:

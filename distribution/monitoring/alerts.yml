@@ -145,6 +145,15 @@ groups:
           summary: "{{ $labels.job }} refused {{ $value | humanize }} log-ins in 10 minutes"
           runbook: docs/operating/metrics.md#alerts
 
+      - alert: RialtoCertificateRefused
+        expr: rialto_certificate_reload_failed == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} refuses its new certificate files"
+          runbook: docs/operating/metrics.md#alerts
+
       - alert: RialtoCertificateEnds
         expr: rialto_certificate_expiry_timestamp_seconds - time() < 14 * 86400
         labels:

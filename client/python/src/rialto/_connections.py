@@ -146,8 +146,11 @@ class Connections:
 def _credentials(folder: Path) -> Any:
     """How nodes are known and, if there is a client's certificate, how they know the client."""
     has_client = (folder / "client.crt").exists()
+    authority = folder / "nodes-ca.crt"
+    if not authority.exists() and (folder / "ca.crt").exists():  # a Kubernetes Secret
+        authority = folder / "ca.crt"
     return grpc.ssl_channel_credentials(
-        root_certificates=(folder / "nodes-ca.crt").read_bytes(),
+        root_certificates=authority.read_bytes(),
         private_key=(folder / "client.key").read_bytes() if has_client else None,
         certificate_chain=(folder / "client.crt").read_bytes() if has_client else None,
     )

@@ -9,27 +9,17 @@ import io.grpc.util.AdvancedTlsX509KeyManager;
 import io.grpc.util.AdvancedTlsX509TrustManager;
 import io.grpc.util.AdvancedTlsX509TrustManager.Verification;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
-import java.security.cert.CertPath;
-import java.security.cert.CertPathValidator;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
-import java.security.cert.PKIXParameters;
-import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
@@ -54,18 +44,16 @@ public final class NodeCertificates {
       TlsFolder.trust(Verification.CERTIFICATE_AND_HOST_NAME_VERIFICATION);
   private final AdvancedTlsX509TrustManager everybody =
       TlsFolder.trust(Verification.CERTIFICATE_ONLY_VERIFICATION);
-  private volatile Set<TrustAnchor> nodesAuthority;
-  private volatile Set<TrustAnchor> clientsAuthority;
-  private volatile Instant end;
+  private volatile NodeCredentials inUse;
+  private volatile boolean isReloadFailed;
 
   // Of the watching thread, once there is one.
-  private List<FileTime> read;
+  private String lastFault = "";
   private Instant alarmedAt = Instant.MIN;
 
   private NodeCertificates(TlsFolder folder) throws IOException {
     this.folder = folder;
-    this.read = times();
-    read();
+    use(NodeCredentials.read(folder));
   }
 
   /** Reads them once; the exception's message names the file that is missing or wrong. */
@@ -81,6 +69,16 @@ public final class NodeCertificates {
    *     before the node's certificate ends
    */
   public NodeCertificates watched(Consumer<String> alarm) {
+    return watched(alarm, List.of());
+  }
+
+  /**
+   * The same.
+   *
+   * @param hosts as {@link #reload} takes them
+   */
+  public NodeCertificates watched(Consumer<String> alarm, Collection<String> hosts) {
+    inUse.fault().ifPresent(alarm);
     ScheduledExecutorService thread =
         Executors.newSingleThreadScheduledExecutor(
             task -> {
@@ -88,73 +86,78 @@ public final class NodeCertificates {
               made.setDaemon(true);
               return made;
             });
-    thread.scheduleWithFixedDelay(() -> look(alarm), 0, LOOK_SECONDS, TimeUnit.SECONDS);
+    thread.scheduleWithFixedDelay(() -> look(alarm, hosts), 0, LOOK_SECONDS, TimeUnit.SECONDS);
     return this;
   }
 
-  private void look(Consumer<String> alarm) {
+  private void look(Consumer<String> alarm, Collection<String> hosts) {
     try {
-      List<FileTime> now = times();
-      if (!now.equals(read)) {
-        // Before they are read: what is replaced meanwhile is read again.
-        read = now;
-        read();
-      }
+      reload(hosts);
+      lastFault = "";
     } catch (IOException | RuntimeException e) {
-      alarm.accept("the former certificates go on: " + e.getMessage());
+      String fault = "the former certificates go on: " + e.getMessage();
+      if (!fault.equals(lastFault)) {
+        alarm.accept(fault);
+      }
+      lastFault = fault;
     }
     Instant now = Instant.now();
-    if (now.isAfter(end.minus(ALARM_AHEAD)) && now.isAfter(alarmedAt.plus(ALARM_EVERY))) {
+    if (now.isAfter(end().minus(ALARM_AHEAD)) && now.isAfter(alarmedAt.plus(ALARM_EVERY))) {
       alarmedAt = now;
       alarm.accept(
-          folder.path().resolve(TlsFolder.NODE)
-              + " ends on "
-              + end
+          folder.file(TlsFolder.NODE)
+              + " or a certificate in its chain ends on "
+              + end()
               + ", and nobody is connected with it after that: ./rialto certs makes a new one");
     }
   }
 
-  private List<FileTime> times() throws IOException {
-    List<FileTime> times = new ArrayList<>();
-    for (String name :
-        List.of(
-            TlsFolder.NODES_AUTHORITY,
-            TlsFolder.CLIENTS_AUTHORITY,
-            TlsFolder.NODE,
-            TlsFolder.NODE_KEY)) {
-      if (Files.exists(folder.path().resolve(name))) {
-        times.add(Files.getLastModifiedTime(folder.path().resolve(name)));
+  /**
+   * Uses the folder's files for new connections, if they have changed and peers would accept them.
+   *
+   * @param hosts by which peers reach this program, as far as it knows. Without any, the new
+   *     certificate must have a host name in common with the one in use
+   * @throws IOException if they are refused; those in use stay
+   */
+  public synchronized void reload(Collection<String> hosts) throws IOException {
+    boolean isFailed = true;
+    try {
+      NodeCredentials found = NodeCredentials.read(folder);
+      if (!found.isSameAs(inUse)) {
+        Optional<String> fault = found.faultAfter(inUse, hosts);
+        if (fault.isPresent()) {
+          throw new IOException(fault.get());
+        }
+        use(found);
       }
+      isFailed = false;
+    } finally {
+      isReloadFailed = isFailed;
     }
-    return times;
   }
 
-  private void read() throws IOException {
-    X509Certificate[] ofNodes = folder.certificates(TlsFolder.NODES_AUTHORITY);
-    X509Certificate[] ofClients = folder.certificates(TlsFolder.CLIENTS_AUTHORITY);
-    X509Certificate[] chain = folder.certificates(TlsFolder.NODE);
+  private void use(NodeCredentials files) throws IOException {
+    List<X509Certificate> ofNodes = files.nodes().certificates();
     try {
-      own.updateIdentityCredentials(chain, folder.key(TlsFolder.NODE_KEY, chain[0]));
-      nodes.updateTrustCredentials(ofNodes);
+      own.updateIdentityCredentials(files.chainArray(), files.key());
+      nodes.updateTrustCredentials(ofNodes.toArray(X509Certificate[]::new));
       everybody.updateTrustCredentials(
-          Stream.of(ofNodes, ofClients).flatMap(Stream::of).toArray(X509Certificate[]::new));
+          Stream.concat(ofNodes.stream(), files.clients().certificates().stream())
+              .toArray(X509Certificate[]::new));
     } catch (GeneralSecurityException e) {
       throw new IOException("the certificates in " + folder.path() + " cannot be used: " + e, e);
     }
-    nodesAuthority = anchors(ofNodes);
-    clientsAuthority = anchors(ofClients);
-    end = chain[0].getNotAfter().toInstant();
+    inUse = files;
   }
 
-  private static Set<TrustAnchor> anchors(X509Certificate[] authorities) {
-    return Stream.of(authorities)
-        .map(certificate -> new TrustAnchor(certificate, null))
-        .collect(Collectors.toSet());
+  /** Whether the latest {@link #reload} has refused the folder's files. */
+  public boolean isReloadFailed() {
+    return isReloadFailed;
   }
 
-  /** When the certificate in use ends. */
+  /** When the first certificate in the chain in use ends, that of its CA included. */
   public Instant end() {
-    return end;
+    return inUse.end();
   }
 
   /** For calls to nodes and quote proxies, which are shown that a node calls. */
@@ -182,23 +185,22 @@ public final class NodeCertificates {
 
   /** Whether the other side of a connection has shown a node's certificate. */
   public boolean isNode(SSLSession session) {
-    return shown(session, nodesAuthority).isPresent();
+    return shown(session, inUse.nodes()).isPresent();
   }
 
   /** Whom the client's certificate names that the other side has shown; empty if it has none. */
   public String client(SSLSession session) {
-    return shown(session, clientsAuthority).map(NodeCertificates::commonName).orElse("");
+    return shown(session, inUse.clients()).map(NodeCertificates::commonName).orElse("");
   }
 
-  private static Optional<X509Certificate> shown(SSLSession session, Set<TrustAnchor> authority) {
+  private static Optional<X509Certificate> shown(SSLSession session, Authorities authorities) {
     try {
-      Certificate[] chain = session.getPeerCertificates();
-      CertPath path = CertificateFactory.getInstance("X.509").generateCertPath(List.of(chain));
-      PKIXParameters parameters = new PKIXParameters(authority);
-      parameters.setRevocationEnabled(false);
-      CertPathValidator.getInstance("PKIX").validate(path, parameters);
-      return Optional.of((X509Certificate) chain[0]);
-    } catch (SSLPeerUnverifiedException | GeneralSecurityException nobody) {
+      X509Certificate[] chain =
+          Stream.of(session.getPeerCertificates())
+              .map(X509Certificate.class::cast)
+              .toArray(X509Certificate[]::new);
+      return authorities.acceptsClient(chain) ? Optional.of(chain[0]) : Optional.empty();
+    } catch (SSLPeerUnverifiedException nobody) {
       return Optional.empty();
     }
   }

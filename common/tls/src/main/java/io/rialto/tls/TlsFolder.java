@@ -6,7 +6,6 @@ import io.grpc.util.AdvancedTlsX509KeyManager;
 import io.grpc.util.AdvancedTlsX509TrustManager;
 import io.grpc.util.AdvancedTlsX509TrustManager.Verification;
 import io.grpc.util.CertificateUtils;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +20,8 @@ import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.Map;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 
@@ -52,6 +53,20 @@ public record TlsFolder(Path path) {
 
   public static final String CONSOLE_KEY = "console.key";
 
+  /** As a Kubernetes Secret of type tls names them. */
+  private static final Map<String, String> KUBERNETES_NAMES =
+      Map.of(
+          NODES_AUTHORITY,
+          "ca.crt",
+          NODE,
+          "tls.crt",
+          NODE_KEY,
+          "tls.key",
+          CONSOLE,
+          "tls.crt",
+          CONSOLE_KEY,
+          "tls.key");
+
   /** What a console shows to browsers, which show nothing themselves; read once. */
   public SSLContext ofConsole() throws IOException {
     X509Certificate[] chain = certificates(CONSOLE);
@@ -66,9 +81,9 @@ public record TlsFolder(Path path) {
     }
   }
 
-  /** When the console's certificate ends. */
+  /** When the first certificate in the console's chain ends. */
   public Instant consoleEnd() throws IOException {
-    return certificates(CONSOLE)[0].getNotAfter().toInstant();
+    return Authorities.earliestEnd(Stream.of(certificates(CONSOLE)));
   }
 
   /** By what a machine knows the console's certificate, as curl takes it. */
@@ -114,11 +129,28 @@ public record TlsFolder(Path path) {
     }
   }
 
+  /** The file of this name or, if only that is there, of Kubernetes' name for it. */
+  Path file(String name) {
+    Path own = path.resolve(name);
+    Path other = path.resolve(KUBERNETES_NAMES.getOrDefault(name, name));
+    return Files.notExists(own) && Files.exists(other) ? other : own;
+  }
+
+  /**
+   * A Kubernetes Secret has one CA, which is that of the nodes: then no client has a certificate.
+   */
+  X509Certificate[] clientAuthorities() throws IOException {
+    boolean isSecret = !file(NODES_AUTHORITY).endsWith(NODES_AUTHORITY);
+    return isSecret && Files.notExists(file(CLIENTS_AUTHORITY))
+        ? new X509Certificate[0]
+        : certificates(CLIENTS_AUTHORITY);
+  }
+
   X509Certificate[] certificates(String name) throws IOException {
     try (InputStream in = open(name)) {
       X509Certificate[] found = CertificateUtils.getX509Certificates(in);
       if (found.length == 0) {
-        throw new IOException(path.resolve(name) + " holds no certificate in PEM");
+        throw new IOException(file(name) + " holds no certificate in PEM");
       }
       return found;
     } catch (GeneralSecurityException e) {
@@ -129,16 +161,10 @@ public record TlsFolder(Path path) {
   /** The key of a certificate; refused if it is another one's. */
   PrivateKey key(String name, X509Certificate certificate) throws IOException {
     try (InputStream in = open(name)) {
-      byte[] pem = in.readAllBytes();
-      if (!new String(pem, StandardCharsets.US_ASCII).contains("-----BEGIN PRIVATE KEY-----")) {
-        throw new IOException(
-            path.resolve(name)
-                + " holds no unencrypted PKCS #8 key; `openssl pkcs8 -topk8 -nocrypt` converts"
-                + " other formats");
-      }
-      PrivateKey key = CertificateUtils.getPrivateKey(new ByteArrayInputStream(pem));
+      String pem = new String(in.readAllBytes(), StandardCharsets.US_ASCII);
+      PrivateKey key = PemKeys.read(pem, certificate.getPublicKey());
       if (!belong(key, certificate)) {
-        throw new IOException(path.resolve(name) + " is not the key of the certificate beside it");
+        throw new IOException(file(name) + " is not the key of the certificate beside it");
       }
       return key;
     } catch (GeneralSecurityException e) {
@@ -149,9 +175,6 @@ public record TlsFolder(Path path) {
   private static boolean belong(PrivateKey key, X509Certificate certificate)
       throws GeneralSecurityException {
     String algorithm = key.getAlgorithm();
-    if (!algorithm.equals(certificate.getPublicKey().getAlgorithm())) {
-      return false;
-    }
     Signature signature =
         Signature.getInstance(
             algorithm.equals("EC") ? "SHA256withECDSA" : "SHA256with" + algorithm);
@@ -163,17 +186,17 @@ public record TlsFolder(Path path) {
 
   private InputStream open(String name) throws IOException {
     try {
-      return Files.newInputStream(path.resolve(name));
+      return Files.newInputStream(file(name));
     } catch (NoSuchFileException e) {
       throw new IOException(
-          path.resolve(name) + " is not there; ./rialto certs " + path + " makes certificates", e);
+          file(name) + " is not there; ./rialto certs " + path + " makes certificates", e);
     } catch (AccessDeniedException e) {
       throw new IOException(
-          path.resolve(name) + " cannot be read by this user: have its owner changed (chown)", e);
+          file(name) + " cannot be read by this user: have its owner changed (chown)", e);
     }
   }
 
   private IOException unusable(String name, GeneralSecurityException why) {
-    return new IOException(path.resolve(name) + " cannot be used: " + why.getMessage(), why);
+    return new IOException(file(name) + " cannot be used: " + why.getMessage(), why);
   }
 }

@@ -153,7 +153,9 @@ public final class QuoteProxy implements AutoCloseable {
    */
   public int serveHealth(Endpoint listen) throws IOException {
     Metrics metrics = new Metrics().with(new ProxyMetrics(source, calls));
-    options.certificates().ifPresent(own -> metrics.with(new CertificateMetrics(own::end)));
+    options
+        .certificates()
+        .ifPresent(own -> metrics.with(new CertificateMetrics(own::end, own::isReloadFailed)));
     PagePort port =
         PagePort.of(
             listen.resolveToListen(),

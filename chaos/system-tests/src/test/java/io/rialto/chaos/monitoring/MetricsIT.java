@@ -58,8 +58,9 @@ class MetricsIT {
   void alertsAndDashboardNameOnlyMetricsThatAreThere() throws IOException {
     TreeSet<String> there = new TreeSet<>(Monitoring.in(leader));
     there.addAll(Monitoring.in(proxy));
-    // Only programs with a certificate have it.
+    // Only programs with a certificate have them.
     there.add("rialto_certificate_expiry_timestamp_seconds");
+    there.add("rialto_certificate_reload_failed");
 
     assertThat(there).containsAll(Monitoring.named());
   }

@@ -204,8 +204,8 @@ class CertificateMakerTest {
         .hasMessageContaining("node.key is not the key of the certificate beside it");
     Files.writeString(key, "no key");
     assertThatThrownBy(() -> NodeCertificates.of(ours)).hasMessageContaining("node.key");
-    Files.writeString(key, "-----BEGIN RSA PRIVATE KEY-----\n-----END RSA PRIVATE KEY-----\n");
-    assertThatThrownBy(() -> NodeCertificates.of(ours)).hasMessageContaining("PKCS #8");
+    Files.writeString(key, "-----BEGIN ENCRYPTED PRIVATE KEY-----\n");
+    assertThatThrownBy(() -> NodeCertificates.of(ours)).hasMessageContaining("is encrypted");
     Files.delete(key);
     assertThatThrownBy(() -> NodeCertificates.of(ours))
         .hasMessageContaining("node.key is not there");
@@ -225,7 +225,7 @@ class CertificateMakerTest {
         .build();
   }
 
-  private static boolean answers(
+  static boolean answers(
       ServerCredentials port, ChannelCredentials caller, ServerInterceptor... seenBy)
       throws IOException {
     NettyServerBuilder builder =

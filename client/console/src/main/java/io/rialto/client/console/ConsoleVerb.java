@@ -152,7 +152,7 @@ public final class ConsoleVerb implements Callable<Integer> {
     Metrics metrics = new Metrics().with(new ConsoleMetrics(server));
     if (certificate != null) {
       Instant end = new TlsFolder(certificate).consoleEnd();
-      metrics.with(new CertificateMetrics(() -> end));
+      metrics.with(new CertificateMetrics(() -> end, () -> false));
     }
     PagePort.of(
         new InetSocketAddress(address.getHost(), address.getPort()), () -> List.of(), metrics);

@@ -45,7 +45,10 @@ public final class NodeMetrics {
             .with(new SessionMetrics(node, ingress.logIns()));
     transport
         .certificates()
-        .ifPresent(certificates -> metrics.with(new CertificateMetrics(certificates::end)));
+        .ifPresent(
+            certificates ->
+                metrics.with(
+                    new CertificateMetrics(certificates::end, certificates::isReloadFailed)));
     return metrics;
   }
 }

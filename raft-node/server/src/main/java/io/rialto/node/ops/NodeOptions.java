@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Option;
@@ -311,7 +312,19 @@ public final class NodeOptions {
   public Transport transport() throws IOException {
     return tls == null
         ? Transport.plainText(isOnThisMachine())
-        : Transport.secured(NodeCertificates.of(new TlsFolder(tls)).watched(LOG::warn));
+        : Transport.secured(NodeCertificates.of(new TlsFolder(tls)).watched(LOG::warn, ownHosts()));
+  }
+
+  /** Empty for a node that joins, whose addresses are found out later. */
+  private List<String> ownHosts() {
+    if (!join.isEmpty()) {
+      return List.of();
+    }
+    return members().stream()
+        .filter(member -> member.id().equals(nodeId))
+        .flatMap(member -> Stream.of(member.raft().host(), member.service().host()))
+        .distinct()
+        .toList();
   }
 
   private boolean isOnThisMachine() {

@@ -1,0 +1,49 @@
+package io.rialto.tls;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+
+/** The DNS names and IP addresses that a certificate is for. */
+record HostNames(List<String> names) {
+  private static final int DNS_NAME = 2;
+  private static final int IP_ADDRESS = 7;
+
+  static HostNames of(X509Certificate certificate) throws CertificateParsingException {
+    Collection<List<?>> all = certificate.getSubjectAlternativeNames();
+    return new HostNames(
+        all == null
+            ? List.of()
+            : all.stream()
+                .filter(name -> List.of(DNS_NAME, IP_ADDRESS).contains(name.get(0)))
+                .map(name -> canonical((String) name.get(1)))
+                .toList());
+  }
+
+  boolean covers(String host) {
+    String wanted = canonical(host);
+    int dot = wanted.indexOf('.');
+    return names.contains(wanted) || (dot > 0 && names.contains("*" + wanted.substring(dot)));
+  }
+
+  boolean overlaps(HostNames other) {
+    return names.stream().anyMatch(other::covers) || other.names.stream().anyMatch(this::covers);
+  }
+
+  /** An IPv6 address has many spellings. In brackets it is parsed, and never looked up. */
+  private static String canonical(String host) {
+    if (host.contains(":")) {
+      try {
+        return InetAddress.getByName(host.startsWith("[") ? host : "[" + host + "]")
+            .getHostAddress();
+      } catch (UnknownHostException noAddress) {
+        return host;
+      }
+    }
+    return host.toLowerCase(Locale.ROOT);
+  }
+}

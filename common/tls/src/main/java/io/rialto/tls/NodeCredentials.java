@@ -1,0 +1,120 @@
+package io.rialto.tls;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/** A node's certificates and key as they were at one moment, and what is wrong with them. */
+record NodeCredentials(
+    TlsFolder folder,
+    List<X509Certificate> chain,
+    PrivateKey key,
+    Authorities nodes,
+    Authorities clients) {
+
+  private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
+
+  static NodeCredentials read(TlsFolder folder) throws IOException {
+    X509Certificate[] ofNodes = folder.certificates(TlsFolder.NODES_AUTHORITY);
+    X509Certificate[] ofClients = folder.clientAuthorities();
+    X509Certificate[] chain = folder.certificates(TlsFolder.NODE);
+    PrivateKey key = folder.key(TlsFolder.NODE_KEY, chain[0]);
+    try {
+      return new NodeCredentials(
+          folder, List.of(chain), key, new Authorities(ofNodes), new Authorities(ofClients));
+    } catch (GeneralSecurityException e) {
+      throw new IOException("the certificates in " + folder.path() + " cannot be used: " + e, e);
+    }
+  }
+
+  X509Certificate[] chainArray() {
+    return chain.toArray(X509Certificate[]::new);
+  }
+
+  Instant end() {
+    return nodes.endOf(chainArray());
+  }
+
+  /** The key goes with the certificate, so it needs no comparison. */
+  boolean isSameAs(NodeCredentials other) {
+    return chain.equals(other.chain)
+        && nodes.certificates().equals(other.nodes.certificates())
+        && clients.certificates().equals(other.clients.certificates());
+  }
+
+  /** Why peers would refuse a server that presents these, whatever its host name. */
+  Optional<String> fault() {
+    Instant now = Instant.now();
+    Instant begin = chain.get(0).getNotBefore().toInstant();
+    Instant end = chain.get(0).getNotAfter().toInstant();
+    if (now.isBefore(begin) || now.isAfter(end)) {
+      return Optional.of(file() + " is valid from " + begin + " to " + end + ", not now");
+    }
+    try {
+      nodes.checkServer(chainArray());
+      return Optional.empty();
+    } catch (CertificateException e) {
+      Throwable cause = e.getCause() == null ? e : e.getCause();
+      return Optional.of(
+          "%s is no server certificate of the CA in %s (%s); intermediates belong after it in the same file"
+              .formatted(file(), folder.file(TlsFolder.NODES_AUTHORITY), cause.getMessage()));
+    }
+  }
+
+  /**
+   * Why these would not work where the former ones did.
+   *
+   * @param hosts by which peers reach this program, as far as it knows
+   */
+  Optional<String> faultAfter(NodeCredentials former, Collection<String> hosts) {
+    return fault().or(() -> lostUsage(former)).or(() -> lostHost(former, hosts));
+  }
+
+  /** A quote proxy calls no node, so its certificate may be for servers alone. */
+  private Optional<String> lostUsage(NodeCredentials former) {
+    return former.allowsClientAuth() && !allowsClientAuth()
+        ? Optional.of(
+            file() + " lacks the extended key usage clientAuth, which calls to nodes need")
+        : Optional.empty();
+  }
+
+  private boolean allowsClientAuth() {
+    try {
+      List<String> usages = chain.get(0).getExtendedKeyUsage();
+      return usages == null || usages.contains(CLIENT_AUTH);
+    } catch (CertificateParsingException unreadable) {
+      return false;
+    }
+  }
+
+  private Optional<String> lostHost(NodeCredentials former, Collection<String> hosts) {
+    try {
+      HostNames before = HostNames.of(former.chain.get(0));
+      HostNames after = HostNames.of(chain.get(0));
+      List<String> inUse = hosts.stream().filter(before::covers).toList();
+      boolean isKept =
+          inUse.isEmpty()
+              ? before.names().isEmpty() || after.overlaps(before)
+              : inUse.stream().allMatch(after::covers);
+      return isKept
+          ? Optional.empty()
+          : Optional.of(
+              "%s is for %s, not for %s"
+                  .formatted(file(), after.names(), inUse.isEmpty() ? before.names() : inUse));
+    } catch (CertificateParsingException e) {
+      return Optional.of(file() + " has host names that cannot be read: " + e.getMessage());
+    }
+  }
+
+  private Path file() {
+    return folder.file(TlsFolder.NODE);
+  }
+}
