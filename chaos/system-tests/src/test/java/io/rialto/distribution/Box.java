@@ -27,7 +27,8 @@ final class Box implements AutoCloseable {
     /** Where a script says why it failed; reports cut long messages at their end. */
     String lastLines() {
       List<String> lines = words.lines().toList();
-      return String.join("\n", lines.subList(Math.max(0, lines.size() - LINES_SHOWN), lines.size()));
+      return String.join(
+          "\n", lines.subList(Math.max(0, lines.size() - LINES_SHOWN), lines.size()));
     }
   }
 

@@ -5,6 +5,7 @@ import io.rialto.admin.cluster.Programs;
 import io.rialto.client.cli.Checkout;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Map;
 
@@ -30,6 +31,7 @@ final class BackupProgram {
     // SIGINT and SIGTERM are how `backup --every` is meant to end.
     return exitCode == 130 || exitCode == 143
         ? exitCode
-        : OfflineProgram.outcome(exitCode, new PrintWriter(System.err));
+        : OfflineProgram.outcome(
+            exitCode, new PrintWriter(System.err, true, Charset.defaultCharset()));
   }
 }

@@ -9,6 +9,7 @@ import io.rialto.node.raft.JarCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +26,7 @@ class OtherMachineTest {
       ByteArrayOutputStream logUntilHalt =
           new ByteArrayOutputStream() {
             @Override
-            public void write(byte[] bytes, int offset, int length) {
+            public synchronized void write(byte[] bytes, int offset, int length) {
               if (cluster.halts.isEmpty()) {
                 super.write(bytes, offset, length);
               }
@@ -33,12 +34,13 @@ class OtherMachineTest {
           };
 
       PrintStream err = System.err;
-      System.setErr(new PrintStream(logUntilHalt, true));
-      catchThrowable(() -> cluster.start("n1", Board.plugged(1)));
+      System.setErr(new PrintStream(logUntilHalt, true, StandardCharsets.UTF_8));
+      Throwable unused = catchThrowable(() -> cluster.start("n1", Board.plugged(1)));
       System.setErr(err);
 
       assertThat(cluster.halts).first().asString().contains("IDENTITY the cluster's machine is");
-      assertThat(logUntilHalt.toString()).doesNotContain("has failed (STARTING");
+      assertThat(logUntilHalt.toString(StandardCharsets.UTF_8))
+          .doesNotContain("has failed (STARTING");
     }
   }
 }
