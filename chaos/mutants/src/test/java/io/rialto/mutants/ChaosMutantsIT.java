@@ -74,7 +74,7 @@ class ChaosMutantsIT {
     Trial trial = first;
 
     TrialOutcome outcome = CHECKOUT.run(mutant.name(), broken, trial);
-    while (outcome.verdict().equals("pass") && trial.seed() - first.seed() + 1 < SEEDS_MAX) {
+    while (!outcome.verdict().equals("fail") && trial.seed() - first.seed() + 1 < SEEDS_MAX) {
       trial = trial.withNextSeed();
       outcome = CHECKOUT.run(mutant.name(), broken, trial);
     }

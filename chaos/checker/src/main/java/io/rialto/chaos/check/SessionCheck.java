@@ -46,6 +46,7 @@ final class SessionCheck {
     }
     inSession.sort(BY_SEQUENCE);
     checkOwners(inSession);
+    inSession.forEach(this::checkNotForgotten);
     for (int i = 1; i < inSession.size(); i++) {
       Operation first = inSession.get(i - 1);
       Operation second = inSession.get(i);
@@ -73,6 +74,18 @@ final class SessionCheck {
                 + operation.describe());
         owners.put(operation.result().session(), operation);
       }
+    }
+  }
+
+  /** Only its own client acknowledges a session's replies, and never one that it waits for. */
+  private void checkNotForgotten(Operation operation) {
+    if (operation.sameNumber == null
+        && operation.result().reply().getCode() == ResultCode.SEQUENCE_FORGOTTEN) {
+      findings.add(
+          Kind.SESSION,
+          operation.command().getNumber(),
+          "a reply was forgotten before its client had it, so another client uses the session: "
+              + operation.describe());
     }
   }
 

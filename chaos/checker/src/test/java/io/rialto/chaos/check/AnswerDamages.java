@@ -35,6 +35,7 @@ final class AnswerDamages {
         new Damage("settled as applied but gone", Kind.LOST, "settled", AnswerDamages::gone),
         new Damage("a reused sequence", Kind.SESSION, "two commands", AnswerDamages::reused),
         new Damage("a shared session", Kind.SESSION, "two clients", AnswerDamages::shared),
+        new Damage("forgotten too early", Kind.SESSION, "forgotten", AnswerDamages::forgotten),
         new Damage("another reply again", Kind.SESSION, "another reply", AnswerDamages::again),
         new Damage("a user's order", Kind.ORDER, "changed places", AnswerDamages::userOrder),
         new Damage("called later", Kind.REAL_TIME, "had been seen", AnswerDamages::calledLater),
@@ -193,6 +194,17 @@ final class AnswerDamages {
     CommandResult result = Picked.result(returned);
     return picked.result(
         returned, new CommandResult(result.kind(), result.reply(), 1, 1_000_000, 1));
+  }
+
+  private static long forgotten(WrittenRun run, Random random) {
+    Picked picked = new Picked(run, random);
+    HistoryRecord.Returned returned = picked.answer((command, result) -> done(result));
+    CommandResult result = Picked.result(returned);
+    Reply reply = Reply.newBuilder().setCode(ResultCode.SEQUENCE_FORGOTTEN).build();
+    return picked.result(
+        returned,
+        new CommandResult(
+            CommandResult.Kind.UNKNOWN, reply, result.session(), result.sequence(), 1));
   }
 
   private static long again(WrittenRun run, Random random) {
