@@ -168,11 +168,16 @@ public final class ScriptedQuoteProxy extends QuotesGrpc.QuotesImplBase implemen
       out.onError(failure.asRuntimeException());
       return;
     }
-    List<Runnable> waiting = held.get(request.getSymbol());
+    // Atomically, or a release between the look and the addition would miss this request.
+    List<Runnable> waiting =
+        held.computeIfPresent(
+            request.getSymbol(),
+            (symbol, earlier) -> {
+              earlier.add(() -> answer(request, out));
+              return earlier;
+            });
     if (waiting == null) {
       answer(request, out);
-    } else {
-      waiting.add(() -> answer(request, out));
     }
   }
 
