@@ -186,7 +186,9 @@ class QuoteDeskTest {
           desk.fetch(new QuoteAsk(name(symbol), "alice", 7, System.currentTimeMillis(), true)));
     }
     assertThat(get(desk.fetch(ask("XYZ"))).getPriceCents()).isPositive();
-    assertThat(proxy.requests()).hasSize(Limits.REFRESHES_OUTSTANDING_MAX + 1);
+    // The proxy's threads take calls in any order.
+    await().atMost(PATIENCE).until(() -> symbolsAsked() > Limits.REFRESHES_OUTSTANDING_MAX);
+    assertThat(symbolsAsked()).isEqualTo(Limits.REFRESHES_OUTSTANDING_MAX + 1);
 
     String last = name(Limits.QUOTES_OUTSTANDING_MAX - 1);
     desk.hurry(last);
@@ -197,6 +199,10 @@ class QuoteDeskTest {
     for (CompletableFuture<SignedQuote> refresh : refreshes) {
       assertThat(get(refresh).getPriceCents()).isPositive();
     }
+  }
+
+  private long symbolsAsked() {
+    return proxy.requests().stream().map(request -> request.getSymbol()).distinct().count();
   }
 
   private static String name(int number) {
