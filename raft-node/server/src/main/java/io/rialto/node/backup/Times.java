@@ -69,7 +69,7 @@ final class Times {
       return Optional.of(
           Instant.ofEpochMilli(new BigDecimal(epoch.group(1)).movePointRight(3).longValue()));
     }
-    if (DAY.matcher(text).matches()) {
+    if (DAY.matcher(text).matches() && local(text + "T00:00").isPresent()) {
       throw new IllegalArgumentException(
           quoted(text) + " is a whole day: add a time, as in " + quoted(text + " 23:59:59"));
     }

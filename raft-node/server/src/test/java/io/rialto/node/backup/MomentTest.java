@@ -22,7 +22,7 @@ class MomentTest {
 
   @Test
   void anIndexOrATimeInAnyOfItsFormsIsReadAsItself() {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("rialto.seed", System.nanoTime());
     Random random = new Random(seed);
     for (int i = 0; i < TRIES; i++) {
       long index = random.nextLong(1, 1_000_000_000_000L);
@@ -45,7 +45,7 @@ class MomentTest {
 
   @Test
   void whateverElseIsTypedIsRefusedInWords() {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("rialto.seed", System.nanoTime());
     Random random = new Random(seed);
     for (int i = 0; i < TRIES; i++) {
       StringBuilder text = new StringBuilder();
@@ -58,7 +58,9 @@ class MomentTest {
             .as("%s, seed %d", text, seed)
             .isTrue();
       } catch (IllegalArgumentException refused) {
-        assertThat(refused).as("%s, seed %d", text, seed).hasMessageMatching("(?s).*log index.*");
+        assertThat(refused)
+            .as("%s, seed %d", text, seed)
+            .hasMessageMatching("(?s).*(log index|is a whole day|names the time zone).*");
       }
     }
   }
@@ -111,6 +113,7 @@ class MomentTest {
         "Sat Dec  5 07:35:46 CST 2026 | several time zones are called CST",
         "Sat Dec  5 07:35:46 XYZ 2026 | time zone XYZ, which is not known",
         "2026-12-05 | is a whole day",
+        "7454-65-12 | neither a log index nor a time",
         "05/12/2026 13:35 | neither a log index nor a time",
         "2026-02-30 13:35 | neither a log index nor a time",
         "Sa 5. Dez 14:35:46 CET 2026 | LC_ALL=C date"
