@@ -145,11 +145,6 @@ final class NodeProcesses implements AutoCloseable {
     return processes.get(node);
   }
 
-  /** Where a node's engine listens. */
-  String engineAddress(String node) {
-    return "127.0.0.1:" + ports.get(node).raft();
-  }
-
   /** Where a node serves everybody. */
   String serviceAddress(String node) {
     return "127.0.0.1:" + ports.get(node).service();

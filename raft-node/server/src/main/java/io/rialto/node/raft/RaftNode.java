@@ -28,6 +28,7 @@ import io.rialto.node.raft.ratis.EntriesInTurn;
 import io.rialto.node.raft.ratis.EntryMessage;
 import io.rialto.node.raft.ratis.LearnerMode;
 import io.rialto.node.raft.ratis.LogScan;
+import io.rialto.node.raft.ratis.PeerServiceOnly;
 import io.rialto.node.raft.ratis.SilentPeers;
 import io.rialto.node.raft.ratis.Submissions;
 import io.rialto.node.raft.snapshot.SnapshotFigures;
@@ -153,7 +154,9 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
             self, groupId, membership::ids, events, host.succession(), this::announceLeadership);
     Parameters parameters = settings.parameters();
     GrpcConfigKeys.Server.setServicesCustomizer(
-        parameters, new EntriesAtOnce(new EntriesInTurn(earlyElection.lines()), this::isFollower));
+        parameters,
+        new PeerServiceOnly(
+            new EntriesAtOnce(new EntriesInTurn(earlyElection.lines()), this::isFollower)));
     server =
         RaftServer.newBuilder()
             .setServerId(self)
@@ -497,7 +500,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
     }
   }
 
-  private RaftServer.Division division() throws IOException {
+  RaftServer.Division division() throws IOException {
     return server.getDivision(group.getGroupId());
   }
 

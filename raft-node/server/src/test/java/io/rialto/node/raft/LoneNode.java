@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ExitUtils;
 
 /** A cluster of one real node. */
@@ -51,6 +52,10 @@ final class LoneNode implements AutoCloseable {
 
   /** With halts that can be seen although the node does not start. */
   LoneNode(Path directory, Collection<String> halts) throws IOException {
+    this(directory, halts, SETTINGS);
+  }
+
+  LoneNode(Path directory, Collection<String> halts, RaftSettings settings) throws IOException {
     this.halts = halts;
     ExitUtils.disableSystemExit();
     Member.Address raft = new Member.Address("127.0.0.1", FreePorts.next());
@@ -59,7 +64,7 @@ final class LoneNode implements AutoCloseable {
             directory,
             new Membership(
                 CLUSTER, ID, List.of(new Member(ID, raft, new Member.Address("127.0.0.1", 1)))),
-            SETTINGS,
+            settings,
             StoreOptions.standard(),
             new Trading(LIMITS),
             (code, reason, cause) -> halts.add(code + " " + reason + " " + cause),
@@ -82,6 +87,10 @@ final class LoneNode implements AutoCloseable {
   StateView viewAt(long index) throws Exception {
     node.whenApplied(index).get(PATIENCE.toSeconds(), SECONDS);
     return node.view();
+  }
+
+  RaftServer.Division division() throws IOException {
+    return node.division();
   }
 
   RaftStatus status() throws IOException {

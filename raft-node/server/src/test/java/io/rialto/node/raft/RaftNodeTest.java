@@ -10,6 +10,7 @@ import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.ops.DirectoryMark;
+import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.RaftSettings.UpkeepSettings;
 import io.rialto.node.raft.membership.Removal;
@@ -25,7 +26,13 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.ratis.client.RaftClient;
+import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.retry.RetryPolicies;
 import org.apache.ratis.util.ExitUtils;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -73,6 +80,45 @@ class RaftNodeTest {
       String largest = "n".repeat(Limits.RATIS_ENTRY_BYTES_MAX - 16);
       assertThat(node.submit(new Entry(0, 0, largest, 3, List.of(), List.of())).term())
           .isEqualTo(term);
+    }
+  }
+
+  @Test
+  void aRaftClientCanNeitherSubmitAnEntryNorChangeTheConfiguration() throws Exception {
+    try (LoneNode node = new LoneNode(directory);
+        RaftClient client =
+            RaftClient.newBuilder()
+                .setProperties(new RaftProperties())
+                .setRaftGroup(
+                    RaftGroup.valueOf(
+                        RaftNode.groupId(LoneNode.CLUSTER),
+                        RaftPeer.newBuilder()
+                            .setId(LoneNode.ID)
+                            .setAddress(node.division().getPeer().getAddress())
+                            .build()))
+                .setRetryPolicy(RetryPolicies.noRetry())
+                .build()) {
+      long index = node.submit(1).index();
+      RaftPeer changed = RaftPeer.newBuilder(node.division().getPeer()).setPriority(1).build();
+
+      assertThatThrownBy(() -> client.io().send(Message.valueOf("no entry")))
+          .hasStackTraceContaining("UNIMPLEMENTED");
+      assertThatThrownBy(() -> client.admin().setConfiguration(List.of(changed)))
+          .hasStackTraceContaining("UNIMPLEMENTED");
+
+      assertThat(node.submit(2).index()).isEqualTo(index + 1);
+      assertThat(node.halts).isEmpty();
+    }
+  }
+
+  @Tag("P7")
+  @Test
+  void aNodeHaltsWhenRatisClosesUnasked() throws Exception {
+    try (LoneNode node = new LoneNode(directory)) {
+      node.division().close();
+
+      await().until(() -> !node.halts.isEmpty());
+      assertThat(node.halts).first().asString().startsWith(ExitCode.ENGINE.toString());
     }
   }
 
