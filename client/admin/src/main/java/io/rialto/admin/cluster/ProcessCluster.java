@@ -91,8 +91,8 @@ public final class ProcessCluster implements Cluster {
       throws IOException {
     try {
       plan.refuseForeignFiles();
-      Files.createDirectories(plan.directory());
-      Files.createDirectories(plan.data());
+      Folders.createPrivate(plan.directory());
+      Folders.createPrivate(plan.data());
       ProcessLedger ledger = new ProcessLedger(plan.delayScale(), plan.seed(), plan.quotePolicy());
       ledger.save(plan.directory());
       ClusterLayout.makeCertificates(file);

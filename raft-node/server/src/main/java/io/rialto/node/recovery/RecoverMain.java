@@ -9,6 +9,7 @@ import io.rialto.node.ops.NodeFiles;
 import io.rialto.node.ops.Reasons;
 import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.raft.ratis.StoredLog;
+import io.rialto.node.store.PrivateFiles;
 import io.rialto.node.store.StoreException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -87,7 +88,7 @@ public final class RecoverMain implements Callable<Integer> {
   public Integer call() {
     try {
       requireEmptyTarget();
-      try (Scratch work = Scratch.in(Files.createDirectories(to), WORK)) {
+      try (Scratch work = Scratch.in(PrivateFiles.createDirectory(to), WORK)) {
         recover(work.path());
       }
       return DONE;

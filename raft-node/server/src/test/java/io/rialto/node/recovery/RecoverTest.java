@@ -38,6 +38,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -117,6 +118,16 @@ class RecoverTest {
       }
       return disk;
     }
+  }
+
+  @Test
+  void theTargetIsPrivateToItsOwner() throws IOException {
+    sixAdds("n1");
+
+    recovered("--from", old.resolve("n1"), "--at", 7);
+
+    assertThat(Files.getPosixFilePermissions(to))
+        .isEqualTo(PosixFilePermissions.fromString("rwx------"));
   }
 
   @ParameterizedTest
