@@ -9,11 +9,13 @@ import io.rialto.tls.NodeCertificates;
 import io.rialto.tls.TlsFolder;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Option;
 
 @Command(
@@ -115,6 +117,14 @@ final class QuoteProxyVerb implements Callable<Integer> {
       description = "Certificates, as ./rialto certs makes them: only nodes can connect.")
   private Path tls;
 
+  @Option(
+      names = "--peer-hosts",
+      split = ",",
+      paramLabel = "HOST",
+      showDefaultValue = Visibility.NEVER,
+      description = "With --tls: only certificates for these hosts or *.DOMAIN can connect.")
+  private List<String> peerHosts = List.of();
+
   @Option(names = "--health", paramLabel = "HOST:PORT", description = HEALTH)
   private Endpoint health;
 
@@ -126,6 +136,9 @@ final class QuoteProxyVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
+    if (tls == null && !peerHosts.isEmpty()) {
+      throw new IllegalArgumentException("--peer-hosts needs --tls");
+    }
     QuoteProxy proxy =
         QuoteProxy.start(
             new ProxyOptions(
@@ -146,8 +159,15 @@ final class QuoteProxyVerb implements Callable<Integer> {
   }
 
   private Optional<NodeCertificates> certificates() throws IOException {
-    return tls == null
-        ? Optional.empty()
-        : Optional.of(NodeCertificates.of(new TlsFolder(tls)).watched(LOG::warn));
+    if (tls == null) {
+      return Optional.empty();
+    }
+    NodeCertificates certificates = NodeCertificates.of(new TlsFolder(tls), peerHosts);
+    if (certificates.isCaShared() && peerHosts.isEmpty()) {
+      LOG.warn(
+          "nodes and clients share a CA, so any server certificate of that CA can ask for quotes:"
+              + " list the nodes with --peer-hosts");
+    }
+    return Optional.of(certificates.watched(LOG::warn));
   }
 }

@@ -58,6 +58,7 @@ class CommandLineTest {
         "quote-proxy --data d --source host:0               | the source host:0 has port 0",
         "quote-proxy --data d --source 127.0.0.1:7300       | cannot be its own source",
         "quote-proxy --data d --policy hedged --connections 1 | needs 2 connections",
+        "quote-proxy --data d --peer-hosts n1               | --peer-hosts needs --tls",
         "quote-simulator --delay-scale -1                   | the delay scale: -1.0",
         "quote-simulator --delay-scale NaN                  | the delay scale: NaN",
         "quote-simulator --fault-rate 1.1                   | the fault rate: 1.1",

@@ -41,6 +41,39 @@ final class Authorities {
     trust.checkServerTrusted(chain, KEY_EXCHANGE);
   }
 
+  boolean acceptsServer(X509Certificate[] chain) {
+    try {
+      checkServer(chain);
+      return true;
+    } catch (CertificateException refused) {
+      return false;
+    }
+  }
+
+  /**
+   * Whether one of these CAs is, or has signed, any of the certificates. It builds no path, so a
+   * peer cannot change the answer by reordering or padding its chain.
+   */
+  boolean issuedAny(List<X509Certificate> others) {
+    return certificates.stream()
+        .anyMatch(ca -> others.stream().anyMatch(other -> isOrSigned(ca, other)));
+  }
+
+  private static boolean isOrSigned(X509Certificate ca, X509Certificate other) {
+    if (ca.getPublicKey().equals(other.getPublicKey())) {
+      return true;
+    }
+    if (!ca.getSubjectX500Principal().equals(other.getIssuerX500Principal())) {
+      return false;
+    }
+    try {
+      other.verify(ca.getPublicKey());
+      return true;
+    } catch (GeneralSecurityException anotherKey) {
+      return false;
+    }
+  }
+
   boolean acceptsClient(X509Certificate[] chain) {
     if (certificates.isEmpty()) {
       return false;

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +23,21 @@ record HostNames(List<String> names) {
                 .filter(name -> List.of(DNS_NAME, IP_ADDRESS).contains(name.get(0)))
                 .map(name -> canonical((String) name.get(1)))
                 .toList());
+  }
+
+  static HostNames of(Collection<String> hosts) {
+    return new HostNames(hosts.stream().map(HostNames::canonical).toList());
+  }
+
+  /** Those by which Java identifies a server: without a DNS name, the common name counts too. */
+  static HostNames ofServer(X509Certificate certificate) throws CertificateParsingException {
+    Collection<List<?>> all = certificate.getSubjectAlternativeNames();
+    List<String> names = new ArrayList<>(of(certificate).names);
+    if (all == null || all.stream().noneMatch(name -> name.get(0).equals(DNS_NAME))) {
+      names.add(NodeCertificates.commonName(certificate));
+    }
+    names.remove("");
+    return of(names);
   }
 
   boolean covers(String host) {

@@ -19,7 +19,9 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
@@ -37,6 +39,7 @@ public final class NodeCertificates {
   private static final long LOOK_SECONDS = 10;
   private static final Duration ALARM_AHEAD = Duration.ofDays(30);
   private static final Duration ALARM_EVERY = Duration.ofDays(1);
+  private static final Duration REFUSAL_EVERY = Duration.ofMinutes(1);
 
   private final TlsFolder folder;
   private final AdvancedTlsX509KeyManager own = new AdvancedTlsX509KeyManager();
@@ -44,6 +47,10 @@ public final class NodeCertificates {
       TlsFolder.trust(Verification.CERTIFICATE_AND_HOST_NAME_VERIFICATION);
   private final AdvancedTlsX509TrustManager everybody =
       TlsFolder.trust(Verification.CERTIFICATE_ONLY_VERIFICATION);
+  private final TrustManager peers = new PeerTrustManager(nodes, this::admits);
+  private final AtomicReference<Instant> refusalToldAt = new AtomicReference<>(Instant.MIN);
+  private volatile Consumer<String> refusals = line -> {};
+  private volatile PeerPolicy policy;
   private volatile NodeCredentials inUse;
   private volatile boolean isReloadFailed;
 
@@ -51,22 +58,49 @@ public final class NodeCertificates {
   private String lastFault = "";
   private Instant alarmedAt = Instant.MIN;
 
-  private NodeCertificates(TlsFolder folder) throws IOException {
+  private NodeCertificates(TlsFolder folder, Collection<String> peerHosts) throws IOException {
     this.folder = folder;
+    policy = new PeerPolicy(HostNames.of(peerHosts), Optional.empty());
     use(NodeCredentials.read(folder));
   }
 
   /** Reads them once; the exception's message names the file that is missing or wrong. */
   public static NodeCertificates of(TlsFolder folder) throws IOException {
-    return new NodeCertificates(folder);
+    return of(folder, List.of());
+  }
+
+  /**
+   * The same.
+   *
+   * @param peerHosts names, addresses or {@code *.domain}. If there are any, a node has to present
+   *     one of them or a {@linkplain #trackMembers member's}, whether the CA is shared or not
+   */
+  public static NodeCertificates of(TlsFolder folder, Collection<String> peerHosts)
+      throws IOException {
+    return new NodeCertificates(folder, peerHosts);
+  }
+
+  /**
+   * Tells which hosts are nodes' besides the peer hosts; call it before a port opens. Without
+   * either, any server certificate of a shared CA counts as a node's.
+   *
+   * @param hosts of members and quote proxies at the moment; any thread, must not block
+   */
+  public synchronized void trackMembers(Supplier<Collection<String>> hosts) {
+    policy = new PeerPolicy(policy.listed(), Optional.of(hosts));
+  }
+
+  /** Whether the CA of nodes issues to clients as well, as far as the two CA files show. */
+  public boolean isCaShared() {
+    return inUse.isCaShared();
   }
 
   /**
    * Takes files that are replaced from now on, within ten seconds and for new connections, until
    * the process ends.
    *
-   * @param alarm is told, a line at a time, when they cannot be used, and every day from 30 days
-   *     before the node's certificate ends
+   * @param alarm is told, a line at a time, when they cannot be used, every day from 30 days before
+   *     the node's certificate ends, and once a minute at most of a refused peer
    */
   public NodeCertificates watched(Consumer<String> alarm) {
     return watched(alarm, List.of());
@@ -78,6 +112,7 @@ public final class NodeCertificates {
    * @param hosts as {@link #reload} takes them
    */
   public NodeCertificates watched(Consumer<String> alarm, Collection<String> hosts) {
+    refusals = alarm;
     inUse.fault().ifPresent(alarm);
     ScheduledExecutorService thread =
         Executors.newSingleThreadScheduledExecutor(
@@ -169,7 +204,7 @@ public final class NodeCertificates {
   public ServerCredentials forNodes() {
     return TlsServerCredentials.newBuilder()
         .keyManager(own)
-        .trustManager(nodes)
+        .trustManager(peers)
         .clientAuth(ClientAuth.REQUIRE)
         .build();
   }
@@ -185,27 +220,51 @@ public final class NodeCertificates {
 
   /** Whether the other side of a connection has shown a node's certificate. */
   public boolean isNode(SSLSession session) {
-    return shown(session, inUse.nodes()).isPresent();
+    return peer(session).isNode();
+  }
+
+  /** Validates the other side's chain, so keep the result for the connection. */
+  public Peer peer(SSLSession session) {
+    NodeCredentials files = inUse;
+    return shown(session, files.nodes())
+        .map(chain -> policy.judge(chain, files))
+        .orElse(Peer.NO_NODE);
+  }
+
+  /** A failed handshake tells the peer no reason, so the log does. */
+  private boolean admits(X509Certificate[] chain) {
+    Peer peer = policy.judge(chain, inUse);
+    if (peer.isNode()) {
+      return true;
+    }
+    Instant now = Instant.now();
+    Instant told = refusalToldAt.get();
+    if (!peer.advice().isEmpty()
+        && now.isAfter(told.plus(REFUSAL_EVERY))
+        && refusalToldAt.compareAndSet(told, now)) {
+      refusals.accept("a peer is refused: " + peer.advice());
+    }
+    return false;
   }
 
   /** Whom the client's certificate names that the other side has shown; empty if it has none. */
   public String client(SSLSession session) {
-    return shown(session, inUse.clients()).map(NodeCertificates::commonName).orElse("");
+    return shown(session, inUse.clients()).map(chain -> commonName(chain[0])).orElse("");
   }
 
-  private static Optional<X509Certificate> shown(SSLSession session, Authorities authorities) {
+  private static Optional<X509Certificate[]> shown(SSLSession session, Authorities authorities) {
     try {
       X509Certificate[] chain =
           Stream.of(session.getPeerCertificates())
               .map(X509Certificate.class::cast)
               .toArray(X509Certificate[]::new);
-      return authorities.acceptsClient(chain) ? Optional.of(chain[0]) : Optional.empty();
+      return authorities.acceptsClient(chain) ? Optional.of(chain) : Optional.empty();
     } catch (SSLPeerUnverifiedException nobody) {
       return Optional.empty();
     }
   }
 
-  private static String commonName(X509Certificate certificate) {
+  static String commonName(X509Certificate certificate) {
     try {
       return new LdapName(certificate.getSubjectX500Principal().getName())
           .getRdns().stream()
@@ -225,6 +284,6 @@ public final class NodeCertificates {
 
   /** Whom the Raft engine believes. */
   public TrustManager trustManager() {
-    return nodes;
+    return peers;
   }
 }

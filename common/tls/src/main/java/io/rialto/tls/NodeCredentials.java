@@ -43,6 +43,13 @@ record NodeCredentials(
     return nodes.endOf(chainArray());
   }
 
+  /** Whether the CA of nodes issues to clients as well, as far as the files show. */
+  boolean isCaShared() {
+    return clients.issuedAny(nodes.certificates())
+        || clients.issuedAny(chain)
+        || nodes.issuedAny(clients.certificates());
+  }
+
   /** The key goes with the certificate, so it needs no comparison. */
   boolean isSameAs(NodeCredentials other) {
     return chain.equals(other.chain)

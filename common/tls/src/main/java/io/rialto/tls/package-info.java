@@ -1,5 +1,6 @@
 /**
- * Certificates from a folder, as {@code ./rialto certs} makes it. Nodes and quote proxies have
- * theirs from one authority, clients from another: the chain alone tells who is part of a cluster.
+ * Certificates from a folder, as {@code ./rialto certs} makes it. Where nodes and clients have
+ * separate CAs, the chain alone tells who is part of a cluster; where they share one, host names
+ * do.
  */
 package io.rialto.tls;

@@ -177,6 +177,7 @@ public final class NodeMain implements Callable<Integer> {
         options.quoteProxies().isEmpty()
             ? joined.map(JoinRecord::quoteProxies).orElse(List.of())
             : options.quoteProxies();
+    transport.trackMembers(membership, quoteProxies);
     Optional<Path> quoteKeys =
         Optional.ofNullable(options.quoteKeys())
             .or(() -> joined.map(told -> JoinRecord.quoteKeys(directory)));

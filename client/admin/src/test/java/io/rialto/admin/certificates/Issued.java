@@ -35,8 +35,12 @@ record Issued(X509CertificateHolder certificate, KeyPair pair) {
   }
 
   Issued intermediate(int endsInDays) throws Exception {
+    return intermediate("Intermediate", endsInDays);
+  }
+
+  Issued intermediate(String commonName, int endsInDays) throws Exception {
     KeyPair own = pair("EC");
-    X500Name name = new X500Name("CN=Intermediate");
+    X500Name name = new X500Name("CN=" + commonName);
     return signed(asAuthority(builder(certificate.getSubject(), name, own, endsInDays)), own, pair);
   }
 
@@ -56,6 +60,17 @@ record Issued(X509CertificateHolder certificate, KeyPair pair) {
         builder(certificate.getSubject(), new X500Name("CN=node"), own, endsInDays)
             .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(usages))
             .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
+    return signed(made, own, pair);
+  }
+
+  /** With a common name and no host. Without usages it is good for all. */
+  Issued named(String name, KeyPurposeId... usages) throws Exception {
+    KeyPair own = pair("EC");
+    X509v3CertificateBuilder made =
+        builder(certificate.getSubject(), new X500Name("CN=" + name), own, 100);
+    if (usages.length > 0) {
+      made.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(usages));
+    }
     return signed(made, own, pair);
   }
 

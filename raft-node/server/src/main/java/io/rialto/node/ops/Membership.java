@@ -8,6 +8,7 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Which cluster a node belongs to, which of its members it is, and who they are: first what the
@@ -119,6 +120,12 @@ public final class Membership {
     NavigableSet<String> former = new TreeSet<>(met.keySet());
     former.removeAll(ids());
     return former;
+  }
+
+  /** The hosts of this node and of all members and newcomers since its start. */
+  public Stream<String> hosts() {
+    return Stream.concat(Stream.of(self), met.values().stream())
+        .flatMap(member -> Stream.of(member.raft().host(), member.service().host()));
   }
 
   /** Whether an id is that of another node, of now or before: nobody finds a newcomer by it. */

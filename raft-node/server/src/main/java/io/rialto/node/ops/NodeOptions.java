@@ -124,6 +124,15 @@ public final class NodeOptions {
   private Path tls;
 
   @Option(
+      names = "--peer-hosts",
+      split = ",",
+      paramLabel = "HOST",
+      description =
+          "With --tls: a node's certificate has to name a member, a quote proxy, or one of these"
+              + " hosts or *.DOMAIN. For newcomers, where the CA issues to others as well.")
+  private List<String> peerHosts = List.of();
+
+  @Option(
       names = "--recover-access",
       paramLabel = "FILE",
       description =
@@ -200,6 +209,9 @@ public final class NodeOptions {
             "--join and --members exclude each other: a running cluster knows its members");
       }
       join.forEach(endpoint -> named("--join", () -> Member.Address.parse(endpoint)));
+    }
+    if (tls == null && !peerHosts.isEmpty()) {
+      throw new IllegalArgumentException("--peer-hosts needs --tls");
     }
     quoteProxies();
     diskThresholds();
@@ -312,7 +324,8 @@ public final class NodeOptions {
   public Transport transport() throws IOException {
     return tls == null
         ? Transport.plainText(isOnThisMachine())
-        : Transport.secured(NodeCertificates.of(new TlsFolder(tls)).watched(LOG::warn, ownHosts()));
+        : Transport.secured(
+            NodeCertificates.of(new TlsFolder(tls), peerHosts).watched(LOG::warn, ownHosts()));
   }
 
   /** Empty for a node that joins, whose addresses are found out later. */

@@ -5,7 +5,9 @@ import io.grpc.Grpc;
 import io.grpc.ServerCall;
 import io.grpc.ServerTransportFilter;
 import io.rialto.tls.NodeCertificates;
+import io.rialto.tls.Peer;
 import java.net.InetSocketAddress;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLSession;
 
 /**
@@ -14,20 +16,27 @@ import javax.net.ssl.SSLSession;
  * @param address without its port; empty if there is none
  * @param isNode whether a node's certificate was shown
  * @param client whom a client's certificate names; empty if none was shown
+ * @param advice how an operator can have it count as a node; empty if no option helps
  */
-public record Origin(String address, boolean isNode, String client) {
+public record Origin(String address, boolean isNode, String client, String advice) {
 
-  private static final Attributes.Key<Origin> KEY = Attributes.Key.create("rialto-origin");
+  private static final Attributes.Key<Supplier<Origin>> KEY =
+      Attributes.Key.create("rialto-origin");
   private static final Origin UNKNOWN = new Origin("", false, "");
 
-  /** Of the connection on which a call came. */
+  /** Without advice. */
+  public Origin(String address, boolean isNode, String client) {
+    this(address, isNode, client, "");
+  }
+
+  /** Of the connection on which a call came, by the members of this moment. */
   public static Origin of(ServerCall<?, ?> call) {
-    Origin origin = call.getAttributes().get(KEY);
-    return origin == null ? UNKNOWN : origin;
+    Supplier<Origin> origin = call.getAttributes().get(KEY);
+    return origin == null ? UNKNOWN : origin.get();
   }
 
   /**
-   * Finds it out once a connection.
+   * Validates the certificate once a connection.
    *
    * @param certificates null in plain text
    */
@@ -40,14 +49,17 @@ public record Origin(String address, boolean isNode, String client) {
     };
   }
 
-  private static Origin find(Attributes connection, NodeCertificates certificates) {
+  private static Supplier<Origin> find(Attributes connection, NodeCertificates certificates) {
     String address =
         connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress from
             ? from.getAddress().getHostAddress()
             : "";
     SSLSession session = connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-    return session == null || certificates == null
-        ? new Origin(address, false, "")
-        : new Origin(address, certificates.isNode(session), certificates.client(session));
+    if (session == null || certificates == null) {
+      return () -> new Origin(address, false, "");
+    }
+    Peer peer = certificates.peer(session);
+    String client = certificates.client(session);
+    return () -> new Origin(address, peer.isNode(), client, peer.advice());
   }
 }

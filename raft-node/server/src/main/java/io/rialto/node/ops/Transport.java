@@ -5,13 +5,16 @@ import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelOption;
 import io.rialto.tls.NodeCertificates;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * How a node speaks with other programs of the service, which die, are cut off, and come back: in
@@ -58,6 +61,28 @@ public final class Transport {
     return certificates == null || origin.isNode();
   }
 
+  /** What a caller is told for whom {@link #mayBeNode} is false. */
+  public Status notANode(Origin origin) {
+    return Status.PERMISSION_DENIED.withDescription(
+        origin.advice().isEmpty()
+            ? "only nodes call this, with a certificate of the nodes' authority"
+            : "only nodes call this: " + origin.advice());
+  }
+
+  /**
+   * Tells whose host names count where the CA is shared; call it before a port opens. Former
+   * members count until the process ends, since a node that leaves takes part in its own removal.
+   *
+   * @param quoteProxies host:port of each
+   */
+  public void trackMembers(Membership membership, List<String> quoteProxies) {
+    if (certificates != null) {
+      List<String> proxies =
+          quoteProxies.stream().map(proxy -> Member.Address.parse(proxy).host()).toList();
+      certificates.trackMembers(() -> Stream.concat(membership.hosts(), proxies.stream()).toList());
+    }
+  }
+
   /** Empty in plain text. */
   public Optional<NodeCertificates> certificates() {
     return Optional.ofNullable(certificates);
@@ -94,6 +119,6 @@ public final class Transport {
   public ServerServiceDefinition forNodesOnly(BindableService service) {
     return certificates == null
         ? service.bindService()
-        : ServerInterceptors.intercept(service, new NodesOnly());
+        : ServerInterceptors.intercept(service, new NodesOnly(this));
   }
 }

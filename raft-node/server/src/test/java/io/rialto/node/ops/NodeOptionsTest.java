@@ -63,6 +63,7 @@ class NodeOptionsTest {
         "--quote-proxy=nowhere                | --quote-proxy: address 'nowhere' is not HOST:PORT",
         "--quote-proxy=quote_proxy:1          | --quote-proxy: address 'quote_proxy:1' cannot be",
         "--quote-proxy=q:1                    | --quote-proxy needs --quote-keys",
+        "--peer-hosts=n4                      | --peer-hosts needs --tls",
         "--members=n1                         | --members: member 'n1' is not ID=",
       })
   void whatCannotWorkIsRefusedWithTheOptionsName(String option, String reason) {
