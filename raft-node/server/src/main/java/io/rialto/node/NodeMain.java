@@ -14,6 +14,7 @@ import io.rialto.node.ingress.admin.MemberProtos;
 import io.rialto.node.ingress.admin.MembershipService;
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.metrics.NodeMetrics;
+import io.rialto.node.metrics.PlaintextAlarm;
 import io.rialto.node.offline.JarAdoption;
 import io.rialto.node.offline.JarAdoption.RefusedJarException;
 import io.rialto.node.ops.AddressException;
@@ -239,7 +240,9 @@ public final class NodeMain implements Callable<Integer> {
         () -> node.health().andNotReady(waits.get()).andNotReady(guard.refusal());
     ingress.gate(guard::refusal);
     ingress.health().setStatus("", ServingStatus.NOT_SERVING);
-    serveHealth(health, NodeMetrics.of(node, ingress, transport, directory, health));
+    PlaintextAlarm plaintext = new PlaintextAlarm(transport.isPrivate(), node::view);
+    serveHealth(
+        health, NodeMetrics.of(node, ingress, transport, directory, health).with(plaintext));
     CountDownLatch stopped = stopOnSignal(bootstrap, node, ingress);
     boolean isNew = Identity.isUnused(directory);
     if (isNew) {
@@ -251,7 +254,11 @@ public final class NodeMain implements Callable<Integer> {
       if (!isNew) {
         serve(ingress, membership.self());
       }
-      node.onReadiness(ignored -> ingress.health().setStatus("", health(health.get().ready())));
+      node.onReadiness(
+          ignored -> {
+            ingress.health().setStatus("", health(health.get().ready()));
+            plaintext.check();
+          });
       bootstrap.started(() -> hasDataAndNoLeader(node));
       if (joined.isPresent()) {
         joining.start();
