@@ -103,7 +103,8 @@ public final class PagePort implements AutoCloseable {
             "/metrics", metrics::page));
   }
 
-  private final class Connected extends ChannelInitializer<Channel> {
+  /** Sets up a caller's connection. */
+  final class Connected extends ChannelInitializer<Channel> {
     @Override
     protected void initChannel(Channel connection) {
       connection.pipeline().addLast(new HttpServerCodec(), new Answering());
@@ -126,8 +127,15 @@ public final class PagePort implements AutoCloseable {
   }
 
   private final class Answering extends SimpleChannelInboundHandler<HttpRequest> {
+    private boolean hasRequest;
+
     @Override
     protected void channelRead0(ChannelHandlerContext connection, HttpRequest request) {
+      // The codec goes on decoding pipelined requests, even after the connection is closed.
+      if (hasRequest) {
+        return;
+      }
+      hasRequest = true;
       page(request)
           .whenComplete(
               (page, failure) -> {

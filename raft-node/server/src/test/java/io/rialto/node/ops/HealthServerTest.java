@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,6 +66,26 @@ class HealthServerTest {
   void otherRequestsAreRefused() throws IOException {
     assertThat(answer(send("GET / HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 404");
     assertThat(answer(send("GET /live HTTP/1.1\r\nno header\r\n\r\n"))).startsWith("HTTP/1.1 400");
+  }
+
+  @Test
+  void onlyTheFirstOfPipelinedRequestsIsServed() throws IOException {
+    AtomicInteger asked = new AtomicInteger();
+    server.close();
+    server =
+        new HealthServer(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            () -> {
+              asked.incrementAndGet();
+              return new Health(List.of(), List.of());
+            },
+            new Metrics());
+
+    assertThat(answer(send(WHOLE.repeat(3)))).containsOnlyOnce("HTTP/1.1 200");
+    // The port has one thread: this is answered after all of the above.
+    assertThat(answer(send(WHOLE))).startsWith("HTTP/1.1 200");
+
+    assertThat(asked).hasValue(2);
   }
 
   @Test
