@@ -24,6 +24,20 @@ public record HostLoad(
 
   private static final double MILLIS_PER_SECOND = 1_000;
 
+  /** A figure that is not finite, such as a share of a total that was not reported, is unknown. */
+  public HostLoad {
+    processor = finite(processor);
+    memory = finite(memory);
+    disk = finite(disk);
+    networkBytes = finite(networkBytes);
+    celsius = finite(celsius);
+    heat = finite(heat);
+  }
+
+  private static Double finite(Double figure) {
+    return figure != null && Double.isFinite(figure) ? figure : null;
+  }
+
   /** Out of the sums of two reports; the same one twice tells only how full it is. */
   public static HostLoad between(HostFigures before, HostFigures now) {
     long millis = now.getUptimeMillis() - before.getUptimeMillis();
