@@ -3,6 +3,7 @@ package io.rialto.node.backup;
 import com.google.protobuf.TextFormat;
 import io.rialto.proto.cluster.BackupContents;
 import io.rialto.proto.cluster.BackupFile;
+import io.rialto.proto.cluster.BackupRange;
 import io.rialto.proto.cluster.BackupRecord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -91,6 +92,7 @@ final class RecordFile {
     if (read.getFormat() != FORMAT
         || read.getContents().getLastLogIndex() != lastIndex(file)
         || !isPlausible(read.getContents())
+        || !read.getLostLogList().stream().allMatch(RecordFile::isPlausible)
         || text.indexOf('\uFFFD') >= 0) {
       throw new DamagedException("it does not describe a backup up to " + lastIndex(file), null);
     }
@@ -110,10 +112,21 @@ final class RecordFile {
   /** Names in it become paths, so none may lead out of its directory. */
   static boolean isPlausible(BackupContents contents) {
     return contents.getHash().size() == HASH_BYTES
+        && isIndex(contents.getCheckpoint().getLogIndex())
+        && isIndex(contents.getFirstLogIndex())
         && contents.getMembersCount() > 0
         && contents.getMembersList().stream().allMatch(PLAIN_NAME.asMatchPredicate())
         && contents.getCheckpoint().getFilesCount() > 0
         && contents.getCheckpoint().getFilesList().stream().allMatch(RecordFile::isPlausible);
+  }
+
+  private static boolean isPlausible(BackupRange range) {
+    return isIndex(range.getFirstLogIndex()) && isIndex(range.getLastLogIndex());
+  }
+
+  /** Ranges of indexes are computed with signed numbers, which must not overflow. */
+  private static boolean isIndex(long index) {
+    return index >= 0 && index < Long.MAX_VALUE;
   }
 
   private static boolean isPlausible(BackupFile file) {

@@ -277,6 +277,24 @@ class BackupFolderTest {
     assertThat(folder.remarks).singleElement().asString().contains("earlier backups");
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {-1, Long.MAX_VALUE})
+  void aRecordWithAnImpossibleIndexIsDamaged(long index) throws IOException {
+    backUpAt(100);
+    Path file = root.resolve("backups/0000000000000000100.txt");
+    BackupRecord record = RecordFile.read(file);
+    BackupRecord.Builder lost = record.toBuilder();
+    lost.addLostLogBuilder().setFirstLogIndex(1).setLastLogIndex(index);
+    BackupRecord.Builder checkpoint = record.toBuilder();
+    checkpoint.getContentsBuilder().getCheckpointBuilder().setLogIndex(index);
+
+    for (BackupRecord.Builder impossible : List.of(lost, checkpoint)) {
+      Files.write(file, RecordFile.bytes(impossible.build()));
+      assertThat(folder.verify().findings())
+          .anyMatch(finding -> finding.startsWith(file + " is damaged"));
+    }
+  }
+
   @Test
   void noFlippedBitOfARecordChangesWhatItSays() throws IOException {
     backUpAt(100);
