@@ -91,7 +91,13 @@ public final class EntryDecoder {
 
     @Override
     public Operation get(int place) {
-      return operation(index, logged.get(place));
+      try {
+        return operation(index, logged.get(place));
+      } catch (IllegalArgumentException unknown) {
+        throw new IllegalStateException(
+            "entry " + index + " has an operation of unknown kind: " + unknown.getMessage(),
+            unknown);
+      }
     }
 
     @Override

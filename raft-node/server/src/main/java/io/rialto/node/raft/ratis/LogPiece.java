@@ -30,7 +30,7 @@ public record LogPiece(long start, long end, ByteString bytes) {
   public static LogPiece cut(byte[] bytes, long fileStart, long first, long last)
       throws IOException {
     int[] range = new int[2];
-    long[] end = {0};
+    long[] end = {-1};
     SegmentScan.read(
         bytes,
         fileStart,

@@ -21,8 +21,8 @@ public record LogSegment(Path file, long start, long end) {
   static final Comparator<LogSegment> BY_START = Comparator.comparingLong(LogSegment::start);
 
   private static final long STILL_OPEN = -1;
-  private static final Pattern CLOSED = Pattern.compile("log_(\\d+)-(\\d+)");
-  private static final Pattern OPEN = Pattern.compile("log_inprogress_(\\d+)(?:\\..*)?");
+  private static final Pattern CLOSED = Pattern.compile("log_(\\d{1,18})-(\\d{1,18})");
+  private static final Pattern OPEN = Pattern.compile("log_inprogress_(\\d{1,18})(?:\\..*)?");
 
   /** How the engine names a file that nobody writes any more. */
   public static String name(long start, long end) {

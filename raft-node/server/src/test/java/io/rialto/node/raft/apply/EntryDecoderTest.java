@@ -129,6 +129,23 @@ class EntryDecoderTest {
         .hasMessageContaining("unknown kind");
   }
 
+  @Test
+  void anUnknownCommandOrRoleIsReportedWithItsEntry() {
+    LoggedOperation.Builder command = LoggedOperation.newBuilder();
+    command.getSessionCommandBuilder().getCommandBuilder().setKindValue(999);
+    LoggedOperation.Builder role = LoggedOperation.newBuilder();
+    role.getPutUserBuilder().setRole(999);
+
+    Entry decoded =
+        new EntryDecoder().decode(7, 1, entry().addOperations(command).addOperations(role).build());
+
+    for (int place : new int[] {0, 1}) {
+      assertThatThrownBy(() -> decoded.operations().get(place))
+          .isInstanceOf(IllegalStateException.class)
+          .hasMessageContainingAll("entry 7", "unknown kind", "999");
+    }
+  }
+
   private static LogEntry.Builder entry() {
     return LogEntry.newBuilder().setFormatVersion(1).setServer("n1").setStampMillis(1_000);
   }
