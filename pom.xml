@@ -30,6 +30,7 @@
     <module>chaos</module>
     <module>distribution</module>
     <module>client/junit</module>
+    <module>chaos/fuzz</module>
     <module>chaos/system-tests</module>
     <module>chaos/mutants</module>
   </modules>
@@ -290,6 +291,12 @@
         <groupId>org.openjdk.jmh</groupId>
         <artifactId>jmh-core</artifactId>
         <version>${jmh.version}</version>
+      </dependency>
+      <!-- Jazzer: coverage-guided fuzzing of the parsers. Only a fuzzing run resolves it. -->
+      <dependency>
+        <groupId>com.code-intelligence</groupId>
+        <artifactId>jazzer</artifactId>
+        <version>0.30.0</version>
       </dependency>
       <!-- HdrHistogram: latency distributions. -->
       <dependency>
