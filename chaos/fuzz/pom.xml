@@ -91,7 +91,7 @@
                           fork="true" dir="${run}" failonerror="true">
                       <jvmarg line="-Xmx512m -XX:+UseSerialGC -XX:-OmitStackTraceInFastThrow -XX:+IgnoreUnrecognizedVMOptions"/>
                       <jvmarg line="-XX:+EnableDynamicAgentLoading -Dorg.slf4j.simpleLogger.defaultLogLevel=error"/>
-                      <arg line="--target_class=io.rialto.chaos.fuzz.JazzerEntry --target_args=${fuzz} --keep_going=20"/>
+                      <arg line="--target_class=io.rialto.chaos.fuzz.JazzerEntry --target_args=${fuzz}"/>
                       <!-- This detector throws inside Netty's queues. Rialto does not use Unsafe itself. -->
                       <arg value="--disabled_hooks=com.code_intelligence.jazzer.sanitizers.UnsafeSanitizer"/>
                       <arg line="-max_total_time=${fuzz.seconds} -max_len=8192 -len_control=20 -timeout=25 -print_final_stats=1 corpus"/>
