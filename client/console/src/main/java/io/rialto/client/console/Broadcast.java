@@ -1,5 +1,6 @@
 package io.rialto.client.console;
 
+import io.rialto.client.console.ops.ConsoleLimits;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.client.console.access.AccessCalls;
@@ -30,6 +31,8 @@ final class Broadcast {
   private final Frames frames;
   private final Queue<String> told = new ConcurrentLinkedQueue<>();
   private CompletableFuture<Void> question = CompletableFuture.completedFuture(null);
+  private CompletableFuture<?> confirmation = CompletableFuture.completedFuture(null);
+  private long beats;
   private volatile boolean isClosed = true;
   private volatile ClusterView latest = new ClusterView(0, List.of());
 
@@ -74,6 +77,9 @@ final class Broadcast {
 
   /** An administrator may open or close a cluster at any time, and the quorum may go next. */
   private void askWhetherClosed() {
+    if (++beats % ConsoleLimits.BEATS_BETWEEN_QUESTIONS == 0 && confirmation.isDone()) {
+      confirmation = access.confirmOpen();
+    }
     try {
       if (question.isDone()) {
         question = access.isClosed().thenAccept(closed -> isClosed = closed);

@@ -85,7 +85,7 @@ public final class ConsoleServer implements AutoCloseable {
     this.options = options;
     nodes = RialtoClient.connect(cluster);
     visitors = new Visitors(cluster);
-    access = new AccessCalls(visitors);
+    access = new AccessCalls(visitors, options.authenticationMarker(cluster.endpoints()));
     playground = new Playground(visitors, access, options.helper(), this::tell);
     MachineDesk machines = new MachineDesk();
     broadcast = new Broadcast(options, access, playground, machines, viewers, history);

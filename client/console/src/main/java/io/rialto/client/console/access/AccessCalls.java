@@ -1,5 +1,7 @@
 package io.rialto.client.console.access;
 
+import java.nio.file.Path;
+import java.util.HashMap;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.client.console.ops.ConsoleLimits;
@@ -32,23 +34,17 @@ public final class AccessCalls {
 
   private final Visitors visitors;
   private final AccessMode mode;
+  private final RoleCache roles = new RoleCache();
+
+  /** By token: visitors with the same one share a call to a node. Guarded by itself. */
+  private final Map<String, CompletableFuture<WhoAmIReply>> inFlight = new HashMap<>();
 
   /**
-   * What nodes said of each log-in last. While none answers it counts for some minutes more:
-   * whoever has killed all nodes from the page may start them again.
+   * @param marker a file that exists while authentication is known to be enabled
    */
-  private final Map<String, Known> known = new ConcurrentHashMap<>();
-
-  private record Known(WhoAmIReply who, long nanos) {
-    boolean counts() {
-      return System.nanoTime() - nanos
-          <= TimeUnit.MILLISECONDS.toNanos(ConsoleLimits.ROLE_MILLIS_KEPT);
-    }
-  }
-
-  public AccessCalls(Visitors visitors) {
+  public AccessCalls(Visitors visitors, Path marker) {
     this.visitors = visitors;
-    this.mode = new AccessMode(visitors);
+    this.mode = new AccessMode(visitors, marker);
   }
 
   /** By their names. */
@@ -82,32 +78,47 @@ public final class AccessCalls {
   }
 
   private CompletableFuture<WhoAmIReply> whoIs(String token) {
-    return visitors.send(
-        token,
-        client -> {
-          try {
-            WhoAmIReply who = ask(client.access());
-            if (who.getCode() != ResultCode.OK && who.getIsReplaying() && mode.isOpen()) {
-              // The node knows nothing newer, however long the quorum has been gone.
-              return WhoAmIReply.getDefaultInstance();
-            }
-            mode.check(answered(who));
-            known.values().removeIf(each -> !each.counts());
-            known.put(token, new Known(who, System.nanoTime()));
-            if (!token.isEmpty() && who.getUser().isEmpty()) {
-              visitors.forget(token);
-            }
-            return who;
-          } catch (IOException silence) {
-            Known before = known.get(token);
-            if (before == null
-                || !before.counts()
-                || !(before.who().getIsClosed() || mode.isOpen())) {
-              throw silence;
-            }
-            return before.who();
-          }
-        });
+    synchronized (inFlight) {
+      inFlight.values().removeIf(CompletableFuture::isDone);
+      return inFlight.computeIfAbsent(
+          token, shown -> visitors.send(shown, client -> identify(client.access(), shown)));
+    }
+  }
+
+  private WhoAmIReply identify(AccessClient access, String token) throws IOException {
+    WhoAmIReply who = ask(access);
+    if (who.getCode() != ResultCode.OK && who.getIsReplaying() && mode.isOpen()) {
+      // The node knows nothing newer, however long the quorum has been gone.
+      return WhoAmIReply.getDefaultInstance();
+    }
+    try {
+      mode.check(answered(who));
+    } catch (IOException silence) {
+      return roles
+          .recent(token)
+          .or(() -> roles.recent("").filter(anybody -> !anybody.getIsClosed()))
+          .filter(before -> before.getIsClosed() || mode.isOpen())
+          .orElseThrow(() -> silence);
+    }
+    if (!token.isEmpty() && who.getUser().isEmpty()) {
+      visitors.forget(token);
+    }
+    return roles.learn(token, who);
+  }
+
+  /** Asks a quorum whether authentication is still disabled: the node that says so may lag. */
+  public CompletableFuture<?> confirmOpen() {
+    return mode.isOpen() ? mode.readAnonymously() : CompletableFuture.completedFuture(null);
+  }
+
+  /** Whether authentication is known to be disabled; asks no node. */
+  public boolean isOpen() {
+    return mode.isOpen();
+  }
+
+  /** Whose token it is, if a node has confirmed that; else empty. Asks no node. */
+  public String knownUser(String token) {
+    return roles.user(token);
   }
 
   /** Whether nobody acts without a log-in, as the nodes say. */
@@ -178,7 +189,7 @@ public final class AccessCalls {
               client
                   .access()
                   .call(AccessGrpc.getLogOutMethod(), LogOutRequest.getDefaultInstance());
-          known.remove(question.token());
+          roles.end(question.token());
           visitors.forget(question.token());
           return new Answer(outcome(reply.getCode(), reply.getMessage()), "", 0);
         });

@@ -5,15 +5,21 @@ import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummaryReply;
 import java.io.IOException;
-import java.util.concurrent.atomic.AtomicReference;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Whether authentication is disabled, as far as the console has proof. Every cluster begins open,
  * so a node that lags or replays its log may say "open" of one that is not; that would make every
- * visitor an administrator. "Closed" is therefore believed at once, "open" only with proof. It then
- * holds until a node says "closed", also without a quorum. Thread-safe.
+ * visitor an administrator. "Closed" is therefore believed at once and outlasts a restart of the
+ * console; "open" needs proof. It then holds until a node says "closed", also without a quorum.
+ * Thread-safe.
  */
 final class AccessMode {
+  private static final Logger LOG = LoggerFactory.getLogger(AccessMode.class);
 
   private enum Mode {
     UNKNOWN,
@@ -22,14 +28,25 @@ final class AccessMode {
   }
 
   private final Visitors visitors;
-  private final AtomicReference<Mode> mode = new AtomicReference<>(Mode.UNKNOWN);
+  private final Path marker;
 
-  AccessMode(Visitors visitors) {
+  /** Written under this. */
+  private volatile Mode mode;
+
+  /** A proof of "open" is void if a node said "closed" while it was in flight. Guarded by this. */
+  private long closedCount;
+
+  /**
+   * @param marker a file that exists while authentication is known to be enabled
+   */
+  AccessMode(Visitors visitors, Path marker) {
     this.visitors = visitors;
+    this.marker = marker;
+    mode = Files.exists(marker) ? Mode.CLOSED : Mode.UNKNOWN;
   }
 
   boolean isOpen() {
-    return mode.get() == Mode.OPEN;
+    return mode == Mode.OPEN;
   }
 
   /**
@@ -39,27 +56,65 @@ final class AccessMode {
    */
   void check(WhoAmIReply who) throws IOException {
     if (who.getIsClosed()) {
-      mode.set(Mode.CLOSED);
-    } else if (!isOpen() && !opensOnTheWordOf(who)) {
-      requireAnonymousRead();
-      mode.set(Mode.OPEN);
+      close();
+    } else if (!isOpen()) {
+      long closedCountBefore = closedCount();
+      SummaryReply read = readAnonymously().join();
+      if (!opens(who, read.getCode(), closedCountBefore)) {
+        throw new IOException(
+            "no quorum confirms that authentication is disabled: " + read.getMessage());
+      }
     }
   }
 
-  /** A node that has replayed its log is believed, unless another has said "closed". */
-  private boolean opensOnTheWordOf(WhoAmIReply who) {
-    return who.hasIsReplaying()
-        && !who.getIsReplaying()
-        && mode.compareAndSet(Mode.UNKNOWN, Mode.OPEN);
+  /**
+   * Only an open cluster answers a linearizable read without a login, in every version. A refusal
+   * closes the console, whatever a partitioned node goes on saying.
+   */
+  CompletableFuture<SummaryReply> readAnonymously() {
+    return visitors
+        .begin("", client -> client.summary("anybody", Consistency.STRICT))
+        .thenApply(
+            read -> {
+              if (read.getCode() == ResultCode.NOT_LOGGED_IN) {
+                close();
+              }
+              return read;
+            });
   }
 
-  /** Only an open cluster answers a linearizable read without a login, in every version. */
-  private void requireAnonymousRead() throws IOException {
-    SummaryReply read =
-        visitors.begin("", client -> client.summary("anybody", Consistency.STRICT)).join();
-    if (read.getCode() != ResultCode.OK && read.getCode() != ResultCode.UNKNOWN_USER) {
-      throw new IOException(
-          "no quorum confirms that authentication is disabled: " + read.getMessage());
+  /** Without a quorum a node that has replayed its log is believed, unless one said "closed". */
+  private synchronized boolean opens(WhoAmIReply who, ResultCode read, long closedCountBefore) {
+    boolean isProven = read == ResultCode.OK || read == ResultCode.UNKNOWN_USER;
+    boolean isSurvivor = mode == Mode.UNKNOWN && who.hasIsReplaying() && !who.getIsReplaying();
+    if ((isProven || isSurvivor) && closedCount == closedCountBefore) {
+      become(Mode.OPEN);
+    }
+    return isOpen();
+  }
+
+  private synchronized long closedCount() {
+    return closedCount;
+  }
+
+  private synchronized void close() {
+    closedCount++;
+    become(Mode.CLOSED);
+  }
+
+  private synchronized void become(Mode next) {
+    if (mode == next) {
+      return;
+    }
+    mode = next;
+    try {
+      if (next == Mode.CLOSED) {
+        Files.write(marker, new byte[0]);
+      } else {
+        Files.deleteIfExists(marker);
+      }
+    } catch (IOException failure) {
+      LOG.warn("cannot record whether authentication is enabled: {}", failure.toString());
     }
   }
 }

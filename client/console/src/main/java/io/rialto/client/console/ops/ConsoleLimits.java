@@ -80,5 +80,8 @@ public final class ConsoleLimits {
 
   public static final int MACHINE_LINE_BYTES_MAX = 4_096;
 
+  /** Logins whose role is cached, and as many counters of failed logins. */
+  public static final int CALLERS_KEPT = 4_000;
+
   private ConsoleLimits() {}
 }

@@ -1,5 +1,6 @@
 package io.rialto.client.console.ops;
 
+import java.util.Set;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,6 +33,14 @@ public record ConsoleOptions(
   public static ConsoleOptions onLoopback(int port, Path machineKeys) {
     return new ConsoleOptions(
         new InetSocketAddress("127.0.0.1", port), null, false, List.of(), "", null, machineKeys);
+  }
+
+  /** The file that tells a restarted console that the cluster at these endpoints needs logins. */
+  public Path authenticationMarker(List<String> endpoints) {
+    return helper != null
+        ? helper.resolveSibling("authentication-enabled")
+        : machineKeys.resolveSibling(
+            "authentication-enabled-" + Integer.toHexString(Set.copyOf(endpoints).hashCode()));
   }
 
   public boolean isOnLoopback() {

@@ -1,5 +1,7 @@
 package io.rialto.client.console.access;
 
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.client.scripted.ScriptedLog;
@@ -30,6 +32,7 @@ class AccessCallsTest {
   private static final WhoAmIReply SILENCE = WhoAmIReply.newBuilder().setCode(NO_ANSWER).build();
   private static final WhoAmIReply REPLAYING = SILENCE.toBuilder().setIsReplaying(true).build();
 
+  @TempDir private Path folder;
   private ScriptedNode node;
   private Visitors visitors;
   private AccessCalls access;
@@ -38,7 +41,11 @@ class AccessCallsTest {
   void start() throws IOException {
     node = new ScriptedNode(new ScriptedLog());
     visitors = new Visitors(ClientOptions.of(List.of(node.endpoint())));
-    access = new AccessCalls(visitors);
+    restartTheConsole();
+  }
+
+  private void restartTheConsole() {
+    access = new AccessCalls(visitors, folder.resolve("marker"));
   }
 
   @AfterEach
@@ -94,6 +101,56 @@ class AccessCallsTest {
     assertThat(administers("root", ROOT)).isTrue();
     loseTheQuorum();
     assertThat(administers("", SILENCE)).isFalse();
+  }
+
+  @Test
+  void aRestartedConsoleRemembersThatAuthenticationWasEnabled() {
+    assertThat(administers("", CLOSED)).isFalse();
+    loseTheQuorum();
+    restartTheConsole();
+    assertThat(administers("", OPEN)).isFalse();
+  }
+
+  @Test
+  void aRestartedConsoleForgetsItOnceAQuorumHasDisabledIt() {
+    assertThat(administers("", CLOSED)).isFalse();
+    assertThat(administers("", OPEN)).isTrue();
+    loseTheQuorum();
+    restartTheConsole();
+    assertThat(administers("", OPEN)).isTrue();
+    assertThat(administers("a stale cookie", SILENCE)).isTrue();
+  }
+
+  @Test
+  void aNewConsoleBelievesTheQuorumRatherThanALaggingFollower() {
+    node.guard.password = "enabled";
+    assertThat(administers("", OPEN)).isFalse();
+  }
+
+  @Test
+  void aPartitionedFollowerDoesNotKeepTheConsoleOpen() {
+    assertThat(administers("", OPEN)).isTrue();
+    node.guard.password = "enabled";
+    access.confirmOpen().join();
+    assertThat(administers("", OPEN)).isFalse();
+  }
+
+  @Test
+  void aProofThatIsOvertakenByTheEnablingOfAuthenticationIsVoid() {
+    node.refusal =
+        () -> {
+          administers("root", ROOT);
+          return null;
+        };
+    assertThat(administers("", OPEN)).isFalse();
+  }
+
+  @Test
+  void aLaggingFollowerDoesNotReviveARevokedLogin() {
+    assertThat(administers("root", ROOT)).isTrue();
+    assertThat(administers("root", CLOSED)).isFalse();
+    assertThat(administers("root", ROOT)).isFalse();
+    assertThat(administers("root", SILENCE)).isFalse();
   }
 
   @Test
