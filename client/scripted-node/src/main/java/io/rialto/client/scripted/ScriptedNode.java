@@ -148,7 +148,7 @@ public final class ScriptedNode implements InMemoryServer, AutoCloseable {
     services =
         List.of(
             ServerInterceptors.intercept(new Trading(), new LeaderInHeader(), guard),
-            guard.bindService(),
+            ServerInterceptors.intercept(guard, guard),
             new Cluster().bindService());
     server =
         NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
