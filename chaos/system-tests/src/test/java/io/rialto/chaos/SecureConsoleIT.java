@@ -60,7 +60,8 @@ class SecureConsoleIT {
             List.of(),
             "production",
             null,
-            certificate.resolve("machine-keys"));
+            certificate.resolve("machine-keys"),
+            List.of());
     server = new ConsoleServer(cluster.clientOptions(), options);
   }
 

@@ -1,11 +1,11 @@
 package io.rialto.client.console;
 
-import io.rialto.client.console.ops.ConsoleLimits;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.client.console.access.AccessCalls;
 import io.rialto.client.console.machines.MachineDesk;
 import io.rialto.client.console.operate.Playground;
+import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.console.ops.ConsoleOptions;
 import io.rialto.client.console.view.ClusterView;
 import io.rialto.client.console.view.Frames;

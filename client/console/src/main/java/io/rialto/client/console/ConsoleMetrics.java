@@ -1,8 +1,11 @@
 package io.rialto.client.console;
 
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.rialto.client.console.ops.Refusals.Reason;
+import java.util.Locale;
 
 /**
  * What a console shows to Prometheus beside its memory. Nothing of the cluster: the nodes tell that
@@ -20,5 +23,12 @@ final class ConsoleMetrics implements MeterBinder {
     Gauge.builder("rialto.console.viewers", server, ConsoleServer::viewers)
         .description("Pages that are open now.")
         .register(registry);
+    for (Reason reason : Reason.values()) {
+      FunctionCounter.builder(
+              "rialto.console.refusals", server.refusals(), all -> all.count(reason))
+          .description("Requests that the console itself refused.")
+          .tag("reason", reason.name().toLowerCase(Locale.ROOT))
+          .register(registry);
+    }
   }
 }

@@ -11,6 +11,8 @@ import io.rialto.client.console.operate.OrderCalls;
 import io.rialto.client.console.operate.Playground;
 import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.console.ops.ConsoleOptions;
+import io.rialto.client.console.ops.Refusals;
+import io.rialto.client.console.policy.PolicyFilter;
 import io.rialto.client.console.trade.AccountFeed;
 import io.rialto.client.console.trade.AuditLogFile;
 import io.rialto.client.console.trade.TradeCalls;
@@ -24,6 +26,7 @@ import io.rialto.client.console.web.PageCalls.Call;
 import io.rialto.client.console.web.PageCalls.Question;
 import io.rialto.client.console.web.PageFiles;
 import io.rialto.client.console.web.Query;
+import io.rialto.client.console.web.Router;
 import io.rialto.client.console.web.Viewers;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.RialtoClient;
@@ -33,32 +36,29 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 import org.eclipse.jetty.server.ConnectionFactory;
-import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.SslConnectionFactory;
 import org.eclipse.jetty.server.handler.ContextHandler;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.eclipse.jetty.websocket.api.Session;
 import org.eclipse.jetty.websocket.server.ServerUpgradeResponse;
 import org.eclipse.jetty.websocket.server.ServerWebSocketContainer;
-import org.eclipse.jetty.websocket.server.WebSocketUpgradeHandler;
 
 /**
  * The console's web server: the page, what it shows, live, and what it asks for. Jetty's core does
  * it, without servlets: HTTP and WebSockets on a handful of threads.
  */
 public final class ConsoleServer implements AutoCloseable {
-
-  /** Where the page hears of the cluster, and of one account. */
-  private static final String LIVE = "/live";
-
-  private static final String ACCOUNT = "/account";
 
   private final ConsoleOptions options;
   private final Server server;
@@ -72,7 +72,9 @@ public final class ConsoleServer implements AutoCloseable {
   private final MachineReports reports;
   private final History history = new History();
   private final Viewers viewers = new Viewers();
+  private final Refusals refusals = new Refusals();
   private final Broadcast broadcast;
+  private final Router router;
 
   /**
    * Serves at once.
@@ -85,8 +87,8 @@ public final class ConsoleServer implements AutoCloseable {
     this.options = options;
     nodes = RialtoClient.connect(cluster);
     visitors = new Visitors(cluster);
-    access = new AccessCalls(visitors, options.authenticationMarker(cluster.endpoints()));
-    playground = new Playground(visitors, access, options.helper(), this::tell);
+    access = new AccessCalls(visitors, options.authenticationMarker(cluster.endpoints()), refusals);
+    playground = new Playground(visitors, options.helper(), this::tell);
     MachineDesk machines = new MachineDesk();
     broadcast = new Broadcast(options, access, playground, machines, viewers, history);
     poller = new NodePoller(nodes, cluster.endpoints(), broadcast::beat);
@@ -108,16 +110,12 @@ public final class ConsoleServer implements AutoCloseable {
     connector.setPort(options.listen().getPort());
     server.addConnector(connector);
     ContextHandler context = new ContextHandler("/");
-    WebSocketUpgradeHandler sockets =
-        WebSocketUpgradeHandler.from(server, context, this::serveSockets);
-    sockets.setHandler(
-        new Handler.Sequence(
-            new PageCalls(calls(), cookie),
-            new AuditLogFile(visitors, cookie),
-            reports,
-            new PageFiles()));
-    context.setHandler(sockets);
-    server.setHandler(new OriginGuard(options, context));
+    ServerWebSocketContainer sockets = ServerWebSocketContainer.ensure(server, context);
+    router = new Router(routes(sockets));
+    context.setHandler(
+        new PolicyFilter(
+            router, new RequestCredentials(access, cookie, reports), sockets, refusals));
+    server.setHandler(new OriginGuard(options, refusals, context));
     start();
   }
 
@@ -131,6 +129,21 @@ public final class ConsoleServer implements AutoCloseable {
     SslContextFactory.Server tls = new SslContextFactory.Server();
     tls.setSslContext(certificate.ofConsole());
     return new ConnectionFactory[] {new SslConnectionFactory(tls, plain.getProtocol()), plain};
+  }
+
+  private Map<String, Request.Handler> routes(ServerWebSocketContainer sockets) throws IOException {
+    Map<String, Request.Handler> routes = new HashMap<>(new PageFiles().routes());
+    routes.putAll(new PageCalls(calls(), cookie).routes());
+    routes.putAll(reports.routes());
+    routes.put("/audit-log.xml", new AuditLogFile(visitors, cookie));
+    routes.put("/live", socket(sockets, this::viewer));
+    routes.put(
+        "/account",
+        socket(
+            sockets,
+            request ->
+                new AccountFeed(visitors, cookie.token(request), Query.text(request, "user"))));
+    return routes;
   }
 
   private Map<String, Call> calls() {
@@ -157,36 +170,32 @@ public final class ConsoleServer implements AutoCloseable {
                             seesAll || whose.isEmpty() || broadcast.latest().node(whose) != null)));
   }
 
-  /** The line that adds a machine: for operators. */
+  /** The line that adds a machine. */
   private CompletableFuture<Answer> invite(Question question) {
-    return access
-        .isAtLeast(Role.OPERATOR, question.token())
-        .thenCompose(
-            may ->
-                may
-                    ? CompletableFuture.completedFuture(
-                        Answer.of(
-                            JsonNodeFactory.instance
-                                .objectNode()
-                                .put("line", reports.invite(question.text("address")))))
-                    : CompletableFuture.failedFuture(
-                        new IOException("only operators may add machines")));
+    String line = reports.invite(question.text("address"));
+    return CompletableFuture.completedFuture(
+        Answer.of(JsonNodeFactory.instance.objectNode().put("line", line)));
   }
 
-  private void serveSockets(ServerWebSocketContainer container) {
-    container.addMapping(
-        LIVE,
-        (request, response, callback) -> {
-          doNotCompress(response);
-          String token = cookie.token(request);
-          return viewers.new Viewer(() -> maySeeMachines(token));
-        });
-    container.addMapping(
-        ACCOUNT,
-        (request, response, callback) -> {
-          doNotCompress(response);
-          return new AccountFeed(visitors, cookie.token(request), Query.text(request, "user"));
-        });
+  private static Request.Handler socket(
+      ServerWebSocketContainer sockets, Function<Request, Session.Listener> listener) {
+    return (request, response, callback) ->
+        sockets.upgrade(
+            (upgrade, accepted, done) -> {
+              doNotCompress(accepted);
+              return listener.apply(request);
+            },
+            request,
+            response,
+            callback);
+  }
+
+  private Viewers.Viewer viewer(Request request) {
+    String token = cookie.token(request);
+    // Sockets that close at once must not pile up questions to the nodes.
+    CompletableFuture<Boolean> rights = maySeeMachines(token);
+    PolicyFilter.countUntil(rights, request);
+    return viewers.new Viewer(rights, () -> maySeeMachines(token));
   }
 
   /** While no node tells, they are not shown. */
@@ -229,6 +238,15 @@ public final class ConsoleServer implements AutoCloseable {
   /** Has all pages say something under what happened, within a second. Any thread. */
   public void tell(String text) {
     broadcast.tell(text);
+  }
+
+  /** All paths that it serves. */
+  public Set<String> paths() {
+    return router.paths();
+  }
+
+  public Refusals refusals() {
+    return refusals;
   }
 
   /** How many pages are open now. */

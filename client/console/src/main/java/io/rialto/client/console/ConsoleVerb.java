@@ -69,6 +69,16 @@ public final class ConsoleVerb implements Callable<Integer> {
   private boolean isOpen;
 
   @Option(
+      names = "--allowed-hosts",
+      paramLabel = "NAME",
+      split = ",",
+      splitSynopsisLabel = ",",
+      description =
+          "Further host names under which browsers ask for the page; the rest are refused, against"
+              + " DNS rebinding.")
+  private List<String> allowedHosts = List.of();
+
+  @Option(
       names = "--others",
       paramLabel = "URL",
       split = ",",
@@ -116,7 +126,8 @@ public final class ConsoleVerb implements Callable<Integer> {
             others.stream().map(other -> other.replaceFirst("/+$", "")).toList(),
             environment,
             helper,
-            machineKeys);
+            machineKeys,
+            allowedHosts);
     try {
       if (options.listen().isUnresolved()) {
         return complain("there is no address " + host);

@@ -84,7 +84,8 @@ class PageTest {
             List.of(others),
             "",
             null,
-            Path.of("target", "machine-keys")));
+            Path.of("target", "machine-keys"),
+            List.of()));
   }
 
   private static NodeStatus.Builder leading(String id) {

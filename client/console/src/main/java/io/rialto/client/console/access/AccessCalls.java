@@ -1,10 +1,8 @@
 package io.rialto.client.console.access;
 
-import java.nio.file.Path;
-import java.util.HashMap;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.rialto.client.console.ops.ConsoleLimits;
+import io.rialto.client.console.ops.Refusals;
 import io.rialto.client.console.web.PageCalls.Answer;
 import io.rialto.client.console.web.PageCalls.Call;
 import io.rialto.client.console.web.PageCalls.Question;
@@ -21,10 +19,12 @@ import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.access.WhoAmIRequest;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /** Who a viewer is: logs people in and out, and tells them who they are. Thread-safe. */
@@ -32,8 +32,14 @@ public final class AccessCalls {
 
   private static final long MILLIS_PER_SECOND = 1_000;
 
+  /** Any other outcome may be a wrong password whose answer a node holds back. */
+  private static final Set<String> NO_GUESS =
+      Set.of(ResultCode.OK.name(), ResultCode.UNAVAILABLE.name(), ResultCode.NOT_LEADER.name());
+
   private final Visitors visitors;
   private final AccessMode mode;
+  private final Refusals refusals;
+  private final LoginThrottle throttle = new LoginThrottle();
   private final RoleCache roles = new RoleCache();
 
   /** By token: visitors with the same one share a call to a node. Guarded by itself. */
@@ -42,7 +48,8 @@ public final class AccessCalls {
   /**
    * @param marker a file that exists while authentication is known to be enabled
    */
-  public AccessCalls(Visitors visitors, Path marker) {
+  public AccessCalls(Visitors visitors, Path marker, Refusals refusals) {
+    this.refusals = refusals;
     this.visitors = visitors;
     this.mode = new AccessMode(visitors, marker);
   }
@@ -175,9 +182,29 @@ public final class AccessCalls {
     return new Answer(json, reply.getToken(), remember ? Math.max(1, seconds) : -1);
   }
 
+  private CompletableFuture<Answer> throttled(Question question, Visitors.Errand<Answer> attempt) {
+    String user = question.text("user");
+    long nowMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    if (!throttle.tryAcquire(question.address(), user, nowMillis)) {
+      refusals.add(Refusals.Reason.LOGIN_THROTTLE);
+      return CompletableFuture.completedFuture(
+          Answer.of(
+              outcome(ResultCode.OVERLOADED, "too many failed logins: try again in a minute")));
+    }
+    return visitors
+        .sendLogin(attempt)
+        .thenApply(
+            answer -> {
+              if (NO_GUESS.contains(answer.body().path("name").asText())) {
+                throttle.refund(question.address(), user);
+              }
+              return answer;
+            });
+  }
+
   private CompletableFuture<Answer> logIn(Question question) {
-    return visitors.sendForLong(
-        "", client -> logIn(client.access(), question, question.text("password")));
+    return throttled(
+        question, client -> logIn(client.access(), question, question.text("password")));
   }
 
   /** The browser forgets it, whether a node can be told or not. */
@@ -196,8 +223,8 @@ public final class AccessCalls {
   }
 
   private CompletableFuture<Answer> signUp(Question question) {
-    return visitors.sendForLong(
-        "",
+    return throttled(
+        question,
         client -> {
           String password = question.text("password");
           SignUpRequest request =
@@ -214,8 +241,8 @@ public final class AccessCalls {
 
   /** With a code from an administrator, or for the former password. */
   private CompletableFuture<Answer> setPassword(Question question) {
-    return visitors.sendForLong(
-        "",
+    return throttled(
+        question,
         client -> {
           String password = question.text("password");
           SetPasswordRequest request =

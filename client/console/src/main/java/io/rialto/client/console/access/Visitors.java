@@ -12,7 +12,6 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -29,9 +28,11 @@ public final class Visitors implements AutoCloseable {
   /** By token, which is empty for who has not logged in. Guarded by this. */
   private final Map<String, Visit> visits = new HashMap<>();
 
-  private final Semaphore watches = new Semaphore(ConsoleLimits.WATCHES_MAX);
-  private final ThreadPoolExecutor quick = threads("rialto-visit");
-  private final ThreadPoolExecutor slow = threads("rialto-long-visit");
+  private final ThreadPoolExecutor quick =
+      threads("rialto-visit", ConsoleLimits.WAITING_THREADS_MAX);
+  private final ThreadPoolExecutor slow =
+      threads("rialto-long-visit", ConsoleLimits.WAITING_THREADS_MAX);
+  private final ThreadPoolExecutor logins = threads("rialto-login", ConsoleLimits.LOGINS_MAX);
 
   /** Something that waits for nodes. */
   @FunctionalInterface
@@ -57,11 +58,11 @@ public final class Visitors implements AutoCloseable {
     this.nodes = nodes.withDeadline(Duration.ofMillis(ConsoleLimits.CALL_MILLIS_MAX));
   }
 
-  private static ThreadPoolExecutor threads(String name) {
+  private static ThreadPoolExecutor threads(String name, int count) {
     ThreadPoolExecutor threads =
         new ThreadPoolExecutor(
-            ConsoleLimits.WAITING_THREADS_MAX,
-            ConsoleLimits.WAITING_THREADS_MAX,
+            count,
+            count,
             ConsoleLimits.VISIT_IDLE_MILLIS,
             TimeUnit.MILLISECONDS,
             new ArrayBlockingQueue<>(ConsoleLimits.WAITING_MAX),
@@ -135,9 +136,14 @@ public final class Visitors implements AutoCloseable {
     return send(token, errand, quick);
   }
 
-  /** The same for what may take long: log-ins that nodes hold back, and dumps. */
+  /** The same for what may take long: dumps. */
   public <T> CompletableFuture<T> sendForLong(String token, Errand<T> errand) {
     return send(token, errand, slow);
+  }
+
+  /** The same for a login, whose answer nodes may hold back. */
+  <T> CompletableFuture<T> sendLogin(Errand<T> errand) {
+    return send("", errand, logins);
   }
 
   private <T> CompletableFuture<T> send(String token, Errand<T> errand, Executor threads) {
@@ -158,12 +164,9 @@ public final class Visitors implements AutoCloseable {
   /**
    * Does what lasts until somebody interrupts it, on a thread of its own.
    *
-   * @return that thread; null if there are too many
+   * @return that thread
    */
   public Thread stay(String token, Consumer<RialtoClient> errand) {
-    if (!watches.tryAcquire()) {
-      return null;
-    }
     Thread thread =
         daemon(
             () -> {
@@ -172,7 +175,6 @@ public final class Visitors implements AutoCloseable {
                 errand.accept(client);
               } finally {
                 leave(token);
-                watches.release();
               }
             },
             "rialto-stay");
@@ -185,6 +187,7 @@ public final class Visitors implements AutoCloseable {
   public synchronized void close() {
     quick.shutdownNow();
     slow.shutdownNow();
+    logins.shutdownNow();
     visits.values().forEach(visit -> visit.client.close());
     visits.clear();
   }

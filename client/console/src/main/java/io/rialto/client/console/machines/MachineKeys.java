@@ -13,15 +13,24 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Invitations, which are good for ten minutes and a few machines, and the lasting keys that come of
- * them. Both are signed with a secret that all consoles of a cluster share, so none keeps a list,
- * and a machine that one has let in is known to the others. Thread-safe.
+ * Invitations, which are good for ten minutes and a few machines, and the keys that come of them,
+ * which are good for a year unless they are revoked. Both are signed with a secret that all
+ * consoles of a cluster share, so none keeps a list, and a machine that one has let in is known to
+ * the others. Thread-safe.
  */
 public final class MachineKeys {
+
+  private static final Logger LOG = LoggerFactory.getLogger(MachineKeys.class);
+
+  /** Stands between a key's id and its expiry. Keys without one last until they are revoked. */
+  private static final char EXPIRY = '~';
 
   private static final int SECRET_BYTES = 32;
   private static final int ID_BYTES = 9;
@@ -30,11 +39,16 @@ public final class MachineKeys {
   private static final Base64.Encoder TEXT = Base64.getUrlEncoder().withoutPadding();
 
   private final SecretKeySpec secret;
+  private final Path revoked;
 
   /** How many machines have come by an invitation. Guarded by this. */
   private final Map<String, Integer> uses = new HashMap<>();
 
-  MachineKeys(byte[] secret) {
+  /**
+   * @param revoked a file with a machine id on each line; it need not exist
+   */
+  MachineKeys(byte[] secret, Path revoked) {
+    this.revoked = revoked;
     this.secret = new SecretKeySpec(secret, SIGNATURE);
   }
 
@@ -47,7 +61,9 @@ public final class MachineKeys {
     if (!Files.exists(file)) {
       PrivateFile.write(file, random(SECRET_BYTES) + "\n");
     }
-    return new MachineKeys(Files.readString(file).strip().getBytes(StandardCharsets.US_ASCII));
+    return new MachineKeys(
+        Files.readString(file).strip().getBytes(StandardCharsets.US_ASCII),
+        Path.of(file + ".revoked"));
   }
 
   private static String random(int bytes) {
@@ -83,18 +99,42 @@ public final class MachineKeys {
         "invitation", nowMillis + ConsoleLimits.INVITATION_MILLIS + "-" + random(ID_BYTES));
   }
 
-  /** The lasting key of one more machine; empty if the invitation does not count any more. */
+  /** The key of one more machine; empty if the invitation does not count any more. */
   synchronized Optional<String> accept(String invitation, long nowMillis) {
     Optional<String> text = checked("invitation", invitation);
     boolean counts =
         text.isPresent()
             && Long.parseLong(text.get().substring(0, text.get().indexOf('-'))) >= nowMillis
             && uses.merge(invitation, 1, Integer::sum) <= ConsoleLimits.INVITED_MAX;
-    return counts ? Optional.of(signed("machine", random(ID_BYTES))) : Optional.empty();
+    long endMillis = nowMillis + TimeUnit.DAYS.toMillis(ConsoleLimits.MACHINE_KEY_DAYS);
+    return counts
+        ? Optional.of(signed("machine", random(ID_BYTES) + EXPIRY + endMillis))
+        : Optional.empty();
   }
 
-  /** The id of the machine that has this key; empty if it is none. */
-  Optional<String> machine(String key) {
-    return checked("machine", key);
+  /** The id of the machine that has this key; empty if it is none, expired or revoked. */
+  Optional<String> machine(String key, long nowMillis) {
+    return checked("machine", key)
+        .flatMap(text -> unexpiredId(text, nowMillis))
+        .filter(id -> !isRevoked(id));
+  }
+
+  private static Optional<String> unexpiredId(String text, long nowMillis) {
+    int mark = text.indexOf(EXPIRY);
+    if (mark < 0) {
+      return Optional.of(text);
+    }
+    boolean hasExpired = Long.parseLong(text.substring(mark + 1)) < nowMillis;
+    return hasExpired ? Optional.empty() : Optional.of(text.substring(0, mark));
+  }
+
+  /** A list that cannot be read may name any machine. */
+  private boolean isRevoked(String id) {
+    try {
+      return !Files.notExists(revoked) && Files.readString(revoked).contains(id);
+    } catch (IOException failure) {
+      LOG.warn("machine keys are refused: cannot read {}: {}", revoked, failure.toString());
+      return true;
+    }
   }
 }

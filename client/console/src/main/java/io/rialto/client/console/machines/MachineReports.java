@@ -8,11 +8,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.io.Content;
-import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
@@ -21,10 +21,11 @@ import org.eclipse.jetty.util.Callback;
  * Gives machines their script, {@code GET /agent/INVITATION}, and takes what they tell: {@code PUT
  * /machine}, a request that lasts as long as the machine reports, a line a second.
  */
-public final class MachineReports extends Handler.Abstract.NonBlocking {
+public final class MachineReports {
 
   private static final String SCRIPT = "/agent/";
   private static final String REPORT = "/machine";
+  private static final String KEY = MachineReports.class.getName() + ".key";
   private static final String BEARER = "Bearer ";
 
   private final MachineDesk desk;
@@ -52,24 +53,31 @@ public final class MachineReports extends Handler.Abstract.NonBlocking {
     return script.line(address, keys.invitation(System.currentTimeMillis()));
   }
 
-  @Override
-  public boolean handle(Request request, Response response, Callback callback) {
-    String path = Request.getPathInContext(request);
-    if (path.startsWith(SCRIPT)) {
-      sendScript(path.substring(SCRIPT.length()), request, response, callback);
-      return true;
-    }
-    if (path.equals(REPORT)) {
-      Optional<String> machine = keys.machine(shownKey(request));
-      if (machine.isEmpty()) {
-        PlainText.refuse(
-            HttpStatus.UNAUTHORIZED_401, "no machine has this key", response, callback);
-      } else {
-        new Report(machine.get(), name(request), request, response, callback).run();
-      }
-      return true;
-    }
-    return false;
+  /** By their paths. {@link #admit} comes before the script. */
+  public Map<String, Request.Handler> routes() {
+    return Map.of(SCRIPT + "*", this::sendScript, REPORT, this::takeReport);
+  }
+
+  /** The id of the machine whose key a request shows; empty if it shows none that is valid. */
+  public Optional<String> machine(Request request) {
+    String key = shownKey(request);
+    return key.isEmpty() ? Optional.empty() : keys.machine(key, System.currentTimeMillis());
+  }
+
+  /** Whether a request may have the script: for an invitation, which it uses, or for its key. */
+  public boolean admit(Request request) {
+    String invitation = Request.getPathInContext(request).substring(SCRIPT.length());
+    Optional<String> key =
+        machine(request)
+            .map(id -> shownKey(request))
+            .or(() -> keys.accept(invitation, System.currentTimeMillis()));
+    key.ifPresent(admitted -> request.setAttribute(KEY, admitted));
+    return key.isPresent();
+  }
+
+  private boolean takeReport(Request request, Response response, Callback callback) {
+    new Report(name(request), request, response, callback).run();
+    return true;
   }
 
   private static String shownKey(Request request) {
@@ -84,22 +92,7 @@ public final class MachineReports extends Handler.Abstract.NonBlocking {
         : name.substring(0, Math.min(name.length(), ConsoleLimits.MACHINE_NAME_MAX));
   }
 
-  /** For an invitation, or again for the key that came of one. */
-  private void sendScript(
-      String invitation, Request request, Response response, Callback callback) {
-    String shown = shownKey(request);
-    Optional<String> key =
-        keys.machine(shown).isPresent()
-            ? Optional.of(shown)
-            : keys.accept(invitation, System.currentTimeMillis());
-    if (key.isEmpty()) {
-      PlainText.refuse(
-          HttpStatus.FORBIDDEN_403,
-          "this line does not count any more: have the page show a new one",
-          response,
-          callback);
-      return;
-    }
+  private boolean sendScript(Request request, Response response, Callback callback) {
     List<String> addresses = new ArrayList<>();
     addresses.add(
         request.getHttpURI().getScheme() + "://" + request.getHeaders().get(HttpHeader.HOST));
@@ -108,20 +101,20 @@ public final class MachineReports extends Handler.Abstract.NonBlocking {
         .getHeaders()
         .put(HttpHeader.CONTENT_TYPE, "text/x-shellscript; charset=utf-8")
         .put(HttpHeader.CACHE_CONTROL, "no-store");
-    Content.Sink.write(response, true, script.text(addresses, key.get()), callback);
+    Content.Sink.write(
+        response, true, script.text(addresses, (String) request.getAttribute(KEY)), callback);
+    return true;
   }
 
   /** One machine's request, read as it comes. */
   private final class Report implements Runnable {
-    private final String machine;
     private final String name;
     private final Request request;
     private final Response response;
     private final Callback callback;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 
-    Report(String machine, String name, Request request, Response response, Callback callback) {
-      this.machine = machine;
+    Report(String name, Request request, Response response, Callback callback) {
       this.name = name;
       this.request = request;
       this.response = response;
@@ -160,6 +153,9 @@ public final class MachineReports extends Handler.Abstract.NonBlocking {
       while (bytes.hasRemaining()) {
         byte next = bytes.get();
         if (next == '\n') {
+          // For each line: a key may expire or be revoked while its request lasts.
+          String machine =
+              machine(request).orElseThrow(() -> new IOException("this key has ended"));
           desk.heard(machine, name, line.toByteArray(), System.currentTimeMillis());
           line.reset();
         } else if (line.size() == ConsoleLimits.MACHINE_LINE_BYTES_MAX) {

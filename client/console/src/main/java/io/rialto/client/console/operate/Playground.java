@@ -3,13 +3,10 @@ package io.rialto.client.console.operate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.rialto.client.console.access.AccessCalls;
 import io.rialto.client.console.access.Visitors;
 import io.rialto.client.console.web.PageCalls.Answer;
 import io.rialto.client.console.web.PageCalls.Call;
 import io.rialto.client.console.web.PageCalls.Question;
-import io.rialto.proto.access.Role;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -28,7 +25,6 @@ public final class Playground {
   private static final Logger LOG = LoggerFactory.getLogger(Playground.class);
 
   private final Visitors visitors;
-  private final AccessCalls access;
   private final Path file;
   private final HelperLink helper;
   private final AtomicBoolean isAsking = new AtomicBoolean();
@@ -39,9 +35,8 @@ public final class Playground {
    * @param file where the helper is; null if there is none
    * @param news told when a process has halted by itself, and why
    */
-  public Playground(Visitors visitors, AccessCalls access, Path file, Consumer<String> news) {
+  public Playground(Visitors visitors, Path file, Consumer<String> news) {
     this.visitors = visitors;
-    this.access = access;
     this.file = file;
     this.news = news;
     this.helper = new HelperLink(file);
@@ -107,13 +102,6 @@ public final class Playground {
         order(question.text("do"))
             .put("member", question.text("member"))
             .put("token", question.token());
-    return access
-        .isAtLeast(Role.ADMINISTRATOR, question.token())
-        .thenCompose(
-            may ->
-                may
-                    ? visitors.send("", client -> Answer.of(helper.ask(order)))
-                    : CompletableFuture.failedFuture(
-                        new IOException("only administrators may do that")));
+    return visitors.send("", client -> Answer.of(helper.ask(order)));
   }
 }

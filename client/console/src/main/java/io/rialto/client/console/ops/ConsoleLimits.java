@@ -42,7 +42,7 @@ public final class ConsoleLimits {
   /** Threads that serve pages. */
   public static final int THREADS_MAX = 12;
 
-  /** Threads that wait for nodes a moment, and as many for log-ins and dumps. */
+  /** Threads that wait for nodes a moment, and as many for dumps. */
   public static final int WAITING_THREADS_MAX = 8;
 
   /** What may wait for these threads. */
@@ -60,7 +60,7 @@ public final class ConsoleLimits {
   /** While no node answers, what was said of a log-in before counts for so long. */
   public static final int ROLE_MILLIS_KEPT = 600_000;
 
-  /** Viewers are asked for their rights again so often. */
+  /** Viewers' rights, and that authentication is disabled, are checked again so often. */
   public static final int BEATS_BETWEEN_QUESTIONS = 10;
 
   /** How long the line counts that adds a machine, and for how many. */
@@ -82,6 +82,27 @@ public final class ConsoleLimits {
 
   /** Logins whose role is cached, and as many counters of failed logins. */
   public static final int CALLERS_KEPT = 4_000;
+
+  /** Logins in flight, each on its own thread: fewer than a node takes from one address. */
+  public static final int LOGINS_MAX = 24;
+
+  /** Failed logins in a row from one address for one account. */
+  public static final int ACCOUNT_FAILURES_MAX = 5;
+
+  /** After those, one attempt is allowed this often. */
+  public static final int ACCOUNT_FAILURE_MILLIS = 60_000;
+
+  /** Failed logins in a row from one address for all accounts. */
+  public static final int ADDRESS_FAILURES_MAX = 60;
+
+  /** After those, one attempt is allowed this often. */
+  public static final int ADDRESS_FAILURE_MILLIS = 2_000;
+
+  /** The most of the audit log that one call returns; a download has no limit. */
+  public static final int EVENT_BYTES_MAX = 262_144;
+
+  /** A machine key expires after so many days. */
+  public static final int MACHINE_KEY_DAYS = 365;
 
   private ConsoleLimits() {}
 }

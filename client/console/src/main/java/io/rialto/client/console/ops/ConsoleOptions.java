@@ -1,9 +1,9 @@
 package io.rialto.client.console.ops;
 
-import java.util.Set;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 
 /**
  * How a console serves.
@@ -19,6 +19,7 @@ import java.util.List;
  *     processes; null if there is none
  * @param machineKeys the file with the secret by which the cluster's consoles know machines; made
  *     if it is not there
+ * @param allowedHosts further host names under which browsers may ask for the page
  */
 public record ConsoleOptions(
     InetSocketAddress listen,
@@ -27,12 +28,20 @@ public record ConsoleOptions(
     List<String> others,
     String environment,
     Path helper,
-    Path machineKeys) {
+    Path machineKeys,
+    List<String> allowedHosts) {
 
   /** For this computer's browsers. */
   public static ConsoleOptions onLoopback(int port, Path machineKeys) {
     return new ConsoleOptions(
-        new InetSocketAddress("127.0.0.1", port), null, false, List.of(), "", null, machineKeys);
+        new InetSocketAddress("127.0.0.1", port),
+        null,
+        false,
+        List.of(),
+        "",
+        null,
+        machineKeys,
+        List.of());
   }
 
   /** The file that tells a restarted console that the cluster at these endpoints needs logins. */

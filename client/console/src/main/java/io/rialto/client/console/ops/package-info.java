@@ -1,2 +1,2 @@
-/** Options and limits of a console. */
+/** Options, limits and counters of a console. */
 package io.rialto.client.console.ops;

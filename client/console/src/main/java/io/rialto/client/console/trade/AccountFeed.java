@@ -39,9 +39,6 @@ public final class AccountFeed implements Session.Listener.AutoDemanding {
   @Override
   public void onWebSocketOpen(Session session) {
     thread = visitors.stay(token, client -> watch(client, session));
-    if (thread == null) {
-      session.close(StatusCode.TRY_AGAIN_LATER, "too many accounts are watched", Callback.NOOP);
-    }
   }
 
   private void watch(RialtoClient client, Session session) {

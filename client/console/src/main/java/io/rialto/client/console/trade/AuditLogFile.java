@@ -12,7 +12,6 @@ import java.util.concurrent.RejectedExecutionException;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.io.Content;
-import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
@@ -21,9 +20,7 @@ import org.eclipse.jetty.util.Callback;
  * The audit log as a file to keep: {@code /audit-log.xml?user=NAME&up-to=INDEX}; without a user
  * everybody's. It passes through no faster than the browser takes it.
  */
-public final class AuditLogFile extends Handler.Abstract.NonBlocking {
-
-  private static final String PATH = "/audit-log.xml";
+public final class AuditLogFile implements Request.Handler {
 
   private final Visitors visitors;
   private final LogInCookie cookie;
@@ -35,9 +32,6 @@ public final class AuditLogFile extends Handler.Abstract.NonBlocking {
 
   @Override
   public boolean handle(Request request, Response response, Callback callback) {
-    if (!Request.getPathInContext(request).equals(PATH)) {
-      return false;
-    }
     String user = Query.text(request, "user");
     String upTo = Query.text(request, "up-to");
     long upToLogIndex = upTo.matches("\\d{1,18}") ? Long.parseLong(upTo) : 0;

@@ -3,6 +3,7 @@ package io.rialto.client.console.trade;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.rialto.client.cli.ReplyJson;
 import io.rialto.client.console.access.Visitors;
+import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.console.web.PageCalls.Answer;
 import io.rialto.client.console.web.PageCalls.Call;
 import io.rialto.client.console.web.PageCalls.Question;
@@ -57,12 +58,24 @@ public final class TradeCalls {
     return visitors.sendForLong(
         question.token(),
         client -> {
-          ByteArrayOutputStream xml = new ByteArrayOutputStream();
+          ByteArrayOutputStream xml = new EventBuffer();
           client.dumpLog(question.text("user"), logIndex, logIndex, xml);
           return Answer.of(
               JsonNodeFactory.instance
                   .objectNode()
                   .put("xml", xml.toString(StandardCharsets.UTF_8)));
         });
+  }
+
+  /** Without a log index, and from nodes of 0.1.0, a whole audit log comes. */
+  private static final class EventBuffer extends ByteArrayOutputStream {
+    @Override
+    public synchronized void write(byte[] bytes, int offset, int length) {
+      if (size() + length > ConsoleLimits.EVENT_BYTES_MAX) {
+        throw new IllegalArgumentException(
+            "too much of the audit log: name a logIndex, or download /audit-log.xml");
+      }
+      super.write(bytes, offset, length);
+    }
   }
 }

@@ -1,6 +1,8 @@
 package io.rialto.client.console.web;
 
 import io.rialto.client.console.ops.ConsoleOptions;
+import io.rialto.client.console.ops.Refusals;
+import io.rialto.client.console.ops.Refusals.Reason;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.eclipse.jetty.http.HttpFields;
@@ -14,13 +16,9 @@ import org.eclipse.jetty.util.Callback;
 
 /**
  * Lets in pages of this console, and of the cluster's others: those go on here when theirs is gone.
- * On loopback it also wants this computer's own name in the request: another site can make its
- * visitors' browsers call this port under a name of its own that leads here, but not without that
- * name.
+ * It also wants one of the {@link AllowedHosts} in the request.
  */
 public final class OriginGuard extends Handler.Wrapper {
-
-  private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "[::1]");
 
   private static final Set<String> METHODS =
       Set.of(
@@ -30,11 +28,15 @@ public final class OriginGuard extends Handler.Wrapper {
           HttpMethod.OPTIONS.asString());
 
   private final ConsoleOptions options;
+  private final AllowedHosts hosts;
+  private final Refusals refusals;
   private final String policy;
 
-  public OriginGuard(ConsoleOptions options, Handler inside) {
+  public OriginGuard(ConsoleOptions options, Refusals refusals, Handler inside) {
     super(inside);
     this.options = options;
+    this.refusals = refusals;
+    hosts = new AllowedHosts(options);
     String others =
         options.others().stream()
             .map(other -> " " + other + " " + other.replaceFirst("http", "ws"))
@@ -49,17 +51,22 @@ public final class OriginGuard extends Handler.Wrapper {
   public boolean handle(Request request, Response response, Callback callback) throws Exception {
     String host = request.getHeaders().get(HttpHeader.HOST);
     String origin = request.getHeaders().get(HttpHeader.ORIGIN);
-    if (host == null
-        || (options.isOnLoopback() && !LOOPBACK.contains(host.replaceFirst(":\\d+$", "")))) {
+    if (host == null || !hosts.contains(host)) {
+      refusals.add(Reason.HOST);
       return PlainText.refuse(
-          HttpStatus.MISDIRECTED_REQUEST_421, "not by this name", response, callback);
+          HttpStatus.MISDIRECTED_REQUEST_421,
+          "not by this name: see --allowed-hosts",
+          response,
+          callback);
     }
     boolean isOwn = origin == null || origin.equals(options.scheme() + "://" + host);
     if (!isOwn && !options.others().contains(origin)) {
+      refusals.add(Reason.ORIGIN);
       return PlainText.refuse(
           HttpStatus.FORBIDDEN_403, "not from another site", response, callback);
     }
     if (!METHODS.contains(request.getMethod())) {
+      refusals.add(Reason.METHOD);
       return PlainText.refuse(
           HttpStatus.METHOD_NOT_ALLOWED_405, "not in this way", response, callback);
     }

@@ -7,15 +7,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.sdk.RejectedException;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
+import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.io.Content;
-import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * What the page asks for: a POST to {@code /call/NAME} with a JSON object, answered with another
  * one. A page of another site cannot send that type without being asked who it is first.
  */
-public final class PageCalls extends Handler.Abstract.NonBlocking {
+public final class PageCalls {
   private static final Logger LOG = LoggerFactory.getLogger(PageCalls.class);
 
   private static final String PATH = "/call/";
@@ -51,8 +52,9 @@ public final class PageCalls extends Handler.Abstract.NonBlocking {
    * What a page asks.
    *
    * @param token of the asking browser's log-in; empty if it has none
+   * @param address see {@link RemoteAddress}
    */
-  public record Question(ObjectNode body, String token) {
+  public record Question(ObjectNode body, String token, String address) {
 
     /** A text of the question; empty if it is not there. */
     public String text(String name) {
@@ -85,23 +87,29 @@ public final class PageCalls extends Handler.Abstract.NonBlocking {
     this.cookie = cookie;
   }
 
-  @Override
-  public boolean handle(Request request, Response response, Callback callback) {
-    String path = Request.getPathInContext(request);
-    Call call = path.startsWith(PATH) ? calls.get(path.substring(PATH.length())) : null;
-    if (call == null) {
-      return false;
-    }
+  /** By their paths. */
+  public Map<String, Request.Handler> routes() {
+    Map<String, Request.Handler> routes = new HashMap<>();
+    calls.forEach(
+        (name, call) ->
+            routes.put(
+                PATH + name,
+                (request, response, callback) -> handle(call, request, response, callback)));
+    return routes;
+  }
+
+  private boolean handle(Call call, Request request, Response response, Callback callback) {
     String type = request.getHeaders().get(HttpHeader.CONTENT_TYPE);
     if (!HttpMethod.POST.is(request.getMethod()) || type == null || !type.startsWith(JSON_TYPE)) {
       return PlainText.refuse(
           HttpStatus.UNSUPPORTED_MEDIA_TYPE_415, "POST a JSON object", response, callback);
     }
     String token = cookie.token(request);
+    String address = RemoteAddress.of(request);
     CompletableFuture<byte[]> body = new CompletableFuture<>();
     Content.Source.asByteArrayAsync(
         request, ConsoleLimits.CALL_BYTES_MAX, Promise.Invocable.toPromise(body));
-    body.thenCompose(bytes -> answer(call, bytes, token))
+    body.thenCompose(bytes -> answer(call, bytes, token, address))
         .whenComplete(
             (answer, failure) -> {
               if (failure == null) {
@@ -113,9 +121,10 @@ public final class PageCalls extends Handler.Abstract.NonBlocking {
     return true;
   }
 
-  private static CompletableFuture<Answer> answer(Call call, byte[] body, String token) {
+  private static CompletableFuture<Answer> answer(
+      Call call, byte[] body, String token, String address) {
     try {
-      return call.answer(new Question(JSON.readValue(body, ObjectNode.class), token));
+      return call.answer(new Question(JSON.readValue(body, ObjectNode.class), token, address));
     } catch (IOException | RuntimeException failure) {
       return CompletableFuture.failedFuture(failure);
     }
@@ -132,9 +141,12 @@ public final class PageCalls extends Handler.Abstract.NonBlocking {
     Content.Sink.write(response, true, answer.body().toString(), callback);
   }
 
-  private static void refuse(Throwable failure, Response response, Callback callback) {
+  /** Ends the response with the status of a failure; returns true. */
+  public static boolean refuse(Throwable failure, Response response, Callback callback) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    if (cause instanceof JacksonException || cause instanceof IllegalArgumentException) {
+    if (cause instanceof HttpException refused) {
+      PlainText.refuse(refused.getCode(), refused.getReason(), response, callback);
+    } else if (cause instanceof JacksonException || cause instanceof IllegalArgumentException) {
       PlainText.refuse(HttpStatus.BAD_REQUEST_400, cause.getMessage(), response, callback);
     } else if (cause instanceof RejectedException) {
       PlainText.refuse(HttpStatus.FORBIDDEN_403, cause.getMessage(), response, callback);
@@ -148,5 +160,6 @@ public final class PageCalls extends Handler.Abstract.NonBlocking {
       PlainText.refuse(
           HttpStatus.INTERNAL_SERVER_ERROR_500, "the console failed", response, callback);
     }
+    return true;
   }
 }

@@ -10,14 +10,12 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.zip.GZIPOutputStream;
 import org.eclipse.jetty.http.HttpHeader;
-import org.eclipse.jetty.http.HttpStatus;
-import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /** The few files that the page is made of, from the class path, kept in memory as they are sent. */
-public final class PageFiles extends Handler.Abstract.NonBlocking {
+public final class PageFiles {
 
   private static final String SCRIPT = "text/javascript; charset=utf-8";
   private static final String STYLE = "text/css; charset=utf-8";
@@ -81,14 +79,18 @@ public final class PageFiles extends Handler.Abstract.NonBlocking {
     }
   }
 
-  @Override
-  public boolean handle(Request request, Response response, Callback callback) {
-    PageFile file = files.get(Request.getPathInContext(request));
-    if (file == null) {
-      response.setStatus(HttpStatus.NOT_FOUND_404);
-      callback.succeeded();
-      return true;
-    }
+  /** By their paths. */
+  public Map<String, Request.Handler> routes() {
+    Map<String, Request.Handler> routes = new HashMap<>();
+    files.forEach(
+        (path, file) ->
+            routes.put(
+                path, (request, response, callback) -> send(file, request, response, callback)));
+    return routes;
+  }
+
+  private static boolean send(
+      PageFile file, Request request, Response response, Callback callback) {
     boolean isPacked = request.getHeaders().contains(HttpHeader.ACCEPT_ENCODING, "gzip");
     ByteBuffer content = isPacked ? file.packed() : file.content();
     response

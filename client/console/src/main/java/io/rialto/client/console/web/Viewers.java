@@ -13,7 +13,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.eclipse.jetty.websocket.api.Callback;
 import org.eclipse.jetty.websocket.api.Session;
-import org.eclipse.jetty.websocket.api.StatusCode;
 
 /**
  * All who look. Each gets the last minute first, then every second that it is quick enough for: a
@@ -39,16 +38,21 @@ public final class Viewers {
     private Session session;
 
     /**
+     * @param first the first answer of {@code rights}
      * @param rights asked again and again whether this viewer may know of other computers than the
      *     nodes'; until that is known it may not
      */
-    public Viewer(Supplier<CompletableFuture<Boolean>> rights) {
+    public Viewer(CompletableFuture<Boolean> first, Supplier<CompletableFuture<Boolean>> rights) {
       this.rights = rights;
-      askForRights();
+      follow(first);
+    }
+
+    private void follow(CompletableFuture<Boolean> answer) {
+      answer.thenAccept(may -> seesMachines = may);
     }
 
     private void askForRights() {
-      rights.get().thenAccept(may -> seesMachines = may);
+      follow(rights.get());
     }
 
     @Override
@@ -82,11 +86,6 @@ public final class Viewers {
   }
 
   private synchronized void enter(Viewer viewer) {
-    if (viewers.size() >= ConsoleLimits.VIEWERS_MAX) {
-      viewer.session.close(
-          StatusCode.TRY_AGAIN_LATER, ConsoleLimits.VIEWERS_MAX + " look already", Callback.NOOP);
-      return;
-    }
     viewers.add(viewer);
     if (!latest.isEmpty()) {
       viewer.send(latest);

@@ -1,9 +1,12 @@
 package io.rialto.client.console.access;
 
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.client.console.ops.ConsoleLimits;
+import io.rialto.client.console.ops.Refusals;
+import io.rialto.client.console.web.PageCalls.Question;
 import io.rialto.client.scripted.ScriptedLog;
 import io.rialto.client.scripted.ScriptedNode;
 import io.rialto.client.sdk.ClientOptions;
@@ -11,11 +14,13 @@ import io.rialto.proto.access.Role;
 import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Who may start and kill nodes from the page while nodes restart. */
 @Timeout(60)
@@ -45,7 +50,7 @@ class AccessCallsTest {
   }
 
   private void restartTheConsole() {
-    access = new AccessCalls(visitors, folder.resolve("marker"));
+    access = new AccessCalls(visitors, folder.resolve("marker"), new Refusals());
   }
 
   @AfterEach
@@ -151,6 +156,32 @@ class AccessCallsTest {
     assertThat(administers("root", CLOSED)).isFalse();
     assertThat(administers("root", ROOT)).isFalse();
     assertThat(administers("root", SILENCE)).isFalse();
+  }
+
+  private String logIn(String address, String password) throws IOException {
+    ObjectNode body =
+        JsonNodeFactory.instance.objectNode().put("user", "alice").put("password", password);
+    return access
+        .all()
+        .get("log-in")
+        .answer(new Question(body, "", address))
+        .join()
+        .body()
+        .path("name")
+        .asText();
+  }
+
+  @Test
+  void aGuesserIsStoppedAtTheConsoleAndTheOwnerComesIn() throws IOException {
+    node.guard.password = "right";
+    for (int i = 0; i < ConsoleLimits.ACCOUNT_FAILURES_MAX; i++) {
+      assertThat(logIn("guesser", "wrong")).isEqualTo("WRONG_PASSWORD");
+    }
+    assertThat(logIn("guesser", "wrong")).isEqualTo("OVERLOADED");
+    assertThat(node.guard.logIns).hasValue(ConsoleLimits.ACCOUNT_FAILURES_MAX);
+    for (int i = 0; i <= ConsoleLimits.ACCOUNT_FAILURES_MAX; i++) {
+      assertThat(logIn("owner", "right")).isEqualTo("OK");
+    }
   }
 
   @Test

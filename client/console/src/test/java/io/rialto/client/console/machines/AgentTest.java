@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import io.rialto.client.console.view.MachineView;
+import io.rialto.client.console.web.Router;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -13,9 +14,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.util.Callback;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,13 +32,22 @@ class AgentTest {
   private static final long NOW = 1_800_000_000_000L;
 
   @Test
-  void aMachineIsSeenWithinSecondsAndMissedWithinSeconds() throws Exception {
+  void aMachineIsSeenWithinSecondsAndMissedOnceItsKeyIsRevoked(@TempDir Path folder)
+      throws Exception {
     assumeThat(Path.of("/usr/bin/curl")).as("needs curl").exists();
     MachineDesk desk = new MachineDesk();
     MachineReports reports =
-        new MachineReports(desk, new MachineKeys(new byte[] {1}), new AgentScript(""), List.of());
+        new MachineReports(
+            desk, MachineKeys.of(folder.resolve("keys")), new AgentScript(""), List.of());
     Server server = new Server(new InetSocketAddress("127.0.0.1", 0));
-    server.setHandler(reports);
+    server.setHandler(
+        new Handler.Wrapper(new Router(reports.routes())) {
+          @Override
+          public boolean handle(Request request, Response response, Callback callback)
+              throws Exception {
+            return reports.admit(request) && super.handle(request, response, callback);
+          }
+        });
     server.start();
     String line = reports.invite("http://127.0.0.1:" + server.getURI().getPort());
     Process shell = new ProcessBuilder("sh", "-c", line).inheritIO().start();
@@ -45,13 +60,15 @@ class AgentTest {
       assertThat(machine.answers()).isTrue();
       assertThat(machine.load().memory()).isBetween(0.0, 1.0);
       assertThat(machine.load().disk()).isBetween(0.0, 1.0);
+      // The shell goes on reporting, over the request that it has open.
+      Files.writeString(folder.resolve("keys.revoked"), machine.id());
+      await()
+          .atMost(Duration.ofSeconds(20))
+          .until(() -> !desk.views(System.currentTimeMillis()).get(0).answers());
     } finally {
       shell.descendants().forEach(ProcessHandle::destroyForcibly);
       shell.destroyForcibly().waitFor();
     }
-    await()
-        .atMost(Duration.ofSeconds(3))
-        .until(() -> !desk.views(System.currentTimeMillis()).get(0).answers());
     server.stop();
   }
 

@@ -90,5 +90,7 @@ header.replaceChildren();
 whenChanged(show);
 window.addEventListener("hashchange", choose);
 choose();
+// Before the socket: a login that the console knows does not compete with anonymous visitors for it.
+void identify();
 follow("/live", heard, () => change({ isLive: false }));
 setInterval(() => isCounting() && change({}), TICK_MILLIS);

@@ -20,7 +20,7 @@ export function machines() {
           <tbody>
             ${now.map(
               (machine) => html`<tr class=${machine.answers ? "" : "missing"}>
-                <th scope="row">
+                <th scope="row" title="Machine id: ${machine.id}">
                   ${machine.name}
                   <span class="faint">
                     ${machine.answers ? "" : `unreachable for ${age(Date.now() - machine.heardMillis)}`}

@@ -1,0 +1,196 @@
+package io.rialto.client.console.policy;
+
+import io.rialto.client.console.ops.Refusals;
+import io.rialto.client.console.ops.Refusals.Reason;
+import io.rialto.client.console.policy.ConcurrencyLimiter.Permit;
+import io.rialto.client.console.web.PageCalls;
+import io.rialto.client.console.web.PlainText;
+import io.rialto.client.console.web.RemoteAddress;
+import io.rialto.client.console.web.Router;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import org.eclipse.jetty.http.HttpException;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.websocket.api.Session;
+import org.eclipse.jetty.websocket.api.StatusCode;
+import org.eclipse.jetty.websocket.server.ServerWebSocketContainer;
+
+/**
+ * Enforces {@link Route} before the router sees a request: first the size, then the concurrency
+ * limits, then the caller's rights, for which a node may have to be asked.
+ */
+public final class PolicyFilter extends Handler.Abstract {
+
+  private static final String TOO_LARGE = "the request is too large";
+  private static final String WORK = PolicyFilter.class.getName() + ".work";
+
+  private final Router router;
+  private final Credentials credentials;
+  private final ServerWebSocketContainer sockets;
+  private final Refusals refusals;
+  private final ConcurrencyLimiter limiter = new ConcurrencyLimiter();
+
+  public PolicyFilter(
+      Router router, Credentials credentials, ServerWebSocketContainer sockets, Refusals refusals) {
+    this.router = router;
+    this.credentials = credentials;
+    this.sockets = sockets;
+    this.refusals = refusals;
+  }
+
+  /** Has a request count against its limits until work that it has begun is done, too. */
+  public static void countUntil(CompletableFuture<?> work, Request request) {
+    ((Usage) request.getAttribute(WORK)).work = work;
+  }
+
+  @Override
+  public boolean handle(Request request, Response response, Callback callback) {
+    String path = Request.getPathInContext(request);
+    Route route = Route.of(path).filter(row -> router.serves(path)).orElse(null);
+    if (route == null) {
+      refusals.add(Reason.NO_ROUTE);
+      return Router.notFound(response, callback);
+    }
+    if (route != Route.MACHINE && request.getLength() > route.bodyBytesMax) {
+      refusals.add(Reason.TOO_LARGE);
+      return PlainText.refuse(HttpStatus.PAYLOAD_TOO_LARGE_413, TOO_LARGE, response, callback);
+    }
+    if (!limiter.tryAcquire(route, permit(request, response), credentials.isOpen())) {
+      refusals.add(Reason.CONCURRENCY);
+      return overloaded(route, request, response, callback);
+    }
+    try {
+      credentials
+          .satisfy(route.caller, request)
+          .thenApply(
+              may ->
+                  may ? pass(route, request, response, callback) : deny(route, response, callback))
+          .exceptionally(failure -> PageCalls.refuse(failure, response, callback));
+    } catch (RejectedExecutionException busy) {
+      refusals.add(Reason.CONCURRENCY);
+      PageCalls.refuse(busy, response, callback);
+    }
+    return true;
+  }
+
+  private Permit permit(Request request, Response response) {
+    Usage usage = new Usage(request.getConnectionMetaData().getConnection().getEndPoint());
+    request.setAttribute(WORK, usage);
+    Request.addCompletionListener(request, failure -> usage.answered(response.getStatus()));
+    Optional<String> identity = credentials.identity(request);
+    return new Permit(
+        identity.orElseGet(() -> RemoteAddress.of(request)), identity.isEmpty(), usage::lasts);
+  }
+
+  private boolean pass(Route route, Request request, Response response, Callback callback) {
+    boolean isChunked = route != Route.MACHINE && !route.isWebSocket() && request.getLength() < 0;
+    try {
+      return router.handle(isChunked ? new Bounded(request, route) : request, response, callback);
+    } catch (Exception failure) {
+      Response.writeError(request, response, callback, failure);
+      return true;
+    }
+  }
+
+  private boolean overloaded(Route route, Request request, Response response, Callback callback) {
+    String why =
+        route == Route.LIVE ? route.inFlightMax + " look already" : "too many accounts are watched";
+    return (route.isWebSocket()
+            && sockets.upgrade((in, out, done) -> new Closer(why), request, response, callback))
+        || PageCalls.refuse(new RejectedExecutionException(), response, callback);
+  }
+
+  /** Programs rely on these statuses, also on 503 for a missing role. */
+  private boolean deny(Route route, Response response, Callback callback) {
+    refusals.add(Reason.DENIED);
+    int unavailable = HttpStatus.SERVICE_UNAVAILABLE_503;
+    int forbidden = HttpStatus.FORBIDDEN_403;
+    return switch (route.caller) {
+      case ANYBODY, NODE_DECIDES, LOGIN ->
+          PlainText.refuse(forbidden, "log in", response, callback);
+      case OPERATOR ->
+          PlainText.refuse(
+              unavailable,
+              "only operators may " + (route == Route.INVITE ? "add machines" : "give orders"),
+              response,
+              callback);
+      case ADMINISTRATOR ->
+          PlainText.refuse(unavailable, "only administrators may do that", response, callback);
+      case INVITATION_OR_MACHINE_KEY ->
+          PlainText.refuse(
+              forbidden,
+              "this line does not count any more: have the page show a new one",
+              response,
+              callback);
+      case MACHINE_KEY ->
+          PlainText.refuse(
+              HttpStatus.UNAUTHORIZED_401, "no machine has this key", response, callback);
+    };
+  }
+
+  /** A request lasts until it is answered, a WebSocket until its connection closes. */
+  private static final class Usage {
+    private final EndPoint connection;
+    private volatile int status;
+    private volatile boolean isAnswered;
+    private volatile CompletableFuture<?> work = CompletableFuture.completedFuture(null);
+
+    Usage(EndPoint connection) {
+      this.connection = connection;
+    }
+
+    void answered(int sent) {
+      status = sent;
+      isAnswered = true;
+    }
+
+    boolean lasts() {
+      return !isAnswered
+          || !work.isDone()
+          || (status == HttpStatus.SWITCHING_PROTOCOLS_101 && connection.isOpen());
+    }
+  }
+
+  /** A body of unknown length, which fails when it exceeds the route's limit. */
+  private final class Bounded extends Request.Wrapper {
+    private long bytesLeft;
+
+    Bounded(Request request, Route route) {
+      super(request);
+      bytesLeft = route.bodyBytesMax;
+    }
+
+    @Override
+    public Content.Chunk read() {
+      Content.Chunk chunk = super.read();
+      bytesLeft -= chunk == null ? 0 : chunk.remaining();
+      if (chunk == null || bytesLeft >= 0) {
+        return chunk;
+      }
+      chunk.release();
+      refusals.add(Reason.TOO_LARGE);
+      return Content.Chunk.from(
+          new HttpException.RuntimeException(HttpStatus.PAYLOAD_TOO_LARGE_413, TOO_LARGE));
+    }
+  }
+
+  /** A WebSocket that is refused. Jetty calls public classes only. */
+  public record Closer(String why) implements Session.Listener.AutoDemanding {
+    @Override
+    public void onWebSocketOpen(Session session) {
+      session.close(StatusCode.TRY_AGAIN_LATER, why, org.eclipse.jetty.websocket.api.Callback.NOOP);
+    }
+
+    @Override
+    public void onWebSocketError(Throwable gone) {
+      // It was to end anyway; without this method Jetty logs a warning for each.
+    }
+  }
+}

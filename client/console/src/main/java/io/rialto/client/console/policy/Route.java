@@ -1,0 +1,89 @@
+package io.rialto.client.console.policy;
+
+import static io.rialto.client.console.ops.ConsoleLimits.CALL_BYTES_MAX;
+import static io.rialto.client.console.ops.ConsoleLimits.LOGINS_MAX;
+import static io.rialto.client.console.ops.ConsoleLimits.MACHINES_MAX;
+import static io.rialto.client.console.ops.ConsoleLimits.MACHINE_LINE_BYTES_MAX;
+import static io.rialto.client.console.ops.ConsoleLimits.VIEWERS_MAX;
+import static io.rialto.client.console.ops.ConsoleLimits.WATCHES_MAX;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The policy table. A row has its paths, who may call them, the largest body in bytes, and how many
+ * requests may be in flight: in all, of one caller, and of all anonymous callers together.
+ */
+public enum Route {
+  PAGE("/ /*.js /*.css /icon.svg /exit-codes.md", Caller.ANYBODY, 0, 1_024, 128, 768),
+  LIVE("/live", Caller.ANYBODY, 0, VIEWERS_MAX, 32, 100),
+  WHO("/call/who", Caller.ANYBODY, CALL_BYTES_MAX, 256, 16, 48),
+  HISTORY("/call/history", Caller.ANYBODY, CALL_BYTES_MAX, 64, 8, 16),
+  LOG_IN(
+      "/call/log-in /call/sign-up /call/password",
+      Caller.ANYBODY,
+      CALL_BYTES_MAX,
+      LOGINS_MAX,
+      4,
+      LOGINS_MAX),
+  LOG_OUT("/call/log-out", Caller.NODE_DECIDES, CALL_BYTES_MAX, 32, 4, 8),
+  COMMAND("/call/command", Caller.NODE_DECIDES, CALL_BYTES_MAX, 512, 64, 128),
+  ACCOUNT("/account", Caller.NODE_DECIDES, 0, WATCHES_MAX, 32, 100),
+  EVENT("/call/event", Caller.LOGIN, CALL_BYTES_MAX, 32, 2, 8),
+  /** Fewer than the threads that it shares with {@link #EVENT}. */
+  AUDIT_LOG("/audit-log.xml", Caller.LOGIN, 0, 6, 2, 3),
+  ORDER("/call/lead /call/snapshot", Caller.OPERATOR, CALL_BYTES_MAX, 16, 4, 8),
+  INVITE("/call/invite", Caller.OPERATOR, CALL_BYTES_MAX, 16, 4, 8),
+  BREAK("/call/break", Caller.ADMINISTRATOR, CALL_BYTES_MAX, 32, 8, 16),
+  AGENT("/agent/*", Caller.INVITATION_OR_MACHINE_KEY, 0, 64, 8, 32),
+  /** Its body never ends, so the size is that of a line. A broken connection lingers a while. */
+  MACHINE("/machine", Caller.MACHINE_KEY, MACHINE_LINE_BYTES_MAX, 2 * MACHINES_MAX, 4, 32);
+
+  private final String patterns;
+  final Caller caller;
+  final int bodyBytesMax;
+  final int inFlightMax;
+  final int perCallerMax;
+  final int anonymousMax;
+
+  Route(
+      String patterns,
+      Caller caller,
+      int bodyBytesMax,
+      int inFlightMax,
+      int perCallerMax,
+      int anonymousMax) {
+    this.patterns = patterns;
+    this.caller = caller;
+    this.bodyBytesMax = bodyBytesMax;
+    this.inFlightMax = inFlightMax;
+    this.perCallerMax = perCallerMax;
+    this.anonymousMax = anonymousMax;
+  }
+
+  /** The row of a path; empty if it has none. */
+  static Optional<Route> of(String path) {
+    return Arrays.stream(values())
+        .filter(route -> route.patterns().stream().anyMatch(pattern -> matches(pattern, path)))
+        .findFirst();
+  }
+
+  List<String> patterns() {
+    return List.of(patterns.split(" "));
+  }
+
+  /** A star stands for any text without a slash. */
+  static boolean matches(String pattern, String path) {
+    int star = pattern.indexOf('*');
+    return star < 0
+        ? pattern.equals(path)
+        : path.startsWith(pattern.substring(0, star))
+            && path.endsWith(pattern.substring(star + 1))
+            && path.indexOf('/', star) < 0;
+  }
+
+  boolean isWebSocket() {
+    return this == LIVE || this == ACCOUNT;
+  }
+}
