@@ -5,6 +5,8 @@ import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.ops.Limits;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -16,6 +18,7 @@ final class Answers {
   private final Consumer<List<Runnable>> responder;
   private final Attempts attempts = new Attempts();
   private final AtomicInteger owed = new AtomicInteger();
+  private final Map<String, Integer> owedByCaller = new ConcurrentHashMap<>();
   private final AnswerFigures figures = new AnswerFigures();
 
   Answers(Consumer<List<Runnable>> responder) {
@@ -23,14 +26,33 @@ final class Answers {
   }
 
   /**
-   * Takes the debt on. Any thread.
+   * Takes the debt on. A user who is owed little is served however much others are. Any thread.
    *
    * @param sure whether the operations are of one who asks for little, and taken in any case
    * @return false if that is more than may be owed; then the operations are to be sent back
    */
   boolean owe(List<Waiting> operations, boolean sure) {
     operations.forEach(operation -> attempts.begin(operation.attempt()));
-    return owed.addAndGet(operations.size()) <= Limits.COMMANDS_UNANSWERED_MAX || sure;
+    int owedToCaller = countByCaller(operations, 1);
+    return owed.addAndGet(operations.size()) <= Limits.COMMANDS_UNANSWERED_MAX
+        || sure
+        || owedToCaller <= Limits.STREAM_UNANSWERED_SURE;
+  }
+
+  /** Adds or subtracts the operations, a caller's run at once; returns the last caller's count. */
+  private int countByCaller(List<Waiting> operations, int sign) {
+    Integer count = null;
+    int start = 0;
+    for (int end = 1; end <= operations.size(); end++) {
+      String caller = operations.get(start).caller();
+      if (end == operations.size() || !operations.get(end).caller().equals(caller)) {
+        count =
+            owedByCaller.merge(
+                caller, sign * (end - start), (had, more) -> had + more == 0 ? null : had + more);
+        start = end;
+      }
+    }
+    return count == null ? 0 : count;
   }
 
   /** Answers an entry's operations with the machine's results. */
@@ -98,6 +120,7 @@ final class Answers {
 
   private void deliver(List<Waiting> operations, List<Runnable> answers) {
     owed.addAndGet(-answers.size());
+    countByCaller(operations, -1);
     if (!answers.isEmpty()) {
       answers.add(() -> figures.answered(operations));
       responder.accept(answers);

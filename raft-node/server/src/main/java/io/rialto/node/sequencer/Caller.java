@@ -18,7 +18,7 @@ public record Caller(String user, long version) {
   }
 
   /** What tells this caller's requests from others' of the same id. */
-  String request(String id) {
+  public String request(String id) {
     return version == 0 ? id : user + "\n" + id;
   }
 }

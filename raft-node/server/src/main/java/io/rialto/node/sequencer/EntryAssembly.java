@@ -62,8 +62,17 @@ final class EntryAssembly {
     this.priceNeed = new PriceNeed(machine);
   }
 
+  /** Whatever its source, an operation that could make an entry too large is sent back. */
   void add(Waiting operation) {
-    lanes.add(operation);
+    if (operation.bytes() > EntryBuilder.OPERATION_BYTES_MAX) {
+      Refusal refusal =
+          Refusal.invalid(
+              "an operation of %d bytes is over the limit of %d"
+                  .formatted(operation.bytes(), EntryBuilder.OPERATION_BYTES_MAX));
+      surroundings.sendBack(List.of(operation), refusal, refusal);
+    } else {
+      lanes.add(operation);
+    }
   }
 
   /** Learns the times of the quotes that the state holds, by symbol. */

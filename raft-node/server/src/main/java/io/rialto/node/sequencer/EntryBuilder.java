@@ -25,7 +25,7 @@ final class EntryBuilder {
   private static final int SIXTH_FORM_VERSION = 3;
 
   /** More than any checked operation takes: a call, 64 + 255 + 64 characters, numbers and tags. */
-  private static final int OPERATION_BYTES_MAX = ShapeLimits.CALL_BYTES_MAX + 1_024;
+  static final int OPERATION_BYTES_MAX = ShapeLimits.CALL_BYTES_MAX + 1_024;
 
   private final LogEntry.Builder entry;
 

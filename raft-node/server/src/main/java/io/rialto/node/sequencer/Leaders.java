@@ -41,6 +41,13 @@ public final class Leaders {
             .build();
   }
 
+  /** NOT_LEADER, with the leader if one is known; empty while this node leads. */
+  public Optional<Refusal> unlessLeading() {
+    return machine.leadership().leading()
+        ? Optional.empty()
+        : Optional.of(Refusal.notLeader(hint()));
+  }
+
   /** The leader if it is another node; empty if this one leads or none is known. */
   public Optional<Leader> elsewhere() {
     return Optional.ofNullable(hint()).filter(leader -> !leader.getNodeId().equals(nodeId));

@@ -129,6 +129,20 @@ public final class Operations {
         .sentAt(sent.getSentMillis());
   }
 
+  /**
+   * Asks for the recorded reply to a command, and never executes it: as its own predecessor the
+   * command is answered PREDECESSOR_MISSING unless it has a reply.
+   */
+  public static Waiting replyLookup(Caller caller, SessionCommand sent, ReplyTo replyTo) {
+    SessionCommand lookup = sent.toBuilder().setPredecessor(sent.getSequence()).build();
+    return sessionCommand(caller, lookup, replyTo, System.nanoTime()).asLookup();
+  }
+
+  /** Asks for the reply to a request that is known to have one. */
+  public static Waiting replyLookup(Caller caller, ExecuteRequest sent, ReplyTo replyTo) {
+    return requestCommand(caller, sent, replyTo).asLookup();
+  }
+
   public static Waiting openSession(Caller caller, ReplyTo replyTo) {
     return Waiting.of(
         caller.operation().setOpenSession(OpenSession.getDefaultInstance()).build(), null, replyTo);

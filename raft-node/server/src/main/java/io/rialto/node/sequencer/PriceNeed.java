@@ -27,15 +27,16 @@ final class PriceNeed {
    */
   boolean isWorthFetching(Waiting waiting, long logTimeMillis) {
     try (StateView view = machine.view()) {
-      return !isAnswered(view, waiting.attempt())
-          && mayBeDone(view, waiting.command(), logTimeMillis);
+      return !isAnswered(view, waiting) && mayBeDone(view, waiting.command(), logTimeMillis);
     }
   }
 
   /** A price that cannot be had must not hide the first answer from a client that asks for it. */
-  private static boolean isAnswered(StateReader reader, Attempt attempt) {
+  private static boolean isAnswered(StateReader reader, Waiting waiting) {
+    Attempt attempt = waiting.attempt();
     if (attempt instanceof Attempt.OfSequence command) {
-      return AnswerReader.isAnswered(reader, command.session(), command.sequence());
+      return AnswerReader.isAnswered(
+          reader, waiting.caller(), command.session(), command.sequence());
     }
     return attempt instanceof Attempt.OfRequest request
         && AnswerReader.isAnswered(reader, request.requestId());

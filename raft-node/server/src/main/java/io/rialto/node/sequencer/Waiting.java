@@ -52,6 +52,17 @@ public record Waiting(
         operation, command, laneName, pricedSymbol, bytes, attempt, replyTo, arrivedNanos, millis);
   }
 
+  /** The same in its caller's lane and without a price: it only asks for a recorded reply. */
+  Waiting asLookup() {
+    return new Waiting(
+        operation, command, caller(), null, bytes, attempt, replyTo, arrivedNanos, sentMillis);
+  }
+
+  /** The user who sent it; empty without a login. */
+  String caller() {
+    return operation.getCaller();
+  }
+
   /** Whether an earlier attempt's request id may have expired, for all that its timestamp says. */
   boolean isUntimely(long logTime) {
     return sentMillis != 0

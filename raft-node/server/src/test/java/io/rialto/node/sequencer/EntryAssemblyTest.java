@@ -62,6 +62,24 @@ class EntryAssemblyTest {
   }
 
   @Test
+  void anOversizedOperationIsSentBackAloneWhateverItsSource() {
+    Waiting huge =
+        Operations.order(
+            Caller.NOBODY, it -> it.getSetCodeBuilder().setUser("a".repeat(1_500_000)), null);
+    Waiting small = Operations.openSession(Caller.NOBODY, null);
+    try (LocalMachine machine = new LocalMachine("n1")) {
+      EntryAssembly assembly = new EntryAssembly(machine, new Around());
+      assembly.add(huge);
+      assembly.add(small);
+      EntryBuilder entry = new EntryBuilder("n1", FETCHED_MILLIS);
+      assembly.fill(entry, 1, FETCHED_MILLIS);
+
+      assertThat(sentBack).containsExactly(huge);
+      assertThat(entry.operations()).containsExactly(small);
+    }
+  }
+
+  @Test
   void quotesThatRunOutTogetherAreAskedForEachAtAMomentOfItsOwn() {
     List<ArmedSymbol> armed = new ArrayList<>();
     for (int symbol = 0; symbol < SYMBOLS; symbol++) {

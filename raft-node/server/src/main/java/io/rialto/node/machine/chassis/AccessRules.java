@@ -30,11 +30,18 @@ final class AccessRules {
 
   private final List<AccessEvent> events = new ArrayList<>();
   private AccessState state;
+  private long changedIndex;
 
-  AccessRules(Rows rows, Machine machine) {
+  AccessRules(Rows rows, Machine machine, long appliedIndex) {
+    this.changedIndex = appliedIndex;
     this.machine = machine;
     this.rows = rows;
     state = AccessReader.state(rows);
+  }
+
+  /** No later entry has changed a user, a login or who may come in. No part of the state. */
+  long changedIndex() {
+    return changedIndex;
   }
 
   boolean isClosed() {
@@ -62,6 +69,7 @@ final class AccessRules {
   Answer apply(Operation.AccessOrder order, Actor actor, Moment moment) {
     Answer answer = decide(order, actor.isAdministrator(), moment);
     if (!answer.isRejected()) {
+      changedIndex = moment.index();
       boolean isOwn = actor.id().isEmpty() && order instanceof Operation.OwnOrder;
       note(moment, order.kind(), isOwn ? order.user() : actor.id(), order.user(), 0);
     }

@@ -44,4 +44,9 @@ record Actor(User user) {
   String requestId(String given) {
     return user == null ? given : user.id() + "\n" + given;
   }
+
+  /** The {@link #id} of the actor who made a {@link #requestId}. */
+  static String ownerOf(String requestId) {
+    return requestId.substring(0, Math.max(0, requestId.indexOf('\n')));
+  }
 }

@@ -8,16 +8,31 @@ public final class AnswerReader {
 
   private AnswerReader() {}
 
-  /** Whether the machine would answer the sequence without executing a command. */
-  public static boolean isAnswered(StateReader reader, long session, long sequence) {
+  /**
+   * Whether the machine would answer the sequence without executing a command.
+   *
+   * @param caller empty without a login
+   */
+  public static boolean isAnswered(StateReader reader, String caller, long session, long sequence) {
+    Session stored = sessionOf(reader, caller, session);
+    return stored == null
+        || sequence < stored.lowestUnanswered()
+        || (sequence <= stored.highestRecorded() && isRecorded(reader, session, sequence));
+  }
+
+  /** False if the caller's session has surely recorded no reply to the sequence; reads one row. */
+  public static boolean mayBeRecorded(
+      StateReader reader, String caller, long session, long sequence) {
+    Session stored = sessionOf(reader, caller, session);
+    // Without the session, UNKNOWN_SESSION has to tell that an earlier attempt may have applied.
+    return stored == null || sequence <= stored.highestRecorded();
+  }
+
+  private static Session sessionOf(StateReader reader, String caller, long session) {
     byte[] key = Keys.session(session);
     byte[] row = reader.get(Table.SESSIONS, key);
-    if (row == null) {
-      return true;
-    }
-    Session stored = Session.decode(key, row);
-    return sequence < stored.lowestUnanswered()
-        || (sequence <= stored.highestRecorded() && isRecorded(reader, session, sequence));
+    Session stored = row == null ? null : Session.decode(key, row);
+    return stored != null && stored.owner().equals(caller) ? stored : null;
   }
 
   private static boolean isRecorded(StateReader reader, long session, long sequence) {

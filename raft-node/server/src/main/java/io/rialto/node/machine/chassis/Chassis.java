@@ -60,10 +60,10 @@ public final class Chassis {
     sessions = new SessionTable(rows, limits.sessionsMax());
     requests = new RequestTable(rows, limits.requestsMax());
     machine = blueprint.build(rows, numbering);
-    access = new AccessRules(rows, machine);
+    access = new AccessRules(rows, machine, applied.index());
     desk =
         new OperationDesk(
-            machine, blueprint.bodyForm(), numbering, sessions, requests, access, limits);
+            rows, machine, blueprint.bodyForm(), numbering, sessions, requests, access, limits);
     auditIndex = new AuditIndex(rows);
   }
 
@@ -108,7 +108,7 @@ public final class Chassis {
         clusterLife,
         rowForm(),
         mark.version(),
-        machine.isMoreDue(),
+        machine.isMoreDue() || requests.isDue(moment) || sessions.isMoreDue(moment),
         changes);
   }
 
@@ -128,7 +128,7 @@ public final class Chassis {
   }
 
   public Standing standing() {
-    return new Standing(applied, clusterLife, rowForm(), mark, codeDigest);
+    return new Standing(applied, clusterLife, rowForm(), mark, codeDigest, access.changedIndex());
   }
 
   /** Where the machine stands. */

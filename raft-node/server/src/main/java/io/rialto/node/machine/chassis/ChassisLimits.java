@@ -20,6 +20,24 @@ public record ChassisLimits(int sessionsMax, int sequenceWindow, int requestsMax
   /** A request id is kept this long (docs/concepts/sessions.md). */
   public static final long REQUEST_LIFE_MILLIS = 600_000;
 
+  /** Open sessions of one user who is no administrator, from storage format 6 on. */
+  public static final int USER_SESSIONS_MAX = 1_000;
+
+  /** Request ids kept for one such user, from format 6 on. */
+  public static final int USER_REQUESTS_MAX = 250_000;
+
+  /** Replies kept in the sessions of one such user, from format 6 on: two full windows. */
+  public static final int USER_REPLIES_MAX = 131_072;
+
+  /** A session that keeps fewer replies takes commands whatever its user's other sessions keep. */
+  public static final int SESSION_REPLIES_SURE = 64;
+
+  /**
+   * From format 6 on, an entry stops expiring sessions, and request ids, once it has deleted so
+   * many rows of either; the next entry follows at once.
+   */
+  public static final int EXPIRY_ROWS_MAX = 16_384;
+
   /** Logins of a user in storage format 5; one more ends the oldest. */
   public static final int LOG_INS_MAX = 16;
 

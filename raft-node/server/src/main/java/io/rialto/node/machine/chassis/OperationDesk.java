@@ -8,6 +8,7 @@ import java.util.function.Function;
  * answer changes nothing but the session's time of last use.
  */
 final class OperationDesk {
+  private final Rows rows;
   private final Machine machine;
   private final Body.Form bodyForm;
   private final Numbering numbering;
@@ -19,6 +20,7 @@ final class OperationDesk {
   private final CommandDigest.Maker digests = new CommandDigest.Maker();
 
   OperationDesk(
+      Rows rows,
       Machine machine,
       Body.Form bodyForm,
       Numbering numbering,
@@ -26,6 +28,7 @@ final class OperationDesk {
       RequestTable requests,
       AccessRules access,
       ChassisLimits limits) {
+    this.rows = rows;
     this.machine = machine;
     this.bodyForm = bodyForm;
     this.numbering = numbering;
@@ -114,6 +117,9 @@ final class OperationDesk {
     if (isMissing(session, lowest, operation.predecessor())) {
       return predecessorMissing(operation.predecessor(), moment);
     }
+    if (hasQuotas(actor) && sessions.isOverReplyQuota(session)) {
+      return tooManyReplies(session, lowest, moment);
+    }
     Reply reply = execute(operation.command(), actor, operation.caller(), place, moment);
     RecordedReply record = RecordedReply.of(operation.command(), reply, digests);
     session.record(lowest, operation.sequence(), moment, encode(record));
@@ -137,6 +143,12 @@ final class OperationDesk {
     if (isProtected && requests.isFull()) {
       return tooManyRequests(moment);
     }
+    if (isProtected && hasQuotas(actor) && requests.isOverQuota(actor.id())) {
+      return refused(
+          Outcome.OVERLOADED,
+          actor.id() + " has " + ChassisLimits.USER_REQUESTS_MAX + " request ids; use a session",
+          moment);
+    }
     Reply reply = execute(operation.command(), actor, operation.caller(), place, moment);
     RecordedReply record = RecordedReply.of(operation.command(), reply, digests);
     if (isProtected) {
@@ -145,7 +157,31 @@ final class OperationDesk {
     return new Result(reply, false, body(record, bodies));
   }
 
+  /** Quotas change results, so they begin with storage format 6. */
+  private boolean hasQuotas(Actor actor) {
+    return !actor.isAdministrator() && rows.form() >= Rows.SIXTH_FORM;
+  }
+
+  /** What the client has acknowledged is forgotten all the same: only that makes room. */
+  private static Result tooManyReplies(Session session, long lowest, Moment moment) {
+    session.forgetBelow(lowest);
+    return refused(
+        Outcome.OVERLOADED,
+        "the sessions of "
+            + session.owner()
+            + " keep "
+            + ChassisLimits.USER_REPLIES_MAX
+            + " replies; raise lowest_unanswered, or end sessions",
+        moment);
+  }
+
   private Result openSession(Actor actor, Moment moment) {
+    if (hasQuotas(actor) && !sessions.makeRoomInQuota(actor.id(), moment)) {
+      return refused(
+          Outcome.SESSION_LIMIT,
+          actor.id() + " has " + ChassisLimits.USER_SESSIONS_MAX + " sessions open already",
+          moment);
+    }
     long id = sessions.open(actor.id(), moment);
     if (id == 0) {
       return refused(
@@ -170,6 +206,9 @@ final class OperationDesk {
     }
     if (operation.sequence() - lowest >= limits.sequenceWindow()) {
       return beyondWindow(operation.sequence(), lowest, moment);
+    }
+    if (hasQuotas(actor) && sessions.isOverReplyQuota(session)) {
+      return tooManyReplies(session, lowest, moment);
     }
     Result cancelled =
         refused(

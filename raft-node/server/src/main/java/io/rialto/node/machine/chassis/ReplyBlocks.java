@@ -52,11 +52,13 @@ public final class ReplyBlocks {
 
     private long lowest = Long.MAX_VALUE;
     private long highest;
+    private int count;
 
     public void add(long sequence, RowEncoder reply) {
       block.number(sequence).block(reply);
       lowest = Math.min(lowest, sequence);
       highest = Math.max(highest, sequence);
+      count++;
     }
 
     /** The reply of a sequence that was added; null if it was not. */
@@ -74,6 +76,11 @@ public final class ReplyBlocks {
     /** No sequence above it was added. */
     long highest() {
       return highest;
+    }
+
+    /** How many replies {@link #from} gives. */
+    int countFrom(long first) {
+      return first > lowest ? sequences(from(first)).size() : count;
     }
 
     /** The block of the replies from this sequence on, in the order in which they were added. */

@@ -1,16 +1,19 @@
 package io.rialto.node.machine.chassis;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Replies to commands outside sessions, kept 10 minutes of log time by request id. Two rows each:
- * by id for duplicates, by time for the end. In memory there is only their count and the time of
+ * by id for duplicates, by time for the end. In memory there are only their counts and the time of
  * the oldest.
  */
 final class RequestTable {
   private final Rows rows;
   private final int requestsMax;
+  private final Map<String, Integer> countByOwner = new LinkedHashMap<>();
   private int count;
   private long oldestMillis = Long.MAX_VALUE;
 
@@ -25,9 +28,19 @@ final class RequestTable {
           if (count == 0) {
             oldestMillis = Keys.requestTimeOf(key);
           }
-          count++;
+          count(new RowDecoder(value).textToZero(), 1);
           return true;
         });
+  }
+
+  private void count(String requestId, int more) {
+    count += more;
+    countByOwner.merge(
+        Actor.ownerOf(requestId), more, (had, added) -> had + added == 0 ? null : had + added);
+  }
+
+  boolean isOverQuota(String owner) {
+    return countByOwner.getOrDefault(owner, 0) >= ChassisLimits.USER_REQUESTS_MAX;
   }
 
   boolean isFull() {
@@ -53,24 +66,32 @@ final class RequestTable {
         Table.REQUESTS,
         Keys.requestTime(moment.logTimeMillis(), moment.index(), place),
         named.toBytes());
-    count++;
+    count(requestId, 1);
     oldestMillis = Math.min(oldestMillis, moment.logTimeMillis());
   }
 
-  /** Forgets the requests whose time is over. */
+  /** Whether there are requests whose time is over. */
+  boolean isDue(Moment moment) {
+    return count > 0 && moment.isPast(oldestMillis, ChassisLimits.REQUEST_LIFE_MILLIS);
+  }
+
+  /** Forgets the requests whose time is over, as many as one entry may. */
   void endOld(Moment moment) {
-    if (count == 0 || !moment.isPast(oldestMillis, ChassisLimits.REQUEST_LIFE_MILLIS)) {
+    if (!isDue(moment)) {
       return;
     }
     List<byte[]> over = new ArrayList<>();
+    long overMax = rows.expiryRowsMax() / 2;
+    // Not from the table's start: the store would step over all that earlier entries deleted.
+    byte[] oldest = Keys.requestTime(Math.max(0, oldestMillis), 0, 0);
     oldestMillis = Long.MAX_VALUE;
     rows.scan(
         Table.REQUESTS,
-        Keys.requestTimeStart(),
+        oldest,
         null,
         (key, value) -> {
           long time = Keys.requestTimeOf(key);
-          if (!moment.isPast(time, ChassisLimits.REQUEST_LIFE_MILLIS)) {
+          if (over.size() == overMax || !moment.isPast(time, ChassisLimits.REQUEST_LIFE_MILLIS)) {
             oldestMillis = time;
             return false;
           }
@@ -84,6 +105,6 @@ final class RequestTable {
     String requestId = new RowDecoder(rows.get(Table.REQUESTS, timeKey)).textToZero();
     rows.delete(Table.REQUESTS, timeKey);
     rows.delete(Table.REQUESTS, Keys.request(requestId));
-    count--;
+    count(requestId, -1);
   }
 }

@@ -56,6 +56,11 @@ public final class Rows implements StateReader, RowSink {
     return (int) form;
   }
 
+  /** How many rows of one kind an entry deletes for expiry; before format 6 all that are due. */
+  long expiryRowsMax() {
+    return form >= SIXTH_FORM ? ChassisLimits.EXPIRY_ROWS_MAX : Long.MAX_VALUE;
+  }
+
   /** From now on the rows have this form: on all replicas, since an entry says so. */
   void have(int newForm) {
     form = newForm;

@@ -63,6 +63,23 @@ final class SequenceRing {
     takeInReached();
   }
 
+  /** A ring with the same content whose size follows that content, not what it once held. */
+  SequenceRing compacted() {
+    if (indexes.length == CAPACITY_MIN) {
+      return this;
+    }
+    SequenceRing small = new SequenceRing();
+    small.lowest = lowest;
+    for (int offset = 0; offset < indexes.length; offset++) {
+      long index = indexes[slot(lowest + offset)];
+      if (index != 0) {
+        small.put(lowest + offset, index);
+      }
+    }
+    beyond.forEach(small::put);
+    return small;
+  }
+
   /** Moves what the ring reaches now out of the map, and drops what lies below the window. */
   private void takeInReached() {
     while (!beyond.isEmpty() && beyond.firstKey() - lowest < indexes.length) {

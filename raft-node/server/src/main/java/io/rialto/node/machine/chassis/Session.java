@@ -1,6 +1,7 @@
 package io.rialto.node.machine.chassis;
 
 import java.util.ArrayDeque;
+import java.util.Collection;
 
 /**
  * An open session: which of its sequences have a reply, and where. The replies themselves are in
@@ -9,15 +10,16 @@ import java.util.ArrayDeque;
 final class Session {
 
   /** The replies recorded in one entry; all of them are below or at {@code highest}. */
-  private record Block(long index, long highest) {}
+  private record Block(long index, long highest, int replies) {}
 
   private final long id;
   private final String owner;
   private long lastUseMillis;
   private long lowestUnanswered;
   private long highestRecorded;
-  private final SequenceRing recorded = new SequenceRing();
-  private final ArrayDeque<Block> blocks = new ArrayDeque<>();
+  private SequenceRing recorded = new SequenceRing();
+  private ArrayDeque<Block> blocks = new ArrayDeque<>();
+  private int keptReplies;
   private ReplyBlocks.Writer fresh = new ReplyBlocks.Writer();
   private boolean inUse;
 
@@ -57,7 +59,7 @@ final class Session {
   }
 
   /** Takes notice of a stored block; to be called in the order of their log indexes. */
-  void hasBlock(long index, Iterable<Long> sequences) {
+  void hasBlock(long index, Collection<Long> sequences) {
     long highest = 0;
     for (long sequence : sequences) {
       highest = Math.max(highest, sequence);
@@ -65,7 +67,28 @@ final class Session {
         recorded.put(sequence, index);
       }
     }
-    blocks.addLast(new Block(index, highest));
+    keep(new Block(index, highest, sequences.size()));
+  }
+
+  private void keep(Block block) {
+    blocks.addLast(block);
+    keptReplies += block.replies();
+  }
+
+  /** The replies in its stored blocks; those of the current entry do not count yet. */
+  int keptReplies() {
+    return keptReplies;
+  }
+
+  /** The rows that {@link #end} deletes. */
+  int rowCount() {
+    return 1 + blocks.size();
+  }
+
+  /** Gives back the memory of replies that are forgotten; changes no result. */
+  void compact() {
+    recorded = recorded.compacted();
+    blocks = new ArrayDeque<>(blocks);
   }
 
   long id() {
@@ -91,12 +114,15 @@ final class Session {
     return highestRecorded;
   }
 
-  /** It is in use now; true the first time in an entry. */
-  boolean use(Moment moment) {
-    boolean first = !inUse;
+  /** Whether the current entry has used it. */
+  boolean isInUse() {
+    return inUse;
+  }
+
+  /** It is in use now. */
+  void use(Moment moment) {
     inUse = true;
     lastUseMillis = moment.logTimeMillis();
-    return first;
   }
 
   /** Whether a sequence has a reply. */
@@ -114,12 +140,17 @@ final class Session {
     return fresh.find(sequence);
   }
 
-  /** Records what a sequence has come to, and forgets all replies below {@code lowest}. */
-  void record(long lowest, long sequence, Moment moment, RowEncoder reply) {
+  /** The client has all replies below {@code lowest}. */
+  void forgetBelow(long lowest) {
     if (lowest > lowestUnanswered) {
       lowestUnanswered = lowest;
       recorded.forgetBelow(lowest);
     }
+  }
+
+  /** Records what a sequence has come to, and forgets all replies below {@code lowest}. */
+  void record(long lowest, long sequence, Moment moment, RowEncoder reply) {
+    forgetBelow(lowest);
     highestRecorded = Math.max(highestRecorded, sequence);
     recorded.put(sequence, moment.index());
     fresh.add(sequence, reply);
@@ -129,11 +160,13 @@ final class Session {
   void endEntry(Moment moment, RowSink rows) {
     inUse = false;
     while (!blocks.isEmpty() && blocks.peekFirst().highest() < lowestUnanswered) {
-      rows.delete(Table.REPLIES, Keys.replies(id, blocks.removeFirst().index()));
+      Block forgotten = blocks.removeFirst();
+      keptReplies -= forgotten.replies();
+      rows.delete(Table.REPLIES, Keys.replies(id, forgotten.index()));
     }
     if (fresh.highest() >= lowestUnanswered) {
       rows.put(Table.REPLIES, Keys.replies(id, moment.index()), fresh.from(lowestUnanswered));
-      blocks.addLast(new Block(moment.index(), fresh.highest()));
+      keep(new Block(moment.index(), fresh.highest(), fresh.countFrom(lowestUnanswered)));
     }
     fresh = new ReplyBlocks.Writer();
     rows.put(Table.SESSIONS, Keys.session(id), encode());

@@ -5,6 +5,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Open sessions and the replies that their clients may still ask for again
@@ -16,12 +19,28 @@ final class SessionTable {
   /** A block that was read; who asks for one of its replies mostly asks for the others next. */
   private record ReadBlock(long session, long index, Map<Long, byte[]> replies) {}
 
+  /** The same order on every replica, also after a restart. */
+  private static final Comparator<Session> LONGEST_UNUSED_FIRST =
+      Comparator.comparingLong(Session::lastUseMillis).thenComparingLong(Session::id);
+
+  /** After so many more replies were kept, sessions give back memory that they no longer need. */
+  private static final int REPLIES_BETWEEN_COMPACTIONS = 262_144;
+
+  /** What one user's sessions count against that user's quotas. */
+  private static final class Usage {
+    final NavigableSet<Session> sessions = new TreeSet<>(LONGEST_UNUSED_FIRST);
+    long keptReplies;
+  }
+
   private final Rows rows;
   private final int sessionsMax;
-  private final LinkedHashMap<Long, Session> open = new LinkedHashMap<>();
+  private final Map<Long, Session> open = new LinkedHashMap<>();
+  private final NavigableSet<Session> byLastUse = new TreeSet<>(LONGEST_UNUSED_FIRST);
+  private final Map<String, Usage> usageByOwner = new LinkedHashMap<>();
   private final List<Session> inUse = new ArrayList<>();
   private ReadBlock latestRead = new ReadBlock(0, 0, new LinkedHashMap<>());
   private long nextId;
+  private long repliesSinceCompaction;
 
   SessionTable(Rows rows, int sessionsMax) {
     this.rows = rows;
@@ -31,7 +50,6 @@ final class SessionTable {
     List<Session> stored = new ArrayList<>();
     rows.scan(
         Table.SESSIONS, new byte[0], null, (key, value) -> stored.add(Session.decode(key, value)));
-    stored.sort(Comparator.comparingLong(Session::lastUseMillis));
     stored.forEach(session -> open.put(session.id(), session));
     rows.scan(
         Table.REPLIES,
@@ -47,6 +65,15 @@ final class SessionTable {
           session.hasBlock(index, ReplyBlocks.sequences(value));
           return true;
         });
+    stored.forEach(this::add);
+  }
+
+  private void add(Session session) {
+    open.put(session.id(), session);
+    byLastUse.add(session);
+    Usage usage = usageByOwner.computeIfAbsent(session.owner(), owner -> new Usage());
+    usage.sessions.add(session);
+    usage.keptReplies += session.keptReplies();
   }
 
   /** How many are open. */
@@ -57,8 +84,7 @@ final class SessionTable {
   /** A life of the cluster begins. */
   void begin(ClusterLife life) {
     if (life.endsSessions()) {
-      open.values().forEach(session -> session.end(rows));
-      open.clear();
+      List.copyOf(byLastUse).forEach(this::end);
       nextId = 0;
     }
     countFrom(Math.max(nextId, life.firstSession()));
@@ -79,21 +105,50 @@ final class SessionTable {
     }
     Session session = Session.opened(nextId, owner, moment);
     countFrom(nextId + 1);
-    open.put(session.id(), session);
+    add(session);
     use(session.id(), owner, moment);
     return session.id();
   }
 
   /**
+   * Whether the owner's quota allows another session. At the quota the owner's longest unused one
+   * makes room, if it was unused for long enough.
+   */
+  boolean makeRoomInQuota(String owner, Moment moment) {
+    Usage usage = usageByOwner.get(owner);
+    if (usage == null || usage.sessions.size() < ChassisLimits.USER_SESSIONS_MAX) {
+      return true;
+    }
+    Session oldest = usage.sessions.first();
+    boolean mayEnd = moment.isPast(oldest.lastUseMillis(), ChassisLimits.SESSION_SPARED_MILLIS);
+    if (mayEnd) {
+      end(oldest);
+    }
+    return mayEnd;
+  }
+
+  /** Whether the session keeps many replies, and its owner's sessions together too many. */
+  boolean isOverReplyQuota(Session session) {
+    return session.keptReplies() >= ChassisLimits.SESSION_REPLIES_SURE
+        && usageByOwner.get(session.owner()).keptReplies >= ChassisLimits.USER_REPLIES_MAX;
+  }
+
+  /**
    * Ends those that have been unused for longest, if that is long enough. Where several were used
-   * last at the same log time, all of them: in which order does not survive a restart.
+   * last at the same log time, all of them.
    */
   private void makeRoom(Moment moment) {
     long longest = longestUnused().lastUseMillis();
     if (moment.isPast(longest, ChassisLimits.SESSION_SPARED_MILLIS)) {
-      while (!open.isEmpty() && longestUnused().lastUseMillis() == longest) {
-        end(longestUnused());
-      }
+      endWhile(session -> session.lastUseMillis() == longest);
+    }
+  }
+
+  private void endWhile(Predicate<Session> isOver) {
+    long rowsLeft = rows.expiryRowsMax();
+    while (rowsLeft > 0 && !open.isEmpty() && isOver.test(longestUnused())) {
+      rowsLeft -= longestUnused().rowCount();
+      end(longestUnused());
     }
   }
 
@@ -107,11 +162,18 @@ final class SessionTable {
   }
 
   private Session longestUnused() {
-    return open.values().iterator().next();
+    return byLastUse.first();
   }
 
   private void end(Session session) {
     open.remove(session.id());
+    byLastUse.remove(session);
+    Usage usage = usageByOwner.get(session.owner());
+    usage.sessions.remove(session);
+    usage.keptReplies -= session.keptReplies();
+    if (usage.sessions.isEmpty()) {
+      usageByOwner.remove(session.owner());
+    }
     session.end(rows);
   }
 
@@ -121,9 +183,13 @@ final class SessionTable {
     if (session == null || !session.owner().equals(owner)) {
       return null;
     }
-    if (session.use(moment)) {
-      open.remove(id);
-      open.put(id, session);
+    if (!session.isInUse()) {
+      NavigableSet<Session> owned = usageByOwner.get(owner).sessions;
+      byLastUse.remove(session);
+      owned.remove(session);
+      session.use(moment);
+      byLastUse.add(session);
+      owned.add(session);
       inUse.add(session);
     }
     return session;
@@ -150,15 +216,31 @@ final class SessionTable {
 
   /** Ends the sessions that nobody has used for 24 hours. */
   void endUnused(Moment moment) {
-    while (!open.isEmpty()
-        && moment.isPast(longestUnused().lastUseMillis(), ChassisLimits.SESSION_LIFE_MILLIS)) {
-      end(longestUnused());
-    }
+    endWhile(session -> isExpired(session, moment));
+  }
+
+  /** Whether expired sessions are left for the next entry. */
+  boolean isMoreDue(Moment moment) {
+    return !open.isEmpty() && isExpired(longestUnused(), moment);
+  }
+
+  private static boolean isExpired(Session session, Moment moment) {
+    return moment.isPast(session.lastUseMillis(), ChassisLimits.SESSION_LIFE_MILLIS);
   }
 
   /** Writes what the entry has changed. */
   void endEntry(Moment moment) {
-    inUse.forEach(session -> session.endEntry(moment, rows));
+    for (Session session : inUse) {
+      int before = session.keptReplies();
+      session.endEntry(moment, rows);
+      int more = session.keptReplies() - before;
+      usageByOwner.get(session.owner()).keptReplies += more;
+      repliesSinceCompaction += Math.max(0, more);
+    }
     inUse.clear();
+    if (repliesSinceCompaction >= REPLIES_BETWEEN_COMPACTIONS) {
+      repliesSinceCompaction = 0;
+      byLastUse.forEach(Session::compact);
+    }
   }
 }

@@ -6,6 +6,12 @@ package io.rialto.node.machine.chassis;
  * @param clusterLife the id of the cluster incarnation
  * @param rowForm the storage format
  * @param codeDigest of the jar in force; empty if the rows hold none
+ * @param accessIndex no later entry has changed a user, a login or who may come in
  */
 public record Standing(
-    AppliedMark applied, long clusterLife, int rowForm, MachineMark machine, String codeDigest) {}
+    AppliedMark applied,
+    long clusterLife,
+    int rowForm,
+    MachineMark machine,
+    String codeDigest,
+    long accessIndex) {}

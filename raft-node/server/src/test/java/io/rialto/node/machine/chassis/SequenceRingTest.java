@@ -43,6 +43,18 @@ class SequenceRingTest {
     assertThat(allocatedBy(slide)).isLessThan(1_024);
   }
 
+  @Test
+  void aRingThatWasFullOnceIsSmallAgainWhenCompacted() {
+    SequenceRing ring = new SequenceRing();
+    for (int sequence = 1; sequence <= WINDOW; sequence++) {
+      ring.put(sequence, 7);
+    }
+    ring.forgetBelow(WINDOW);
+
+    assertThat(allocatedBy(ring::compacted)).isLessThan(4_096);
+    assertThat(ring.compacted().indexOf(WINDOW)).isEqualTo(7);
+  }
+
   /** Of the second run: the first one also loads classes. */
   private static long allocatedBy(Runnable work) {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -70,9 +82,14 @@ class SequenceRingTest {
         if (random.nextInt(20) == 0) {
           lowest += random.nextInt(spread) / (1 + random.nextInt(10));
           ring.forgetBelow(lowest);
-          model.headMap(lowest).keySet().forEach(gone -> assertThat(ring.indexOf(gone)).isZero());
+          for (long gone : model.headMap(lowest).keySet()) {
+            assertThat(ring.indexOf(gone)).isZero();
+          }
           model.headMap(lowest).clear();
-          model.forEach((kept, at) -> assertThat(ring.indexOf(kept)).isEqualTo(at));
+          ring = random.nextBoolean() ? ring.compacted() : ring;
+          for (long kept : model.keySet()) {
+            assertThat(ring.indexOf(kept)).isEqualTo(model.get(kept));
+          }
         }
       }
     }

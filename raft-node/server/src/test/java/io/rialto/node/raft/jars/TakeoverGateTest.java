@@ -165,7 +165,8 @@ class TakeoverGateTest {
             7,
             6,
             new MachineMark("board", 1),
-            FIRST.digest());
+            FIRST.digest(),
+            0);
     TakeoverGate gate = gates.get(id);
     Optional<Entry> admitted =
         gate.admit(new Entry(HALTING, 1, "n1", 0, List.of(), List.of()), before, () -> false);
