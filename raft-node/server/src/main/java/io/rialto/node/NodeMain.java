@@ -228,7 +228,7 @@ public final class NodeMain implements Callable<Integer> {
             ingressOptions(membership, quoteProxies, keys, identity, transport),
             node::stepDown,
             FailStop.process(),
-            List.of(status, () -> transport.forNodesOnly(members)));
+            List.of(status, members));
     status.serves(ingress);
     DiskGuard guard =
         new DiskGuard(

@@ -4,7 +4,9 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.ingress.adapter.MachineAdapter;
+import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.auth.StreamLogin;
+import io.rialto.node.ingress.policy.CommandGate;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.sequencer.Operations;
@@ -22,6 +24,8 @@ import io.rialto.proto.trading.SessionReply;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /**
  * One client's stream of commands and their replies.
@@ -31,31 +35,43 @@ import java.util.List;
  * lost by that, since it can send the same sequences again.
  */
 final class CommandStream implements StreamObserver<CommandBatch>, Responder.Outbox {
+
+  /** About what a reply takes in the heap beyond its serialized size. */
+  private static final int REPLY_OVERHEAD_BYTES = 256;
+
   private final MachineAdapter adapter;
+  private final CommandGate gate;
   private final StreamLogin logIn;
   private final ServerCallStreamObserver<ReplyBatch> out;
   private final Sequencer sequencer;
   private final Responder responder;
+  private final AtomicLong unreadOfAll;
   private final Runnable onEnd;
 
   // Guarded by this.
   private final ArrayDeque<SessionReply> outbox = new ArrayDeque<>();
   private long outboxBytes;
+  private long unreadCounted;
   private int unanswered;
   private boolean askedForMore;
   private boolean callerDone;
   private boolean over;
 
   /**
+   * @param unreadOfAll the heap that the unread replies of all this node's streams take
    * @param onEnd called once, when the stream is over
    */
   CommandStream(
       MachineAdapter adapter,
+      CommandGate gate,
       StreamLogin logIn,
       ServerCallStreamObserver<ReplyBatch> out,
       Sequencer sequencer,
       Responder responder,
+      AtomicLong unreadOfAll,
       Runnable onEnd) {
+    this.gate = gate;
+    this.unreadOfAll = unreadOfAll;
     this.adapter = adapter;
     this.logIn = logIn;
     this.out = out;
@@ -75,22 +91,32 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
   @Override
   public void onNext(CommandBatch batch) {
     long arrivedNanos = System.nanoTime();
+    if (batch.getCommandsCount() > Limits.STREAM_UNANSWERED_MAX) {
+      // A reply for each would take a hundred times the batch's size.
+      fail(Failures.status(fault(batch)));
+      return;
+    }
     boolean asksForLittle;
     synchronized (this) {
       askedForMore = false;
       unanswered += batch.getCommandsCount();
       asksForLittle = unanswered <= Limits.STREAM_UNANSWERED_SURE;
     }
-    Refusal batchFault = logIn.refusal() == null ? fault(batch) : logIn.refusal();
+    Identity identity = logIn.identity();
+    Refusal batchFault = fault(batch);
     List<Waiting> accepted = new ArrayList<>(batch.getCommandsCount());
     List<Runnable> refusals = new ArrayList<>();
     for (SessionCommand command : batch.getCommandsList()) {
       Refusal fault = batchFault == null ? fault(command) : batchFault;
       ReplyTo replyTo = new StreamReply(command.getSession(), command.getSequence());
-      if (fault == null) {
-        accepted.add(Operations.sessionCommand(logIn.caller(), command, replyTo, arrivedNanos));
-      } else {
-        refusals.add(() -> replyTo.refused(fault));
+      Consumer<Refusal> refuse = refusal -> refusals.add(() -> replyTo.refused(refusal));
+      if (fault != null) {
+        refuse.accept(fault);
+        continue;
+      }
+      Waiting admitted = gate.admit(identity, command, replyTo, arrivedNanos, refuse);
+      if (admitted != null) {
+        accepted.add(admitted);
       }
     }
     if (!accepted.isEmpty()) {
@@ -148,7 +174,9 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
     if (over) {
       return;
     }
-    if (outboxBytes > Limits.STREAM_UNREAD_BYTES_MAX) {
+    boolean isNodeFull = countUnread() > Limits.NODE_UNREAD_BYTES_MAX;
+    if (outboxBytes > Limits.STREAM_UNREAD_BYTES_MAX
+        || (isNodeFull && unreadCounted > Limits.STREAM_UNREAD_BYTES_SURE)) {
       fail(
           Status.RESOURCE_EXHAUSTED.withDescription(
               outboxBytes + " bytes of replies were left unread"));
@@ -158,6 +186,13 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
     } else {
       askForMore();
     }
+  }
+
+  /** Brings this stream's share up to date; returns the unread bytes of all streams. */
+  private long countUnread() {
+    long before = unreadCounted;
+    unreadCounted = outboxBytes + (long) outbox.size() * REPLY_OVERHEAD_BYTES;
+    return unreadOfAll.addAndGet(unreadCounted - before);
   }
 
   /** Ends the stream with what it has sent so far. */
@@ -194,6 +229,7 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
       over = true;
       outbox.clear();
       outboxBytes = 0;
+      countUnread();
       onEnd.run();
     }
   }

@@ -2,7 +2,6 @@ package io.rialto.node.ingress;
 
 import io.grpc.BindableService;
 import io.grpc.Server;
-import io.grpc.ServerInterceptors;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
@@ -17,6 +16,7 @@ import io.rialto.node.ingress.auth.AccessService;
 import io.rialto.node.ingress.auth.Authentication;
 import io.rialto.node.ingress.auth.CallScopedHashing;
 import io.rialto.node.ingress.auth.CredentialVerifier;
+import io.rialto.node.ingress.auth.FairHashing;
 import io.rialto.node.ingress.auth.LogInCounts;
 import io.rialto.node.ingress.auth.LoginActivityRecorder;
 import io.rialto.node.ingress.auth.RemotePasswordHashing;
@@ -27,6 +27,10 @@ import io.rialto.node.ingress.peers.JarCalls;
 import io.rialto.node.ingress.peers.LossTeller;
 import io.rialto.node.ingress.peers.NodeConnections;
 import io.rialto.node.ingress.peers.PeerService;
+import io.rialto.node.ingress.policy.CommandGate;
+import io.rialto.node.ingress.policy.PolicyInterceptor;
+import io.rialto.node.ingress.policy.Refusals;
+import io.rialto.node.ingress.policy.Rights;
 import io.rialto.node.ingress.reads.QueryThreads;
 import io.rialto.node.ingress.reads.ReadThreads;
 import io.rialto.node.ingress.reads.Reads;
@@ -62,6 +66,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,6 +89,7 @@ public final class Ingress implements AutoCloseable {
   private final PasswordThread passwordThread = new PasswordThread();
   private final Optional<AccessRecovery> recovery;
   private final LogInCounts logIns = new LogInCounts();
+  private final Refusals refusals = new Refusals();
   private final Sequencer sequencer;
   private final TradingService trading;
   private final Forwarding forwarding;
@@ -94,7 +100,7 @@ public final class Ingress implements AutoCloseable {
    * @param stepDown gives the engine's leadership up, because this node's clock is wrong; returns
    *     at once
    * @param failStop ends the node if the sequencer fails: without it nothing would be answered
-   * @param added further services for the same port, never forwarded
+   * @param added further services for the same port; each method needs a row in the policy table
    */
   public Ingress(
       ReplicatedMachine machine,
@@ -127,17 +133,23 @@ public final class Ingress implements AutoCloseable {
     MachineAdapter adapter = MachineAdapter.of(machine);
     machine
         .takeoverGate()
-        .ifPresent(gate -> gate.connect(new JarCalls(gate.clusterId(), connections)));
+        .ifPresent(jars -> jars.connect(new JarCalls(jars.clusterId(), connections)));
     queryThreads = new QueryThreads(options.clock()::nanos);
     Reads reads = new Reads(machine, adapter, sequencer, readThreads, queryThreads);
+    CommandGate gate = new CommandGate(machine, leaders, refusals);
     trading =
         new TradingService(
-            machine, adapter, sequencer, responder, reads, readThreads, options.clock());
+            machine, adapter, gate, sequencer, responder, reads, readThreads, options.clock());
     forwarding = new Forwarding(leaders, connections);
     LoginActivityRecorder notes = new LoginActivityRecorder(sequencer);
-    Authentication authentication = new Authentication(machine, transport, notes, callThreads);
+    Authentication authentication =
+        new Authentication(machine, transport, notes, refusals, callThreads);
+    PolicyInterceptor policy =
+        new PolicyInterceptor(
+            authentication, forwarding, leaders, transport, new Rights(machine), refusals);
     Hashing hashing = new CallScopedHashing(passwordThread);
-    Passwords passwords = new Passwords(new RemotePasswordHashing(leaders, connections, hashing));
+    Passwords passwords =
+        new Passwords(new FairHashing(new RemotePasswordHashing(leaders, connections, hashing)));
     recovery =
         options
             .recoveryPassword()
@@ -149,7 +161,7 @@ public final class Ingress implements AutoCloseable {
             passwords,
             new CredentialVerifier(machine, passwords, notes, reads, callThreads),
             new AccessOperations(machine, sequencer),
-            new AccessReads(machine, readThreads, options.clock().millis()),
+            new AccessReads(machine, readThreads),
             logIns);
     NettyServerBuilder builder =
         transport
@@ -159,21 +171,17 @@ public final class Ingress implements AutoCloseable {
             .maxInboundMessageSize(Limits.MESSAGE_BYTES_RECEIVED_MAX)
             .maxConcurrentCallsPerConnection(Limits.CALLS_PER_CONNECTION_MAX)
             .permitKeepAliveTime(Limits.KEEP_ALIVE_SECONDS_MIN, TimeUnit.SECONDS)
-            .permitKeepAliveWithoutCalls(true)
-            .addService(
-                ServerInterceptors.intercept(
-                    ServerInterceptors.useMarshalledMessages(
-                        ServerInterceptors.intercept(trading, authentication, forwarding),
-                        new UnparsedMessages()),
-                    new MessageGuard()))
-            .addService(ServerInterceptors.intercept(access, authentication, forwarding))
-            .addService(
-                transport.forNodesOnly(
-                    new PeerService(machine, sequencer, leaders, options.clock(), hashing)))
-            .addService(health.getHealthService())
-            .addService(ProtoReflectionServiceV1.newInstance());
-    added.forEach(
-        service -> builder.addService(ServerInterceptors.intercept(service, authentication)));
+            .permitKeepAliveWithoutCalls(true);
+    List<BindableService> services =
+        List.of(
+            trading,
+            access,
+            new PeerService(machine, sequencer, leaders, options.clock(), hashing),
+            health.getHealthService(),
+            ProtoReflectionServiceV1.newInstance());
+    Stream.concat(services.stream(), added.stream())
+        .map(policy::guard)
+        .forEach(builder::addService);
     server = builder.build();
   }
 
@@ -246,6 +254,11 @@ public final class Ingress implements AutoCloseable {
   /** Who came to log in, since the start. Any thread. */
   public LogInCounts logIns() {
     return logIns;
+  }
+
+  /** What the policy has refused, since the start. Any thread. */
+  public Refusals refusals() {
+    return refusals;
   }
 
   /** What health checks are told; the whole node is the service named "". */

@@ -7,13 +7,13 @@ import io.rialto.node.ingress.adapter.MachineAdapter;
 import io.rialto.node.ingress.auth.Authentication;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.auth.StreamLogin;
+import io.rialto.node.ingress.policy.CommandGate;
 import io.rialto.node.ingress.reads.AuditDump;
 import io.rialto.node.ingress.reads.ReadThreads;
 import io.rialto.node.ingress.reads.Readiness;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.ingress.watch.Watches;
 import io.rialto.node.machine.chassis.Result;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
@@ -23,6 +23,7 @@ import io.rialto.node.sequencer.Replies;
 import io.rialto.node.sequencer.ReplyTo;
 import io.rialto.node.sequencer.Responder;
 import io.rialto.node.sequencer.Sequencer;
+import io.rialto.node.sequencer.Waiting;
 import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.trading.CommandBatch;
 import io.rialto.proto.trading.DumpLogChunk;
@@ -47,6 +48,7 @@ import io.rialto.proto.trading.WatchRequest;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +59,7 @@ final class TradingService extends TradingGrpc.TradingImplBase {
 
   private final ReplicatedMachine machine;
   private final MachineAdapter adapter;
+  private final CommandGate gate;
   private final Sequencer sequencer;
   private final Responder responder;
   private final Reads reads;
@@ -64,10 +67,12 @@ final class TradingService extends TradingGrpc.TradingImplBase {
   private final Watches watches;
   private final NodeClock clock;
   private final Set<CommandStream> streams = ConcurrentHashMap.newKeySet();
+  private final AtomicLong unreadBytes = new AtomicLong();
 
   TradingService(
       ReplicatedMachine machine,
       MachineAdapter adapter,
+      CommandGate gate,
       Sequencer sequencer,
       Responder responder,
       Reads reads,
@@ -76,6 +81,7 @@ final class TradingService extends TradingGrpc.TradingImplBase {
     this.clock = clock;
     this.machine = machine;
     this.adapter = adapter;
+    this.gate = gate;
     this.sequencer = sequencer;
     this.responder = responder;
     this.reads = reads;
@@ -122,19 +128,16 @@ final class TradingService extends TradingGrpc.TradingImplBase {
     CommandStream stream =
         new CommandStream(
             adapter,
+            gate,
             new StreamLogin(machine, Authentication.identity(), clock),
             (ServerCallStreamObserver<ReplyBatch>) out,
             sequencer,
             responder,
+            unreadBytes,
             () -> streams.remove(opened[0]));
     opened[0] = stream;
     streams.add(stream);
     stream.open();
-    if (streams.size() > Limits.STREAMS_MAX) {
-      stream.fail(
-          Status.RESOURCE_EXHAUSTED.withDescription(
-              Limits.STREAMS_MAX + " streams are open on this node"));
-    }
     return stream;
   }
 
@@ -145,20 +148,26 @@ final class TradingService extends TradingGrpc.TradingImplBase {
     if (fault == null) {
       fault = adapter.fault(request.getCommand());
     }
-    if (fault == null) {
-      sequencer.accept(
-          List.of(Operations.requestCommand(Authentication.caller(), request, replyTo)));
-    } else {
+    if (fault != null) {
       replyTo.refused(fault);
+      return;
+    }
+    Waiting admitted = gate.admit(Authentication.identity(), request, replyTo);
+    if (admitted != null) {
+      sequencer.accept(List.of(admitted));
     }
   }
 
   @Override
   public void resolve(ResolveRequest request, StreamObserver<ResolveReply> out) {
+    Identity identity = Authentication.identity();
     ReplyTo replyTo =
         new UnaryReply<>(
             out,
-            result -> ResolveReply.newBuilder().setReply(Replies.reply(result)).build(),
+            result ->
+                ResolveReply.newBuilder()
+                    .setReply(Replies.reply(CommandGate.visibleTo(identity, result)))
+                    .build(),
             refusal -> ResolveReply.newBuilder().setReply(Replies.reply(refusal)).build());
     Refusal fault = Operations.fault(request);
     if (fault == null) {
@@ -200,7 +209,9 @@ final class TradingService extends TradingGrpc.TradingImplBase {
         .whenComplete(
             (ignored, failure) -> {
               if (failure != null) {
-                LOG.warn("a dump failed: {}", failure.toString());
+                if (Failures.refusal(failure) == null) {
+                  LOG.warn("a dump failed: {}", failure.toString());
+                }
                 out.onError(Failures.status(failure).asException());
               }
             });

@@ -42,7 +42,7 @@ public final class NodeMetrics {
             .with(new DiskSizes(directory))
             .with(new DiskSpace(directory))
             .with(new QuoteMetrics(ingress))
-            .with(new SessionMetrics(node, ingress.logIns()));
+            .with(new SessionMetrics(node, ingress.logIns(), ingress.refusals()));
     transport
         .certificates()
         .ifPresent(

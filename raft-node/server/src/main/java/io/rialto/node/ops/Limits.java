@@ -25,8 +25,8 @@ public final class Limits {
   /** Calls open at once on one connection. */
   public static final int CALLS_PER_CONNECTION_MAX = 256;
 
-  /** Command streams open at once on one node. */
-  public static final int STREAMS_MAX = 1_024;
+  /** Command streams of callers without rights that stay open to have each command refused. */
+  public static final int REFUSED_STREAMS_MAX = 64;
 
   /**
    * Calls that a follower passes on to one leader at once, over as many connections as that takes.
@@ -109,6 +109,12 @@ public final class Limits {
 
   /** Bytes of replies that one stream's reader may leave unread; then the stream is ended. */
   public static final int STREAM_UNREAD_BYTES_MAX = 16 << 20;
+
+  /** Heap for the unread replies of all streams; beyond it, streams that add more are ended. */
+  public static final int NODE_UNREAD_BYTES_MAX = 32 << 20;
+
+  /** A stream with no more unread than this is not ended for what the others leave unread. */
+  public static final int STREAM_UNREAD_BYTES_SURE = 32 * 1024;
 
   /** About the bytes of one ReplyBatch; a single larger reply goes by itself. */
   public static final int REPLY_BATCH_BYTES_MAX = 256 * 1024;
@@ -304,6 +310,9 @@ public final class Limits {
   /** Passwords that wait to be hashed or compared: one takes tens of milliseconds. */
   public static final int PASSWORDS_WAITING_MAX = 16;
 
+  /** Those of them that may come from one address. */
+  public static final int PASSWORDS_PER_ADDRESS_MAX = 8;
+
   /** How long another node may take to hash a password; then it is done here. */
   public static final int HASH_ELSEWHERE_MILLIS_MAX = 2_000;
 
@@ -319,7 +328,7 @@ public final class Limits {
   /** Accounts and addresses whose wrong tries are counted. */
   public static final int WRONG_TRIES_KNOWN_MAX = 10_000;
 
-  /** On a stream that stays open it is looked at so often whether its log-in still counts. */
+  /** How often an open stream checks whether its login has expired. */
   public static final int LOG_IN_LOOK_MILLIS = 1_000;
 
   /** Log-ins refused within so long make one line in the list of such events. */
@@ -344,9 +353,6 @@ public final class Limits {
   public static final int DUMP_CHUNK_BYTES = 64 * 1024;
 
   // Watching.
-
-  /** Calls that watch one node at once. */
-  public static final int WATCHERS_MAX = 1_024;
 
   /** Users that one call may name. */
   public static final int WATCH_USERS_MAX = 100;

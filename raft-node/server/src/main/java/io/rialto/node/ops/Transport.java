@@ -1,10 +1,7 @@
 package io.rialto.node.ops;
 
-import io.grpc.BindableService;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
-import io.grpc.ServerInterceptors;
-import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
@@ -113,12 +110,5 @@ public final class Transport {
             ? NettyServerBuilder.forAddress(address)
             : NettyServerBuilder.forAddress(address, certificates.forEverybody());
     return port.addTransportFilter(Origin.finder(certificates));
-  }
-
-  /** Lets nodes alone call a service on such a port; in plain text nobody can tell who calls. */
-  public ServerServiceDefinition forNodesOnly(BindableService service) {
-    return certificates == null
-        ? service.bindService()
-        : ServerInterceptors.intercept(service, new NodesOnly(this));
   }
 }

@@ -86,6 +86,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
   private final Optional<TakeoverGate> gate;
   private final SnapshotScheduler snapshotScheduler;
   private final NodeBackups backups;
+  private final CatchUp catchUp;
   private final FailStop failStop;
   private final EarlyElection earlyElection;
   private final List<Consumer<Leadership>> leadershipListeners = new CopyOnWriteArrayList<>();
@@ -120,7 +121,9 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
     Path live = directory.resolve("live").resolve(groupId.getUuid().toString());
     Files.createDirectories(storage);
     Files.createDirectories(live);
-    LogScan.check(storage.resolve(groupId.getUuid().toString()).resolve("current"));
+    Path log = storage.resolve(groupId.getUuid().toString()).resolve("current");
+    LogScan.check(log);
+    boolean hasData = Files.exists(log);
     // Who has no members to begin with calls no election, and waits until a leader writes to it.
     group =
         membership.isNewcomer()
@@ -180,6 +183,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
     submissions = new Submissions(server, self, groupId);
     backups =
         new NodeBackups(host, snapshotScheduler, () -> division().getRaftLog().getFlushIndex());
+    catchUp = new CatchUp(host, hasData);
     silentPeers = new SilentPeers(server, membership::otherIds);
     stallDetector = new LeaderStallDetector(membership::otherIds, orders::handOver);
   }
@@ -203,6 +207,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
 
   public void start() throws IOException {
     server.start();
+    catchUp.start(division());
     Configuration.read(division().getRaftConf(), membership);
     new LearnerMode(division(), membership, events).start();
     started = true;
@@ -367,6 +372,16 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
       LOG.debug("starting or stopping: this node has no log", e);
       return 0;
     }
+  }
+
+  @Override
+  public boolean hasCaughtUp() {
+    return catchUp.isDone();
+  }
+
+  @Override
+  public CompletableFuture<Boolean> logShowsOpen() {
+    return catchUp.logShowsOpen();
   }
 
   @Override

@@ -56,6 +56,18 @@ public interface ReplicatedMachine {
   /** The index of the newest entry in this node's log, whether it is committed or not. */
   long lastLogIndex();
 
+  /**
+   * Whether this node has applied, since its start, all that a leader had committed when the node
+   * first heard of it. Until then its state may be of any age. It stays true without a leader.
+   */
+  boolean hasCaughtUp();
+
+  /**
+   * Whether this node started with data, and no entry in its log that is yet to be applied enables
+   * authentication. The log is read on another thread.
+   */
+  CompletableFuture<Boolean> logShowsOpen();
+
   /** Where the state machine stands. On a real node it never waits for a rule to return. */
   default Standing standing() {
     return withMachine(Chassis::standing);

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.rialto.node.plugged.Edition;
 import io.rialto.node.plugged.Plugged;
-import io.rialto.node.raft.JarCluster;
+import io.rialto.node.raft.ServingCluster;
 import io.rialto.proto.log.ClusterLife;
 import io.rialto.proto.log.LogEntry;
 import java.io.IOException;
@@ -30,7 +30,7 @@ class ChangedJarBackupTest {
 
   @Test
   void backupsGoOnAfterACleanStopAndNameTheJar() throws Exception {
-    try (JarCluster cluster = new JarCluster(directory, "n1")) {
+    try (ServingCluster cluster = new ServingCluster(directory, "n1")) {
       cluster.start(
           "n1",
           FIRST,
@@ -55,7 +55,7 @@ class ChangedJarBackupTest {
     }
   }
 
-  private void backUp(JarCluster cluster, Plugged machine) throws IOException {
+  private void backUp(ServingCluster cluster, Plugged machine) throws IOException {
     await().atMost(PATIENCE).until(() -> cluster.node("n1").ready());
     try (Nodes nodes = new Nodes(List.of(cluster.endpoint("n1")), null, null, null)) {
       BackupFolder folder = new BackupFolder(directory.resolve("backup"));

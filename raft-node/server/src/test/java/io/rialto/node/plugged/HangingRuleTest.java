@@ -11,7 +11,7 @@ import io.rialto.node.ingress.TestClock;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.plugged.BoardProto.Prefix;
-import io.rialto.node.raft.JarCluster;
+import io.rialto.node.raft.ServingCluster;
 import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.ExecuteRequest;
@@ -73,7 +73,7 @@ class HangingRuleTest {
   @ValueSource(strings = {"Pin", "timePassed"})
   void healthAndStatusNameARuleThatBlocksTheLog(String rule, @TempDir Path directory)
       throws Exception {
-    try (JarCluster cluster = new JarCluster(directory, "n1")) {
+    try (ServingCluster cluster = new ServingCluster(directory, "n1")) {
       cluster.start("n1", machine);
       cluster.execute(Edition.pin("a"));
       try {

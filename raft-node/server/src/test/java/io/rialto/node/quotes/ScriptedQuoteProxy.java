@@ -3,8 +3,8 @@ package io.rialto.node.quotes;
 import com.google.protobuf.ByteString;
 import io.grpc.Server;
 import io.grpc.Status;
-import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
+import io.rialto.node.ops.Transport;
 import io.rialto.proto.quotes.QuoteRequest;
 import io.rialto.proto.quotes.QuotesGrpc;
 import io.rialto.proto.quotes.SignedQuote;
@@ -31,6 +31,7 @@ public final class ScriptedQuoteProxy extends QuotesGrpc.QuotesImplBase implemen
   private static final long DEFAULT_PRICE_CENTS = 10_00;
 
   private volatile SigningKey key;
+  private final Transport transport;
   private final int port;
   private volatile Server server;
   private final Map<String, Long> prices = new ConcurrentHashMap<>();
@@ -54,6 +55,11 @@ public final class ScriptedQuoteProxy extends QuotesGrpc.QuotesImplBase implemen
   }
 
   public ScriptedQuoteProxy(String keyId) {
+    this(keyId, Transport.plainText());
+  }
+
+  public ScriptedQuoteProxy(String keyId, Transport transport) {
+    this.transport = transport;
     try {
       key = SigningKey.generate(keyId);
     } catch (GeneralSecurityException e) {
@@ -65,7 +71,8 @@ public final class ScriptedQuoteProxy extends QuotesGrpc.QuotesImplBase implemen
 
   private Server serve(int atPort) {
     try {
-      return NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", atPort))
+      return transport
+          .serving(new InetSocketAddress("127.0.0.1", atPort))
           .permitKeepAliveTime(1, TimeUnit.SECONDS)
           .addService(this)
           .build()

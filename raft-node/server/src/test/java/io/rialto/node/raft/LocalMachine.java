@@ -45,6 +45,8 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
   private Leadership leadership;
   private boolean holding;
   private volatile boolean away;
+  private volatile boolean replaying;
+  private volatile boolean logShowsOpen;
   private long index;
 
   private record Submitted(long term, LogEntry entry, CompletableFuture<EntryResult> result) {}
@@ -114,6 +116,25 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
   /** Whether its state cannot be had, as while a snapshot is installed. */
   public void setAway(boolean isAway) {
     away = isAway;
+  }
+
+  /** Whether it behaves as a new node that has not caught up. */
+  public void setReplaying(boolean isReplaying) {
+    replaying = isReplaying;
+  }
+
+  @Override
+  public boolean hasCaughtUp() {
+    return !replaying;
+  }
+
+  @Override
+  public CompletableFuture<Boolean> logShowsOpen() {
+    return CompletableFuture.completedFuture(logShowsOpen);
+  }
+
+  public void setLogShowsOpen(boolean showsOpen) {
+    logShowsOpen = showsOpen;
   }
 
   private void requireOpen() {

@@ -11,6 +11,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.rialto.node.TestCa;
 import io.rialto.node.bootstrap.JoinRecord;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
@@ -19,32 +20,12 @@ import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.RaftSettings.UpkeepSettings;
 import io.rialto.proto.cluster.IntroduceRequest;
 import io.rialto.proto.cluster.MembershipGrpc;
-import io.rialto.tls.NodeCertificates;
-import io.rialto.tls.TlsFolder;
-import java.io.Writer;
-import java.math.BigInteger;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Date;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.asn1.x509.BasicConstraints;
-import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x509.GeneralNames;
-import org.bouncycastle.cert.X509CertificateHolder;
-import org.bouncycastle.cert.X509v3CertificateBuilder;
-import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
-import org.bouncycastle.util.IPAddress;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,16 +38,16 @@ class PeerAuthenticationTest {
   @TempDir private Path work;
   private final Membership membership =
       new Membership("c", "n1", Member.parseAll("n1=127.0.0.1:1/127.0.0.1:2"));
-  private KeyPair ca;
+  private TestCa ca;
   private Transport node;
   private Transport newcomer;
 
   @BeforeEach
   void issue() throws Exception {
-    ca = pair();
-    node = transport(HERE);
+    ca = new TestCa(work);
+    node = ca.transport(HERE);
     node.trackMembers(membership, List.of("proxy.example:3"));
-    newcomer = transport("n4.example");
+    newcomer = ca.transport("n4.example");
   }
 
   @Test
@@ -80,7 +61,7 @@ class PeerAuthenticationTest {
       String port = lone.division().getPeer().getAddress();
 
       assertThat(call(node, port)).isEqualTo(Status.Code.UNIMPLEMENTED);
-      assertThat(call(transport("proxy.example"), port)).isEqualTo(Status.Code.UNIMPLEMENTED);
+      assertThat(call(ca.transport("proxy.example"), port)).isEqualTo(Status.Code.UNIMPLEMENTED);
       assertThat(call(newcomer, port)).isEqualTo(Status.Code.UNAVAILABLE);
       membership.setListeners(N4);
       assertThat(call(newcomer, port)).isEqualTo(Status.Code.UNIMPLEMENTED);
@@ -140,53 +121,6 @@ class PeerAuthenticationTest {
       return Status.Code.OK;
     } catch (StatusRuntimeException e) {
       return e.getStatus().getCode();
-    }
-  }
-
-  private Transport transport(String host) throws Exception {
-    Path folder = Files.createDirectory(work.resolve(host));
-    KeyPair own = pair();
-    int type = IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName;
-    GeneralNames names = new GeneralNames(new GeneralName(type, host));
-    write(
-        folder.resolve(TlsFolder.NODE),
-        signed(
-            certificate("node", own).addExtension(Extension.subjectAlternativeName, false, names)));
-    write(folder.resolve(TlsFolder.NODE_KEY), own.getPrivate());
-    write(
-        folder.resolve(TlsFolder.NODES_AUTHORITY),
-        signed(
-            certificate("Root", ca)
-                .addExtension(Extension.basicConstraints, true, new BasicConstraints(true))));
-    Files.copy(
-        folder.resolve(TlsFolder.NODES_AUTHORITY), folder.resolve(TlsFolder.CLIENTS_AUTHORITY));
-    return Transport.secured(NodeCertificates.of(new TlsFolder(folder)));
-  }
-
-  private static KeyPair pair() throws Exception {
-    KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-    generator.initialize(256);
-    return generator.generateKeyPair();
-  }
-
-  private static X509v3CertificateBuilder certificate(String name, KeyPair pair) {
-    return new JcaX509v3CertificateBuilder(
-        new X500Name("CN=Root"),
-        BigInteger.valueOf(System.nanoTime()).abs(),
-        Date.from(Instant.EPOCH),
-        Date.from(Instant.now().plus(Duration.ofDays(100))),
-        new X500Name("CN=" + name),
-        pair.getPublic());
-  }
-
-  private X509CertificateHolder signed(X509v3CertificateBuilder certificate) throws Exception {
-    return certificate.build(new JcaContentSignerBuilder("SHA256withECDSA").build(ca.getPrivate()));
-  }
-
-  private static void write(Path file, Object content) throws Exception {
-    try (Writer text = Files.newBufferedWriter(file);
-        JcaPEMWriter pem = new JcaPEMWriter(text)) {
-      pem.writeObject(content);
     }
   }
 }

@@ -369,6 +369,35 @@ class RaftNodeTest {
     }
   }
 
+  @Test
+  void aRestartedNodeKnowsThatItHasNotCaughtUpAndWhatItsLogSaysOfAuthentication() throws Exception {
+    try (InProcessCluster cluster = new InProcessCluster(directory, RaftSettings.standard())) {
+      cluster.awaitAgreementAt(cluster.add("alice", "before").index());
+      String id = cluster.follower();
+      assertThat(cluster.node(id).logShowsOpen().join()).as("it started empty").isFalse();
+      cluster.stop(id);
+      long missed = cluster.add("alice", "missed").index();
+      cluster.hold(id);
+      try {
+        cluster.start(id);
+        RaftNode node = cluster.node(id);
+        await().atMost(InProcessCluster.PATIENCE).until(() -> node.lastLogIndex() >= missed);
+        assertThat(node.hasCaughtUp()).isFalse();
+        assertThat(node.logShowsOpen().join()).isTrue();
+
+        LogEntry.Builder closing = LogEntry.newBuilder().setFormatVersion(2).setServer("n1");
+        closing.getLifeBuilder().setId(77).setFirstSession(1L << 40);
+        closing.addOperationsBuilder().getCloseBuilder().setUser("root").setPassword("hash");
+        long closed = cluster.node(cluster.leader()).submit(closing.build()).get().index();
+        await().atMost(InProcessCluster.PATIENCE).until(() -> node.lastLogIndex() >= closed);
+        assertThat(node.logShowsOpen().join()).isFalse();
+      } finally {
+        cluster.release(id);
+      }
+      await().atMost(InProcessCluster.PATIENCE).until(cluster.node(id)::hasCaughtUp);
+    }
+  }
+
   /** The log waits for a while for a node that has just gone. */
   private static EntryResult addUntilPurged(InProcessCluster cluster) throws Exception {
     RaftNode leader = cluster.node(cluster.leader());

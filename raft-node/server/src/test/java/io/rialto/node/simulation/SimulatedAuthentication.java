@@ -127,7 +127,9 @@ final class SimulatedAuthentication {
     long dueNanos = node.nanos() - TimeUnit.MILLISECONDS.toNanos(Limits.LOG_IN_LOOK_MILLIS);
     long knownIndex = appliedIndexByNanos.lowerEntry(dueNanos).getValue();
     Refusal refusal =
-        world.planted() == PlantedFault.STREAM_OUTLIVES_LOGIN ? null : stream.login().refusal();
+        world.planted() == PlantedFault.STREAM_OUTLIVES_LOGIN || opened.token() == null
+            ? null
+            : stream.login().identity().refusal();
     Caller caller = opened.caller();
     if (world.planted() == PlantedFault.CALLER_VERSION_REFRESHED && opened.token() != null) {
       String user = caller.user();

@@ -6,9 +6,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.bootstrap.Bootstrap;
 import io.rialto.node.host.HostReader;
-import io.rialto.node.ingress.Failures;
 import io.rialto.node.ingress.Ingress;
-import io.rialto.node.ingress.auth.Authentication;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Code;
@@ -24,7 +22,6 @@ import io.rialto.node.raft.election.Succession;
 import io.rialto.node.raft.membership.Removal;
 import io.rialto.node.raft.snapshot.SnapshotFigures;
 import io.rialto.node.sequencer.AnswerFigures;
-import io.rialto.node.sequencer.Refusal;
 import io.rialto.proto.cluster.BackupPart;
 import io.rialto.proto.cluster.BackupRequest;
 import io.rialto.proto.cluster.BackupTakenReply;
@@ -118,9 +115,6 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
   @Override
   public void transferLeadership(
       TransferLeadershipRequest request, StreamObserver<TransferLeadershipReply> replies) {
-    if (!mayOperate(replies)) {
-      return;
-    }
     String to = request.getNodeId();
     if (!to.isEmpty() && !membership.has(to)) {
       fail(replies, Status.FAILED_PRECONDITION, "no member " + to, null);
@@ -140,9 +134,6 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
   @Override
   public void upgradeRows(UpgradeRowsRequest request, StreamObserver<UpgradeRowsReply> replies) {
-    if (!mayOperate(replies)) {
-      return;
-    }
     upgrade
         .get()
         .whenComplete(
@@ -169,9 +160,6 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
   /** The leader itself goes as soon as another one leads. */
   @Override
   public void removeMember(RemoveMemberRequest request, StreamObserver<RemoveMemberReply> replies) {
-    if (!mayOperate(replies)) {
-      return;
-    }
     String id = request.getNodeId();
     if (!node.leadership().leading()) {
       fail(
@@ -219,9 +207,6 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
   @Override
   public void takeSnapshot(TakeSnapshotRequest request, StreamObserver<TakeSnapshotReply> replies) {
-    if (!mayOperate(replies)) {
-      return;
-    }
     node.takeSnapshot()
         .whenComplete(
             (index, failure) ->
@@ -235,27 +220,12 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
   @Override
   public void backup(BackupRequest request, StreamObserver<BackupPart> replies) {
-    if (isAllowed(Authentication.identity().mayBackUp(), replies)) {
-      backups.backup(request, (ServerCallStreamObserver<BackupPart>) replies);
-    }
+    backups.backup(request, (ServerCallStreamObserver<BackupPart>) replies);
   }
 
   @Override
   public void backupTaken(BackupTakenRequest request, StreamObserver<BackupTakenReply> replies) {
-    if (isAllowed(Authentication.identity().mayBackUp(), replies)) {
-      backups.taken(request, replies);
-    }
-  }
-
-  private static boolean mayOperate(StreamObserver<?> replies) {
-    return isAllowed(Authentication.identity().mayOperate(), replies);
-  }
-
-  private static boolean isAllowed(Refusal refusal, StreamObserver<?> replies) {
-    if (refusal != null) {
-      replies.onError(Failures.status(refusal).asRuntimeException());
-    }
-    return refusal == null;
+    backups.taken(request, replies);
   }
 
   /** What the engine could not do now, it may do when asked again. */

@@ -11,7 +11,6 @@ import io.rialto.node.machine.chassis.AccessState;
 import io.rialto.node.machine.chassis.User;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
-import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.Replies;
 import io.rialto.proto.access.AccessEvent;
 import io.rialto.proto.access.UserEntry;
@@ -29,37 +28,22 @@ public final class AccessReads {
 
   private static final int STRETCH_GROWTH = 8;
 
-  private static final Refusal REPLAYING =
-      Refusal.unavailable(
-          "this node has not replayed its log yet, and does not know whether authentication is enabled");
-
   private final ReplicatedMachine machine;
   private final ReadThreads threads;
 
-  /** An entry that was written after this node's start has been applied, so all older ones have. */
-  private volatile boolean hasReplayed;
-
-  /**
-   * @param startedMillis this node's wall clock at its start
-   */
-  public AccessReads(ReplicatedMachine machine, ReadThreads threads, long startedMillis) {
+  public AccessReads(ReplicatedMachine machine, ReadThreads threads) {
     this.machine = machine;
     this.threads = threads;
-    machine.onApplied(
-        result -> {
-          if (!hasReplayed && result.logTimeMillis() >= startedMillis) {
-            hasReplayed = true;
-          }
-        });
   }
 
   /** Every cluster begins open, so a node that is still replaying must not say that it is. */
   WhoAmIReply whoAmI() {
-    boolean isReplaying = !hasReplayed && !machine.leadership().leading();
+    boolean isReplaying = !machine.hasCaughtUp();
     try (StateView view = machine.view()) {
       AccessState state = AccessReader.state(view);
       if (isReplaying && !state.isClosed()) {
-        return Replies.refused(WhoAmIReply.getDefaultInstance(), REPLAYING).toBuilder()
+        return Replies.refused(WhoAmIReply.getDefaultInstance(), Identity.UNKNOWN.refusal())
+            .toBuilder()
             .setIsReplaying(true)
             .build();
       }
@@ -158,7 +142,7 @@ public final class AccessReads {
         .thenRunAsync(
             () -> {
               try (StateView view = machine.view()) {
-                Reads.require(identity.in(view).mayAdminister());
+                Reads.require(identity.in(view).mayAdminister("ListUsers or ReadLog"));
                 scan.accept(view, reply -> send(reply, readiness, call));
               }
             },

@@ -5,10 +5,10 @@ import io.grpc.Contexts;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
-import io.grpc.ServerInterceptor;
 import io.rialto.node.access.Token;
-import io.rialto.node.ingress.Failures;
 import io.rialto.node.ingress.forwarding.Forwarding;
+import io.rialto.node.ingress.policy.Policy.Route;
+import io.rialto.node.ingress.policy.Refusals;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Origin;
@@ -21,22 +21,27 @@ import io.rialto.node.sequencer.Refusal;
 import io.rialto.proto.access.AccessGrpc;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
  * Finds out who makes a call, by the log-in that it carries. A log-in that this node has not
- * applied yet is waited for; one that does not count is refused here, in words.
+ * applied yet is waited for; one that does not count is refused here, in words. A caller without
+ * one is an administrator only if this node has proof that authentication is disabled.
  */
-public final class Authentication implements ServerInterceptor {
+public final class Authentication {
 
   public static final Metadata.Key<String> AUTHORIZATION =
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
   private static final String SCHEME = "Bearer ";
+  private static final Refusal NOT_HEARD_OF =
+      Refusal.unavailable("this node has not heard of that log-in yet");
   private static final Context.Key<Identity> IDENTITY =
       Context.keyWithDefault("rialto-identity", Identity.UNKNOWN);
   private static final Context.Key<Origin> ORIGIN = Context.key("rialto-origin");
@@ -44,6 +49,7 @@ public final class Authentication implements ServerInterceptor {
   private final ReplicatedMachine machine;
   private final Transport transport;
   private final LoginActivityRecorder notes;
+  private final Refusals refusals;
   private final Executor callThreads;
   private final Semaphore waiting = new Semaphore(Limits.READS_WAITING_MAX);
 
@@ -54,7 +60,9 @@ public final class Authentication implements ServerInterceptor {
       ReplicatedMachine machine,
       Transport transport,
       LoginActivityRecorder notes,
+      Refusals refusals,
       Executor callThreads) {
+    this.refusals = refusals;
     this.machine = machine;
     this.transport = transport;
     this.notes = notes;
@@ -71,45 +79,64 @@ public final class Authentication implements ServerInterceptor {
   }
 
   /** Where that call comes from, also if another node has passed it on. */
-  static Origin origin() {
+  public static Origin origin() {
     return ORIGIN.get();
   }
 
-  @Override
-  public <Q, R> ServerCall.Listener<Q> interceptCall(
-      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+  /** Starts the call with {@code next}, now or later, unless its token is refused. */
+  public <Q, R> ServerCall.Listener<Q> authenticate(
+      Route route, ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     String given = headers.get(AUTHORIZATION);
     if (given == null) {
-      return decide(null, call, headers, next);
+      // Asked before the state is viewed, which is then at least as new.
+      boolean hasCaughtUp = machine.hasCaughtUp();
+      return hasCaughtUp || !route.mayBeStale() || machine.leadership().leaderId() != null
+          ? decide(null, hasCaughtUp, call, headers, next)
+          : defer(
+              machine::logShowsOpen,
+              call,
+              (isOpen, failure) -> decide(null, failure == null && isOpen, call, headers, next));
     }
     Token token;
     try {
       token = Token.parse(given.startsWith(SCHEME) ? given.substring(SCHEME.length()) : given);
     } catch (IllegalArgumentException e) {
-      return refuse(call, Refusal.notLoggedIn("that is no token of a log-in: " + e.getMessage()));
+      return refusals.refuse(
+          call, Refusal.notLoggedIn("that is no token of a log-in: " + e.getMessage()));
     }
     if (isApplied(token)) {
-      return decide(token, call, headers, next);
+      return decide(token, true, call, headers, next);
     }
+    if (machine.leadership().leading()) {
+      // A leader has applied every login, so made-up tokens get no place to wait in.
+      return refusals.refuse(call, NOT_HEARD_OF);
+    }
+    return defer(
+        () -> machine.whenApplied(token.logIndex()),
+        call,
+        (applied, failure) ->
+            failure == null
+                ? decide(token, true, call, headers, next)
+                : refusals.refuse(call, NOT_HEARD_OF));
+  }
+
+  private <T, Q, R> ServerCall.Listener<Q> defer(
+      Supplier<CompletableFuture<T>> wait,
+      ServerCall<Q, R> call,
+      BiFunction<T, Throwable, ServerCall.Listener<Q>> then) {
     if (!waiting.tryAcquire()) {
-      return refuse(call, Refusal.overloaded("too many log-ins are waited for on this node"));
+      return refusals.refuse(
+          call, Refusal.overloaded("too many log-ins are waited for on this node"));
     }
     Deferred<Q> deferred = new Deferred<>();
-    machine
-        .whenApplied(token.logIndex())
+    wait.get()
         .orTimeout(Limits.READ_WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)
         .whenCompleteAsync(
-            (applied, failure) -> {
+            (value, failure) -> {
               waiting.release();
-              deferred.begin(
-                  () ->
-                      failure == null
-                          ? decide(token, call, headers, next)
-                          : refuse(
-                              call,
-                              Refusal.unavailable("this node has not heard of that log-in yet")));
+              deferred.begin(() -> then.apply(value, failure));
             },
-            callThreads);
+            Context.current().fixedContextExecutor(callThreads));
     return deferred;
   }
 
@@ -122,24 +149,35 @@ public final class Authentication implements ServerInterceptor {
     }
   }
 
-  /** Whoever shows a token that does not count is told so; who shows none may ask some things. */
+  /**
+   * Whoever shows a token that does not count is told so; who shows none may ask some things.
+   *
+   * @param isOpenBelieved whether a state in which authentication is disabled is proof of that
+   */
   private <Q, R> ServerCall.Listener<Q> decide(
-      Token token, ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+      Token token,
+      boolean isOpenBelieved,
+      ServerCall<Q, R> call,
+      Metadata headers,
+      ServerCallHandler<Q, R> next) {
     Identity identity;
     try (StateView view = machine.view()) {
       identity = Identity.in(view, token);
+      if (!isOpenBelieved && identity.refusal() == null) {
+        identity = Identity.UNKNOWN;
+      }
       if (identity.loggedIn() != null
           && identity.loggedIn().logIn().isUseWorthNoting(view.applied().logTimeMillis())) {
         notes.used(token);
       }
     } catch (NotOpenException starting) {
       if (token != null || isAboutUsers(call)) {
-        return refuse(call, Refusal.unavailable(starting.getMessage()));
+        return refusals.refuse(call, Refusal.unavailable(starting.getMessage()));
       }
       identity = Identity.UNKNOWN;
     }
     if (token != null && identity.refusal() != null && !isForEverybody(call)) {
-      return refuse(call, identity.refusal());
+      return refusals.refuse(call, identity.refusal());
     }
     return Contexts.interceptCall(
         Context.current().withValues(IDENTITY, identity, ORIGIN, origin(call, headers)),
@@ -166,13 +204,6 @@ public final class Authentication implements ServerInterceptor {
     Origin origin = Origin.of(call);
     String from = headers.get(Forwarding.FROM);
     return from != null && transport.mayBeNode(origin) ? new Origin(from, false, "") : origin;
-  }
-
-  private static <Q, R> ServerCall.Listener<Q> refuse(ServerCall<Q, R> call, Refusal refusal) {
-    if (!Forwarding.answer(call, refusal)) {
-      call.close(Failures.status(refusal), new Metadata());
-    }
-    return new ServerCall.Listener<>() {};
   }
 
   /** Keeps what a caller does until it is known who it is. */

@@ -107,13 +107,24 @@ public final class CredentialVerifier {
 
   private CompletableFuture<User> tried(
       String name, String address, Supplier<CompletableFuture<User>> look) {
-    return whenCurrent(
-        () -> {
-          long waitMillis = wrongTries.waitMillis(name, address);
-          return waitMillis > 0
-              ? refused(Refusal.tryLater((int) waitMillis))
-              : look.get().thenCompose(user -> user == null ? wrong(name, address) : right(user));
-        });
+    return unlessHeld(
+        name,
+        address,
+        () ->
+            whenCurrent(look)
+                .thenCompose(
+                    // Again, or guesses that were sent together would all be judged.
+                    user ->
+                        unlessHeld(
+                            name,
+                            address,
+                            () -> user == null ? wrong(name, address) : right(user))));
+  }
+
+  private CompletableFuture<User> unlessHeld(
+      String name, String address, Supplier<CompletableFuture<User>> goOn) {
+    long waitMillis = wrongTries.waitMillis(name, address);
+    return waitMillis > 0 ? refused(Refusal.tryLater((int) waitMillis)) : goOn.get();
   }
 
   private CompletableFuture<User> right(User user) {

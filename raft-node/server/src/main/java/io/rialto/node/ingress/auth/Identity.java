@@ -8,10 +8,12 @@ import io.rialto.node.machine.chassis.Role;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Caller;
 import io.rialto.node.sequencer.Refusal;
+import io.rialto.proto.trading.Command;
+import io.rialto.proto.trading.CommandKind;
 
 /**
- * Who makes a call, by one state, and what this node may answer them itself. What goes into the log
- * is judged there.
+ * Who makes a call, by one state, and what they may do. What goes into the log is judged there
+ * again.
  *
  * @param token null if none was shown
  * @param loggedIn null without a log-in that counts
@@ -20,8 +22,14 @@ import io.rialto.node.sequencer.Refusal;
  */
 public record Identity(Token token, LoggedIn loggedIn, Refusal refusal) {
 
-  /** Whoever it is: without a state that cannot be known. */
-  static final Identity UNKNOWN = refused(null, "this node does not know yet who may come in");
+  /** A caller without a login, at a node whose state is missing or may be outdated. */
+  static final Identity UNKNOWN =
+      new Identity(
+          null,
+          null,
+          Refusal.unavailable(
+              "this node has not replayed its log yet, and does not know whether authentication is"
+                  + " enabled"));
 
   /**
    * By the state that is viewed.
@@ -84,13 +92,20 @@ public record Identity(Token token, LoggedIn loggedIn, Refusal refusal) {
     return refusalUnless(isAnybody() || role().operates(), "give orders to the cluster");
   }
 
-  /** A backup holds everybody's account and log, and the hashes of passwords. */
-  public Refusal mayBackUp() {
-    return refusalUnless(isAdministrator(), "take backups");
+  /** As the state machine will decide when it applies the command. */
+  public Refusal mayExecute(Command command) {
+    String user = command.getUser();
+    if (refusal != null || isAdministrator() || isUser(user)) {
+      return refusal;
+    }
+    return refusalUnless(
+        role().seesAll() && command.getKind() == CommandKind.DISPLAY_SUMMARY,
+        user.isEmpty() ? "dump everyone's log" : "act for " + user);
   }
 
-  Refusal mayAdminister() {
-    return refusalUnless(isAdministrator(), "see the users");
+  /** Why a method for administrators may not be called; null if it may. */
+  public Refusal mayAdminister(String method) {
+    return refusalUnless(isAdministrator(), "call " + method + ": only administrators may");
   }
 
   private boolean isAnybody() {

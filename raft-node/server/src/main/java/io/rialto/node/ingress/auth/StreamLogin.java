@@ -5,50 +5,49 @@ import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
-import io.rialto.node.sequencer.Caller;
-import io.rialto.node.sequencer.Refusal;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The log-in of a call that stays open. The machine sees with each command whether the user has
- * changed; that a log-in has ended, by its time or by a log-out, is looked up here now and then.
- * One thread at a time.
+ * The login of a call that stays open. It is looked up again when users or logins have changed, and
+ * now and then to see whether it has expired. One thread at a time.
  */
 public final class StreamLogin {
 
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(Limits.LOG_IN_LOOK_MILLIS);
 
   private final ReplicatedMachine machine;
-  private final Identity begun;
-  private final Caller caller;
   private final NodeClock clock;
+  private Identity identity;
   private long lookedNanos;
-  private Refusal refusal;
+
+  /** Of the state that was looked at last; -1 while the next look is due in any case. */
+  private long accessIndex = -1;
 
   public StreamLogin(ReplicatedMachine machine, Identity begun, NodeClock clock) {
     this.clock = clock;
-    this.lookedNanos = clock.nanos();
     this.machine = machine;
-    this.begun = begun;
-    this.caller = begun.caller();
+    this.identity = begun;
   }
 
-  public Caller caller() {
-    return caller;
-  }
-
-  /** Why nothing is done for the caller any more; null while the log-in counts. */
-  public Refusal refusal() {
-    long now = clock.nanos();
-    if (begun.token() != null && now - lookedNanos >= LOOK_NANOS) {
-      lookedNanos = now;
-      try (StateView view = machine.view()) {
-        refusal = begun.in(view).refusal();
-      } catch (NotOpenException installing) {
-        // What goes into the log is refused by itself meanwhile.
-        return refusal;
-      }
+  /** Who the caller is by now. */
+  public Identity identity() {
+    if (identity.token() == null && !machine.hasCaughtUp()) {
+      return Identity.UNKNOWN;
     }
-    return refusal;
+    long now = clock.nanos();
+    try {
+      long changed = machine.standing().accessIndex();
+      if (changed != accessIndex || now - lookedNanos >= LOOK_NANOS) {
+        try (StateView view = machine.view()) {
+          identity = identity.in(view);
+        }
+        accessIndex = changed;
+        lookedNanos = now;
+      }
+    } catch (NotOpenException installing) {
+      // What goes into the log is refused by itself meanwhile.
+      accessIndex = -1;
+    }
+    return identity;
   }
 }

@@ -8,29 +8,26 @@ import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
-import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.rialto.node.ingress.Failures;
 import io.rialto.node.ingress.auth.Authentication;
 import io.rialto.node.ingress.peers.NodeConnections;
+import io.rialto.node.ingress.policy.Policy.Route;
 import io.rialto.node.ops.Origin;
 import io.rialto.node.raft.Leadership;
 import io.rialto.node.sequencer.Leaders;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.Replies;
-import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.Leader;
 import io.rialto.proto.trading.QueryRequest;
 import io.rialto.proto.trading.ResolveReply;
 import io.rialto.proto.trading.SummariesRequest;
 import io.rialto.proto.trading.SummaryRequest;
-import io.rialto.proto.trading.TradingGrpc;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
@@ -40,7 +37,7 @@ import java.util.function.Function;
  * follower may answer itself stays here: dumps, watching, and reads that ask for a state that it
  * has or is about to have. Without a known leader the service answers with NOT_LEADER itself.
  */
-public final class Forwarding implements ServerInterceptor {
+public final class Forwarding {
 
   /** On a call that a follower passes on: the follower's id. Such a call is not passed on again. */
   static final Metadata.Key<String> FORWARDED = key("rialto-forwarded");
@@ -57,20 +54,6 @@ public final class Forwarding implements ServerInterceptor {
   private static final Refusal READ_LOST =
       Refusal.unavailable("the leader was lost before it answered");
 
-  private static final Set<String> READS =
-      Set.of(
-          TradingGrpc.getSummaryMethod().getFullMethodName(),
-          TradingGrpc.getQueryMethod().getFullMethodName(),
-          TradingGrpc.getSummariesMethod().getFullMethodName());
-
-  /** What is answered by the state that a node has, or by what its own connection has shown. */
-  private static final Set<String> ANSWERED_HERE =
-      Set.of(
-          TradingGrpc.getDumpLogMethod().getFullMethodName(),
-          TradingGrpc.getWatchMethod().getFullMethodName(),
-          AccessGrpc.getWhoAmIMethod().getFullMethodName(),
-          AccessGrpc.getLogInWithCertificateMethod().getFullMethodName());
-
   private final Leaders leaders;
   private final NodeConnections connections;
   private final Map<ForwardedCall<?, ?>, String> streams = new ConcurrentHashMap<>();
@@ -84,26 +67,24 @@ public final class Forwarding implements ServerInterceptor {
     return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
   }
 
-  @Override
-  public <Q, R> ServerCall.Listener<Q> interceptCall(
-      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> here) {
-    MethodDescriptor<Q, R> method = call.getMethodDescriptor();
+  /** Starts the call {@code here}, or forwards it. */
+  public <Q, R> ServerCall.Listener<Q> route(
+      Route route, ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> here) {
     boolean mayForward =
-        !ANSWERED_HERE.contains(method.getFullMethodName()) && !headers.containsKey(FORWARDED);
+        (route == Route.LEADER || route == Route.BY_CONSISTENCY) && !headers.containsKey(FORWARDED);
     if (!mayForward || leaders.elsewhere().isEmpty()) {
       return here.startCall(call, headers);
     }
-    return isRead(method)
+    return route == Route.BY_CONSISTENCY
         ? new DecideByRequest<>(call, headers, here)
-        : forward(call, headers, here);
+        : forward(call, headers, here, LOST);
   }
 
-  private static boolean isRead(MethodDescriptor<?, ?> method) {
-    return READS.contains(method.getFullMethodName());
-  }
-
+  /**
+   * @param whenLost the answer if the leader is lost before it gives one
+   */
   private <Q, R> ServerCall.Listener<Q> forward(
-      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> here) {
+      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> here, Refusal whenLost) {
     Optional<Leader> leader = leaders.elsewhere();
     if (leader.isEmpty()) {
       return here.startCall(call, headers);
@@ -131,7 +112,7 @@ public final class Forwarding implements ServerInterceptor {
             call,
             place.channel().newCall(method, CallOptions.DEFAULT),
             toCaller,
-            replyWhenLost(method),
+            replyWhenLost(method, whenLost),
             () -> {
               place.leave();
               made.forEach(streams::remove);
@@ -157,16 +138,15 @@ public final class Forwarding implements ServerInterceptor {
     return new ServerCall.Listener<>() {};
   }
 
-  private static <R> Function<Status, Optional<R>> replyWhenLost(MethodDescriptor<?, R> method) {
+  private static <R> Function<Status, Optional<R>> replyWhenLost(
+      MethodDescriptor<?, R> method, Refusal whenLost) {
     return status ->
-        status.getCode() == Status.Code.UNAVAILABLE
-            ? answer(method, isRead(method) ? READ_LOST : LOST)
-            : Optional.empty();
+        status.getCode() == Status.Code.UNAVAILABLE ? answer(method, whenLost) : Optional.empty();
   }
 
   /** How a call's answer tells of a refusal; empty for a stream, which has to end instead. */
   @SuppressWarnings("unchecked")
-  private static <R> Optional<R> answer(MethodDescriptor<?, R> method, Refusal refusal) {
+  public static <R> Optional<R> answer(MethodDescriptor<?, R> method, Refusal refusal) {
     Message kind = kind(method);
     if (kind instanceof ResolveReply) {
       return Optional.of((R) ResolveReply.newBuilder().setReply(Replies.reply(refusal)).build());
@@ -234,7 +214,9 @@ public final class Forwarding implements ServerInterceptor {
     public void onMessage(Q request) {
       if (chosen == null) {
         chosen =
-            isForThisNode(request) ? here.startCall(call, headers) : forward(call, headers, here);
+            isForThisNode(request)
+                ? here.startCall(call, headers)
+                : forward(call, headers, here, READ_LOST);
         if (call.isReady()) {
           chosen.onReady();
         }

@@ -1,6 +1,7 @@
 package io.rialto.node.ingress.reads;
 
 import com.google.protobuf.Message;
+import io.grpc.Context;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.node.ingress.Failures;
@@ -37,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -211,6 +213,12 @@ public final class Reads {
     return bounded(
         () -> {
           CompletableFuture<Void> applied = machine.whenApplied(index);
+          // A caller who hangs up frees the place, or one caller could hold them all.
+          if (!applied.isDone()) {
+            Context.current()
+                .addListener(
+                    ended -> applied.completeExceptionally(new TimeoutException()), Runnable::run);
+          }
           // Its failure also makes the machine forget that somebody waits.
           return applied.orTimeout(Limits.READ_WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS);
         });

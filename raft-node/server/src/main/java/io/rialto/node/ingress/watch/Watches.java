@@ -78,11 +78,6 @@ public final class Watches implements AutoCloseable {
   }
 
   private void add(Watcher watcher) {
-    if (watchers.size() >= Limits.WATCHERS_MAX) {
-      watcher.end(
-          Failures.status(Refusal.overloaded(Limits.WATCHERS_MAX + " watch this node already")));
-      return;
-    }
     watchers.add(watcher);
     if (isLooking) {
       tell(List.of(watcher));

@@ -12,9 +12,6 @@ import io.rialto.node.access.Token;
 import io.rialto.node.ingress.TestClock;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.ingress.TestStream;
-import io.rialto.node.ingress.reads.ReadThreads;
-import io.rialto.node.ops.Limits;
-import io.rialto.node.raft.LocalMachine;
 import io.rialto.proto.access.AccessEvent;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.AccessReply;
@@ -30,9 +27,7 @@ import io.rialto.proto.access.Role;
 import io.rialto.proto.access.SetAccessRequest;
 import io.rialto.proto.access.SetPasswordRequest;
 import io.rialto.proto.access.SignUpRequest;
-import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.access.WhoAmIRequest;
-import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.trading.DumpLogRequest;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.OpenSessionRequest;
@@ -155,15 +150,12 @@ class AccessServiceTest {
   @Test
   void noCallTakesAnOverlongNameIntoTheLog() {
     String name = "a".repeat(1_500_000);
-    AccessGrpc.AccessBlockingStub anybody = access("");
+    AccessGrpc.AccessBlockingStub anybody = access(root);
 
     assertThat(
             List.of(
                 anybody.makeCode(MakeCodeRequest.newBuilder().setUser(name).build()).getCode(),
                 anybody.putUser(PutUserRequest.newBuilder().setUser(name).build()).getCode(),
-                anybody
-                    .signUp(SignUpRequest.newBuilder().setUser(name).setPassword(PASSWORD).build())
-                    .getCode(),
                 anybody
                     .close(CloseRequest.newBuilder().setUser(name).setPassword(PASSWORD).build())
                     .getCode(),
@@ -212,24 +204,6 @@ class AccessServiceTest {
         .singleElement()
         .extracting(AccessEvent::getKind, AccessEvent::getActor, AccessEvent::getUser)
         .containsExactly(AccessEvent.Kind.COMMANDS, "root", "alice");
-  }
-
-  @Test
-  void aNodeSaysOpenOnlyOnceItHasReplayedItsLogAndThenAlsoWithoutALeader() {
-    try (LocalMachine machine = new LocalMachine("n1");
-        ReadThreads threads = new ReadThreads()) {
-      AccessReads reads = new AccessReads(machine, threads, 2_000);
-      LogEntry.Builder tick = LogEntry.newBuilder().setFormatVersion(1).setServer("n2");
-      machine.submit(tick.setStampMillis(1_000).build()).join();
-      machine.elect(null, false);
-      assertThat(reads.whoAmI().getCode()).isEqualTo(ResultCode.UNAVAILABLE);
-      assertThat(reads.whoAmI().getIsReplaying()).isTrue();
-
-      machine.elect("n1", true);
-      machine.submit(tick.setStampMillis(2_000).build()).join();
-      machine.elect(null, false);
-      assertThat(reads.whoAmI()).isEqualTo(WhoAmIReply.newBuilder().setIsReplaying(false).build());
-    }
   }
 
   @Test
@@ -299,7 +273,6 @@ class AccessServiceTest {
 
     access(token).logOut(LogOutRequest.getDefaultInstance());
 
-    CLOCK.skip(Limits.LOG_IN_LOOK_MILLIS);
     stream.send(2, 0, add("sid", 1));
     assertThat(stream.reply(2).getCode()).isEqualTo(ResultCode.NOT_LOGGED_IN);
   }
@@ -350,6 +323,12 @@ class AccessServiceTest {
   @Test
   void passwordsHaveRulesAndSignUpHasToBeAllowed() {
     SignUpRequest.Builder signUp = SignUpRequest.newBuilder().setUser("vera");
+    assertThat(access("").signUp(signUp.setPassword(PASSWORD).build()).getCode())
+        .isEqualTo(ResultCode.PERMISSION_DENIED);
+
+    SetAccessRequest allow =
+        SetAccessRequest.newBuilder().setIsClosed(true).setAllowsSignUp(true).build();
+    assertThat(access(root).setAccess(allow).getCode()).isEqualTo(ResultCode.OK);
     assertThat(access("").signUp(signUp.setPassword("short").build()).getCode())
         .isEqualTo(ResultCode.INVALID_ARGUMENT);
     assertThat(access("").signUp(signUp.setPassword("password1").build()).getMessage())
@@ -357,12 +336,7 @@ class AccessServiceTest {
     assertThat(access("").signUp(signUp.setPassword("x".repeat(10_000)).build()).getCode())
         .isEqualTo(ResultCode.INVALID_ARGUMENT);
     assertThat(access("").signUp(signUp.setPassword(PASSWORD).build()).getCode())
-        .isEqualTo(ResultCode.PERMISSION_DENIED);
-
-    SetAccessRequest allow =
-        SetAccessRequest.newBuilder().setIsClosed(true).setAllowsSignUp(true).build();
-    assertThat(access(root).setAccess(allow).getCode()).isEqualTo(ResultCode.OK);
-    assertThat(access("").signUp(signUp.build()).getCode()).isEqualTo(ResultCode.OK);
+        .isEqualTo(ResultCode.OK);
     assertThat(access("").signUp(signUp.setUser("alice").build()).getCode())
         .as("her money is hers")
         .isEqualTo(ResultCode.USER_EXISTS);

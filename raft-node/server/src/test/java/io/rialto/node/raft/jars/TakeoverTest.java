@@ -15,7 +15,7 @@ import io.rialto.node.offline.TestDisk;
 import io.rialto.node.plugged.BoardProto.Notes;
 import io.rialto.node.plugged.Edition;
 import io.rialto.node.plugged.Plugged;
-import io.rialto.node.raft.JarCluster;
+import io.rialto.node.raft.ServingCluster;
 import io.rialto.node.store.Directories;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.Reply;
@@ -38,7 +38,7 @@ class TakeoverTest {
 
   @Test
   void nothingAcknowledgedIsUndoneAndEveryReplayAgrees() throws Exception {
-    try (JarCluster cluster = new JarCluster(directory, "n1", "n2", "n3")) {
+    try (ServingCluster cluster = new ServingCluster(directory, "n1", "n2", "n3")) {
       for (String id : IDS) {
         cluster.start(id, Plugged.of(FIRST));
       }
@@ -98,7 +98,7 @@ class TakeoverTest {
     }
   }
 
-  private void aDamagedJarInTheBackupIsRefusedAndFetchedAgain(JarCluster cluster)
+  private void aDamagedJarInTheBackupIsRefusedAndFetchedAgain(ServingCluster cluster)
       throws IOException {
     Path backup = directory.resolve("backup");
     Path kept = Files.write(backup.resolve("files/" + TIGHTER.digest()), FIRST.bytes());
@@ -121,7 +121,7 @@ class TakeoverTest {
   }
 
   /** Nobody names a jar. */
-  private void backUp(JarCluster cluster) {
+  private void backUp(ServingCluster cluster) {
     await().atMost(PATIENCE).until(() -> IDS.stream().allMatch(id -> cluster.node(id).ready()));
     run("backup", directory.resolve("backup"), "--endpoints", cluster.endpoint("n1"));
   }

@@ -5,19 +5,20 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.awaitility.Awaitility.await;
 
 import io.grpc.ManagedChannel;
-import io.grpc.netty.NettyChannelBuilder;
 import io.rialto.node.FreePorts;
 import io.rialto.node.bootstrap.Bootstrap;
 import io.rialto.node.host.HostReader;
 import io.rialto.node.ingress.Ingress;
 import io.rialto.node.ingress.IngressOptions;
 import io.rialto.node.ingress.admin.ClusterService;
+import io.rialto.node.ingress.admin.MembershipService;
+import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.ops.Transport;
-import io.rialto.node.plugged.Plugged;
 import io.rialto.node.quotes.QuoteKeys;
 import io.rialto.node.store.StoreOptions;
 import io.rialto.proto.cluster.ClusterGrpc;
@@ -36,28 +37,51 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.ratis.util.ExitUtils;
 
-/** Real nodes with their public ports in one process, each started with a custom state machine. */
-public final class JarCluster implements AutoCloseable {
+/** Real nodes with their public ports in one process. */
+public final class ServingCluster implements AutoCloseable {
   /** What the nodes would have halted for. */
   public final Collection<String> halts = new ConcurrentLinkedQueue<>();
 
+  /** The entries that any node has applied. */
+  public final Collection<Entry> applied = new ConcurrentLinkedQueue<>();
+
   private final Path directory;
+  private final Transport transport;
+  private final List<String> quoteProxies;
+  private final QuoteKeys quoteKeys;
   private final List<Member> members;
   private final Map<String, Running> nodes = new ConcurrentHashMap<>();
 
   private record Running(
-      RaftNode node, Ingress ingress, Bootstrap bootstrap, ManagedChannel channel) {}
+      RaftNode node,
+      Ingress ingress,
+      Bootstrap bootstrap,
+      MembershipService joins,
+      ManagedChannel channel) {}
 
-  public JarCluster(Path directory, String... ids) {
+  public ServingCluster(Path directory, String... ids) {
+    this(directory, Transport.plainText(), List.of(), QuoteKeys.none(), ids);
+  }
+
+  /** The transport is that of the public ports. */
+  public ServingCluster(
+      Path directory,
+      Transport transport,
+      List<String> quoteProxies,
+      QuoteKeys quoteKeys,
+      String... ids) {
+    this.transport = transport;
+    this.quoteProxies = quoteProxies;
+    this.quoteKeys = quoteKeys;
     ExitUtils.disableSystemExit();
     this.directory = directory;
     members = Stream.of(ids).map(id -> new Member(id, address(), address())).toList();
@@ -72,7 +96,7 @@ public final class JarCluster implements AutoCloseable {
    *
    * @param first entries that a lone node puts into its log before its sequencer starts
    */
-  public void start(String id, Plugged machine, LogEntry... first) throws IOException {
+  public void start(String id, Blueprint machine, LogEntry... first) throws IOException {
     Membership membership = new Membership("test", id, members);
     FailStop failStop = (code, reason, cause) -> halts.add(id + ": " + code + " " + reason);
     RaftNode node =
@@ -83,29 +107,36 @@ public final class JarCluster implements AutoCloseable {
             StoreOptions.standard(),
             machine,
             failStop,
-            UnaryOperator.identity());
-    Bootstrap bootstrap = new Bootstrap(membership, Set.of(), Transport.plainText());
+            entry -> {
+              applied.add(entry);
+              return entry;
+            });
+    transport.trackMembers(membership, quoteProxies);
+    Bootstrap bootstrap = new Bootstrap(membership, Set.of(), transport);
     IngressOptions options =
         new IngressOptions(
             id,
             new InetSocketAddress("127.0.0.1", membership.self().service().port()),
             membership.endpoints(),
-            List.of(),
-            QuoteKeys.none(),
+            quoteProxies,
+            quoteKeys,
             NodeClock.SYSTEM,
-            0);
+            0,
+            transport,
+            Optional.empty());
     ClusterService status =
         new ClusterService(node, membership, bootstrap, () -> null, new HostReader(directory));
-    Ingress ingress = new Ingress(node, options, node::stepDown, failStop, List.of(status));
+    MembershipService joins =
+        new MembershipService(node, membership, transport, quoteProxies, Optional.empty());
+    Ingress ingress = new Ingress(node, options, node::stepDown, failStop, List.of(status, joins));
     status.serves(ingress);
     node.start();
     for (LogEntry entry : first) {
       await().atMost(PATIENCE).until(() -> node.leadership().leading());
       node.submit(entry).join();
     }
-    ManagedChannel channel =
-        NettyChannelBuilder.forAddress("127.0.0.1", ingress.start()).usePlaintext().build();
-    nodes.put(id, new Running(node, ingress, bootstrap, channel));
+    ManagedChannel channel = transport.to("127.0.0.1:" + ingress.start()).build();
+    nodes.put(id, new Running(node, ingress, bootstrap, joins, channel));
   }
 
   public RaftNode node(String id) {
@@ -163,6 +194,7 @@ public final class JarCluster implements AutoCloseable {
     running.channel().shutdownNow();
     running.bootstrap().close();
     running.ingress().close();
+    running.joins().close();
     try {
       running.node().close();
     } catch (IOException e) {

@@ -1,4 +1,4 @@
-package io.rialto.node.ingress;
+package io.rialto.node.ingress.policy;
 
 import io.grpc.MethodDescriptor;
 import java.io.InputStream;

@@ -1,4 +1,4 @@
-package io.rialto.node.ingress;
+package io.rialto.node.ingress.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

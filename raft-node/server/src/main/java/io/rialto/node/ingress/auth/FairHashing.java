@@ -1,0 +1,32 @@
+package io.rialto.node.ingress.auth;
+
+import io.rialto.node.access.Hashing;
+import io.rialto.node.ingress.policy.CallSlots;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Origin;
+import io.rialto.node.sequencer.Refusal;
+import io.rialto.node.sequencer.RefusedException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Keeps one address from filling the queue of passwords that wait to be hashed. Thread-safe. */
+public final class FairHashing implements Hashing {
+  private final Hashing hashing;
+  private final CallSlots slots =
+      new CallSlots(Integer.MAX_VALUE, Limits.PASSWORDS_PER_ADDRESS_MAX);
+
+  public FairHashing(Hashing hashing) {
+    this.hashing = hashing;
+  }
+
+  @Override
+  public CompletableFuture<byte[]> hash(String password, byte[] salt) {
+    Origin origin = Authentication.origin();
+    Optional<Runnable> slot = slots.take(origin == null ? null : origin.address());
+    if (slot.isEmpty()) {
+      return CompletableFuture.failedFuture(
+          new RefusedException(Refusal.overloaded("too many passwords from this address wait")));
+    }
+    return hashing.hash(password, salt).whenComplete((hash, failure) -> slot.get().run());
+  }
+}

@@ -1,0 +1,140 @@
+package io.rialto.node.ingress.policy;
+
+import io.rialto.node.ingress.auth.Identity;
+import io.rialto.node.machine.chassis.AnswerReader;
+import io.rialto.node.machine.chassis.Outcome;
+import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.machine.trading.Summary;
+import io.rialto.node.raft.NotOpenException;
+import io.rialto.node.raft.ReplicatedMachine;
+import io.rialto.node.raft.StateView;
+import io.rialto.node.sequencer.Caller;
+import io.rialto.node.sequencer.Leaders;
+import io.rialto.node.sequencer.Operations;
+import io.rialto.node.sequencer.Refusal;
+import io.rialto.node.sequencer.ReplyTo;
+import io.rialto.node.sequencer.Waiting;
+import io.rialto.proto.trading.ExecuteRequest;
+import io.rialto.proto.trading.SessionCommand;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Keeps a command for another user out of that user's lane, audit log and latest transactions.
+ *
+ * <p>A user who had more rights may be repeating a command that was applied then. "Denied" would be
+ * a wrong answer to that, so where a reply may be recorded the log is asked for it. Thread-safe.
+ */
+public final class CommandGate {
+  private final ReplicatedMachine machine;
+  private final Leaders leaders;
+  private final Refusals refusals;
+
+  public CommandGate(ReplicatedMachine machine, Leaders leaders, Refusals refusals) {
+    this.machine = machine;
+    this.leaders = leaders;
+    this.refusals = refusals;
+  }
+
+  /**
+   * Makes a well-formed command of a stream an operation for the log, or refuses it.
+   *
+   * @param refuse told instead of {@code replyTo}, so that a batch's refusals leave together
+   * @return null if it was refused
+   */
+  public Waiting admit(
+      Identity identity,
+      SessionCommand sent,
+      ReplyTo replyTo,
+      long arrivedNanos,
+      Consumer<Refusal> refuse) {
+    Caller caller = identity.caller();
+    Refusal denial = identity.mayExecute(sent.getCommand());
+    if (denial == null) {
+      return Operations.sessionCommand(caller, sent, replyTo, arrivedNanos);
+    }
+    Refusal refusal =
+        unlessAnswered(
+            identity,
+            denial,
+            view ->
+                AnswerReader.mayBeRecorded(
+                    view, caller.user(), sent.getSession(), sent.getSequence()));
+    if (refusal == null) {
+      return Operations.replyLookup(caller, sent, new Lookup(identity, denial, replyTo));
+    }
+    refuse.accept(refusal);
+    return null;
+  }
+
+  /** The same for a command outside any session; {@code replyTo} is told of a refusal. */
+  public Waiting admit(Identity identity, ExecuteRequest sent, ReplyTo replyTo) {
+    Caller caller = identity.caller();
+    Refusal denial = identity.mayExecute(sent.getCommand());
+    if (denial == null) {
+      return Operations.requestCommand(caller, sent, replyTo);
+    }
+    Refusal refusal =
+        unlessAnswered(
+            identity,
+            denial,
+            view -> AnswerReader.isAnswered(view, caller.request(sent.getRequestId())));
+    if (refusal == null) {
+      return Operations.replyLookup(caller, sent, new Lookup(identity, denial, replyTo));
+    }
+    replyTo.refused(refusal);
+    return null;
+  }
+
+  /** Null if the log has to be asked. Only the leader knows every reply. */
+  private Refusal unlessAnswered(Identity identity, Refusal denial, Predicate<StateView> hasReply) {
+    Refusal refusal = leaders.unlessLeading().orElse(denial);
+    if (identity.refusal() == null) {
+      try (StateView view = machine.view()) {
+        if (hasReply.test(view)) {
+          return null;
+        }
+      } catch (NotOpenException installing) {
+        refusal = Refusal.unavailable(installing.getMessage());
+      }
+    }
+    refusals.count(refusal.code());
+    return refusal;
+  }
+
+  /**
+   * A repeated DISPLAY_SUMMARY shows the account as it is now, which the caller may no longer see.
+   */
+  public static Result visibleTo(Identity identity, Result result) {
+    return result.shown() instanceof Summary shown && identity.mayRead(shown.user()) != null
+        ? new Result(result.reply(), result.duplicate(), null)
+        : result;
+  }
+
+  private final class Lookup implements ReplyTo {
+    private final Identity identity;
+    private final Refusal denial;
+    private final ReplyTo caller;
+
+    Lookup(Identity identity, Refusal denial, ReplyTo caller) {
+      this.identity = identity;
+      this.denial = denial;
+      this.caller = caller;
+    }
+
+    @Override
+    public void settled(Result result) {
+      if (result.reply().outcome() == Outcome.PREDECESSOR_MISSING) {
+        refusals.count(denial.code());
+        caller.refused(denial);
+      } else {
+        caller.settled(visibleTo(identity, result));
+      }
+    }
+
+    @Override
+    public void refused(Refusal refusal) {
+      caller.refused(refusal);
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package io.rialto.node.ingress.policy;
+
+/**
+ * One row of the {@link PolicyTable}.
+ *
+ * @param requestBytesMax the largest request message, uncompressed
+ * @param callsMax calls that one node serves at once
+ * @param callsPerCallerMax those of one user, or without a login of one address; administrators and
+ *     nodes are exempt
+ */
+public record Policy(
+    Audience audience, Route route, int requestBytesMax, int callsMax, int callsPerCallerMax) {
+
+  /** Who may call a method. While authentication is disabled, everybody is an administrator. */
+  public enum Audience {
+    /** Anyone; a token is not looked at. */
+    PUBLIC,
+    /** Anyone, unless they show a token that is not valid. */
+    ANYONE,
+    /** Anyone, while sign-up is enabled. */
+    SIGN_UP,
+    /** Any user who is logged in. */
+    USER,
+    /** The user whom the request names, and roles that may act for that user or read all. */
+    OWNER,
+    VIEWER,
+    OPERATOR,
+    ADMINISTRATOR,
+    /** Holders of a node's certificate; anyone where ports use plain text. */
+    NODE
+  }
+
+  /** Which node answers. */
+  public enum Route {
+    /** A follower forwards the call. */
+    LEADER,
+    /** A read that a follower forwards only if its consistency needs the leader. */
+    BY_CONSISTENCY,
+    /** A read of the state that the called node has. */
+    REPLICA,
+    /** About the called node, or its connection. */
+    LOCAL;
+
+    /** Whether a replica without a quorum may answer it. */
+    public boolean mayBeStale() {
+      return this == BY_CONSISTENCY || this == REPLICA;
+    }
+  }
+}

@@ -1,0 +1,153 @@
+package io.rialto.node.ingress.policy;
+
+import io.grpc.BindableService;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerInterceptors;
+import io.grpc.ServerServiceDefinition;
+import io.rialto.node.ingress.auth.Authentication;
+import io.rialto.node.ingress.auth.Identity;
+import io.rialto.node.ingress.forwarding.Forwarding;
+import io.rialto.node.ingress.policy.Policy.Audience;
+import io.rialto.node.ingress.policy.Policy.Route;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Origin;
+import io.rialto.node.ops.Transport;
+import io.rialto.node.sequencer.Leaders;
+import io.rialto.node.sequencer.Refusal;
+import io.rialto.proto.trading.ResultCode;
+import io.rialto.proto.trading.TradingGrpc;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Enforces the {@link PolicyTable}. A call is authenticated, forwarded if another node answers it,
+ * and then authorized and counted by the node that does: a follower may not know yet that
+ * authentication was disabled.
+ */
+public final class PolicyInterceptor implements ServerInterceptor {
+  private final Authentication authentication;
+  private final Forwarding forwarding;
+  private final Leaders leaders;
+  private final Transport transport;
+  private final Rights rights;
+  private final Refusals refusals;
+  private final Map<String, CallSlots> slots = new HashMap<>();
+  private final CallSlots refusedStreams =
+      new CallSlots(Limits.REFUSED_STREAMS_MAX, Limits.REFUSED_STREAMS_MAX);
+
+  public PolicyInterceptor(
+      Authentication authentication,
+      Forwarding forwarding,
+      Leaders leaders,
+      Transport transport,
+      Rights rights,
+      Refusals refusals) {
+    this.authentication = authentication;
+    this.forwarding = forwarding;
+    this.leaders = leaders;
+    this.transport = transport;
+    this.rights = rights;
+    this.refusals = refusals;
+    PolicyTable.rows()
+        .forEach(
+            (name, row) -> slots.put(name, new CallSlots(row.callsMax(), row.callsPerCallerMax())));
+  }
+
+  /** The service behind the policy; throws {@link IllegalStateException} if a method has no row. */
+  public ServerServiceDefinition guard(BindableService service) {
+    ServerServiceDefinition bound = service.bindService();
+    return ServerInterceptors.intercept(
+        ServerInterceptors.useMarshalledMessages(
+            ServerInterceptors.intercept(bound, this), new UnparsedMessages()),
+        new MessageGuard(bound.getServiceDescriptor(), refusals));
+  }
+
+  @Override
+  public <Q, R> ServerCall.Listener<Q> interceptCall(
+      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> service) {
+    Policy policy = PolicyTable.of(call.getMethodDescriptor());
+    Origin origin = Origin.of(call);
+    if (policy.audience() == Audience.PUBLIC) {
+      return serve(policy, origin.address(), call, headers, service);
+    }
+    if (policy.audience() == Audience.NODE) {
+      return transport.mayBeNode(origin)
+          ? serve(policy, null, call, headers, service)
+          : refuseAsNoNode(call, origin);
+    }
+    ServerCallHandler<Q, R> here = (same, its) -> authorize(policy, same, its, service);
+    return authentication.authenticate(
+        policy.route(),
+        call,
+        headers,
+        (same, its) -> forwarding.route(policy.route(), same, its, here));
+  }
+
+  private <Q, R> ServerCall.Listener<Q> refuseAsNoNode(ServerCall<Q, R> call, Origin origin) {
+    refusals.count(ResultCode.PERMISSION_DENIED);
+    call.close(transport.notANode(origin), new Metadata());
+    return new ServerCall.Listener<>() {};
+  }
+
+  private <Q, R> ServerCall.Listener<Q> authorize(
+      Policy policy, ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> service) {
+    Identity identity = Authentication.identity();
+    MethodDescriptor<Q, R> method = call.getMethodDescriptor();
+    Refusal refusal = rights.toCall(policy.audience(), identity, method.getBareMethodName());
+    if (refusal == null) {
+      return serve(policy, callerOf(identity), call, headers, service);
+    }
+    // A stream that just ends leaves its commands' outcomes unknown, so a few are let in to have
+    // each command refused.
+    Optional<Runnable> slot =
+        isCommandStream(method) ? refusedStreams.take(null) : Optional.empty();
+    if (slot.isPresent()) {
+      return start(slot.get(), call, headers, service);
+    }
+    return refusals.refuse(
+        call, policy.route() == Route.LEADER ? leaders.unlessLeading().orElse(refusal) : refusal);
+  }
+
+  private static boolean isCommandStream(MethodDescriptor<?, ?> method) {
+    return method.getFullMethodName().equals(TradingGrpc.getStreamMethod().getFullMethodName());
+  }
+
+  /** Whose share of the calls it is; null for an administrator. No user's name holds a blank. */
+  private static String callerOf(Identity identity) {
+    if (identity.refusal() != null) {
+      return "address " + Authentication.origin().address();
+    }
+    return identity.isAdministrator() ? null : identity.caller().user();
+  }
+
+  private <Q, R> ServerCall.Listener<Q> serve(
+      Policy policy,
+      String caller,
+      ServerCall<Q, R> call,
+      Metadata headers,
+      ServerCallHandler<Q, R> service) {
+    MethodDescriptor<Q, R> method = call.getMethodDescriptor();
+    Optional<Runnable> slot = slots.get(method.getFullMethodName()).take(caller);
+    if (slot.isEmpty()) {
+      return refusals.refuse(
+          call,
+          Refusal.overloaded(
+              "too many %s calls at once: a node takes %d, and %d of one caller"
+                  .formatted(
+                      method.getBareMethodName(), policy.callsMax(), policy.callsPerCallerMax())));
+    }
+    return start(slot.get(), call, headers, service);
+  }
+
+  private <Q, R> ServerCall.Listener<Q> start(
+      Runnable freeSlot, ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> service) {
+    Identity identity = Authentication.identity();
+    return new AdmittedCall<>(call, freeSlot, request -> rights.toRead(identity, request), refusals)
+        .start(service, headers);
+  }
+}

@@ -1,0 +1,85 @@
+package io.rialto.node.ingress.policy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.Descriptors.MethodDescriptor;
+import com.google.protobuf.Descriptors.ServiceDescriptor;
+import io.grpc.health.v1.HealthProto;
+import io.grpc.reflection.v1.ServerReflectionProto;
+import io.rialto.proto.access.LogInRequest;
+import io.rialto.proto.cluster.JoinRequest;
+import io.rialto.proto.cluster.StatusRequest;
+import io.rialto.proto.quotes.QuotesGrpc;
+import io.rialto.proto.trading.Command;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class PolicyTableTest {
+
+  /** Every method of every contract that a node serves. */
+  static List<MethodDescriptor> methods() {
+    return Stream.of(
+            Command.getDescriptor().getFile(),
+            LogInRequest.getDescriptor().getFile(),
+            StatusRequest.getDescriptor().getFile(),
+            JoinRequest.getDescriptor().getFile(),
+            HealthProto.getDescriptor(),
+            ServerReflectionProto.getDescriptor())
+        .flatMap(file -> file.getServices().stream())
+        .map(ServiceDescriptor::getMethods)
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  static String fullName(MethodDescriptor method) {
+    return method.getService().getFullName() + "/" + method.getName();
+  }
+
+  @Test
+  void everyMethodHasARowAndEveryRowAMethod() {
+    assertThat(PolicyTable.rows().keySet())
+        .containsExactlyInAnyOrderElementsOf(
+            methods().stream().map(PolicyTableTest::fullName).toList());
+  }
+
+  @Test
+  void aServiceWithoutRowsCannotBeServed() {
+    assertThatThrownBy(() -> new MessageGuard(QuotesGrpc.getServiceDescriptor(), new Refusals()))
+        .hasMessageContaining("has no row in the policy table");
+  }
+
+  @Test
+  void theThreatModelShowsTheTable() throws IOException {
+    List<String> shown =
+        Files.readAllLines(Path.of("../../docs/concepts/threats.md")).stream()
+            .filter(line -> line.matches("\\| `\\w+/\\w+` .*"))
+            .toList();
+
+    assertThat(String.join("\n", shown))
+        .isEqualTo(
+            String.join(
+                "\n",
+                PolicyTable.rows().entrySet().stream()
+                    .map(row -> line(row.getKey(), row.getValue()))
+                    .toList()));
+  }
+
+  private static String line(String method, Policy policy) {
+    return String.format(
+        Locale.ROOT,
+        "| `%s` | %s | %,d | %,d | %s |",
+        method.substring(method.lastIndexOf('.') + 1),
+        policy.audience().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+        policy.requestBytesMax() / 1024,
+        policy.callsMax(),
+        policy.callsPerCallerMax() == policy.callsMax()
+            ? ""
+            : String.format(Locale.ROOT, "%,d", policy.callsPerCallerMax()));
+  }
+}
