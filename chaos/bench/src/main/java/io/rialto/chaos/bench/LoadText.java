@@ -120,7 +120,7 @@ public final class LoadText {
     return 100 * outcome.commandsPerSecond() / ceiling.commandsPerSecond();
   }
 
-  private static void putLatencies(ObjectNode json, Histogram micros) {
+  static void putLatencies(ObjectNode json, Histogram micros) {
     json.put("p50Millis", millis(micros, 50));
     json.put("p90Millis", millis(micros, 90));
     json.put("p99Millis", millis(micros, 99));
@@ -248,7 +248,7 @@ public final class LoadText {
     return text.toString();
   }
 
-  private static String latencies(Histogram micros) {
+  static String latencies(Histogram micros) {
     return String.format(
         Locale.ROOT,
         "p50 %.2f ms, p90 %.2f, p99 %.2f, p99.9 %.2f, at most %.1f",
@@ -286,7 +286,7 @@ public final class LoadText {
     return (double) part / Math.max(1, whole);
   }
 
-  private static double rounded(double value) {
+  static double rounded(double value) {
     return Math.round(value * 100) / 100.0;
   }
 

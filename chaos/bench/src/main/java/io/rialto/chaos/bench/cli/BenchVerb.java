@@ -16,7 +16,8 @@ import picocli.CommandLine.Spec;
       BenchFailoverVerb.class,
       BenchRestartVerb.class,
       BenchSnapshotVerb.class,
-      BenchQuotesVerb.class
+      BenchQuotesVerb.class,
+      BenchRefusalsVerb.class
     })
 public final class BenchVerb implements Runnable {
 
@@ -26,6 +27,6 @@ public final class BenchVerb implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "say which: throughput, latency, failover, restart, snapshot or quotes");
+        "say which: throughput, latency, failover, restart, snapshot, quotes or refusals");
   }
 }

@@ -1,0 +1,104 @@
+package io.rialto.chaos.bench.cli;
+
+import io.rialto.admin.cluster.NodeRuntime;
+import io.rialto.chaos.bench.LoadPlan;
+import io.rialto.chaos.bench.RefusalsBench;
+import io.rialto.chaos.bench.RefusalsOutcome;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code bench refusals}. */
+@Command(
+    name = "refusals",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = {
+      "Measures a trader's latency on a cluster of its own with TLS and authentication: alone, and"
+          + " while others send calls in that trader's name that are refused",
+      "Ends by itself and leaves no process behind."
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:measured; no call without rights was served",
+      "1:measured, but one was, or nothing was answered",
+      "2:bad options",
+      "3:it could not be carried through, so there are no figures"
+    })
+final class BenchRefusalsVerb implements Callable<Integer> {
+  private static final int NODES = 3;
+  private static final int IN_FLIGHT = 4_096;
+
+  @Spec private CommandSpec spec;
+
+  @Option(
+      names = "--rate",
+      paramLabel = "N",
+      defaultValue = "200",
+      description = "The trader's commands a second (default: ${DEFAULT-VALUE}).")
+  private int rate;
+
+  @Option(
+      names = "--refused",
+      paramLabel = "N",
+      defaultValue = "1000",
+      description = "Refused calls a second (default: ${DEFAULT-VALUE}).")
+  private int refused;
+
+  @Option(
+      names = "--rounds",
+      paramLabel = "N",
+      defaultValue = "4",
+      description = "Pairs of windows without and with them (default: ${DEFAULT-VALUE}).")
+  private int rounds;
+
+  @Option(
+      names = "--seconds",
+      paramLabel = "N",
+      defaultValue = "5",
+      description = "Of each window (default: ${DEFAULT-VALUE}).")
+  private int seconds;
+
+  @Option(
+      names = "--warmup",
+      paramLabel = "N",
+      defaultValue = "60",
+      description = "Seconds for which both loads run before (default: ${DEFAULT-VALUE}).")
+  private int warmUpSeconds;
+
+  @Option(names = "--json", description = "Print the figures as one JSON object.")
+  private boolean json;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    return new BenchConsole(spec, json)
+        .carryThrough(
+            "refusals",
+            "./rialto bench latency --rate 200 --compare secure, to see what logins cost",
+            (programs, screen) -> {
+              RefusalsOutcome outcome =
+                  new RefusalsBench(oneTrader(), refused, rounds).run(programs, screen);
+              return new BenchConsole.Figures(outcome.json(), outcome.text(), outcome.holds());
+            });
+  }
+
+  private LoadPlan oneTrader() {
+    return new LoadPlan(
+        NODES,
+        NodeRuntime.HEAP_MEGABYTES,
+        /* users= */ 1,
+        /* symbols= */ 1,
+        /* clients= */ 1,
+        IN_FLIGHT,
+        rate,
+        Duration.ofSeconds(warmUpSeconds),
+        Duration.ofSeconds(seconds),
+        Optional.empty(),
+        /* seed= */ 1,
+        /* keep= */ false);
+  }
+}
