@@ -15,6 +15,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 
 /**
  * A backup's record. An accepted one survives being written and read, names no file outside its
@@ -44,10 +46,16 @@ public final class BackupRecordTarget implements FuzzTarget {
           .addLostLog(BackupRange.newBuilder().setFirstLogIndex(1).setLastLogIndex(2))
           .build();
 
+  /**
+   * It warns of each unknown field. Held here, since a logger that is collected loses its level.
+   */
+  private static final Logger PROTOBUF_LOG = Logger.getLogger("com.google.protobuf");
+
   private final BackupFolder folder;
   private final Path file;
 
   public BackupRecordTarget(Path directory) throws IOException {
+    PROTOBUF_LOG.setLevel(Level.SEVERE);
     folder = new BackupFolder(directory);
     file = folder.place(SEED, BackupFolder.RECORD);
     Files.createDirectories(folder.recordDirectory());
@@ -85,6 +93,12 @@ public final class BackupRecordTarget implements FuzzTarget {
     assertEquals(
         inventory.describe(inventory.span()).equals("nothing"), inventory.span().isEmpty());
     return true;
+  }
+
+  /** Protobuf's text parser makes kilobytes of garbage for each unknown field that it skips. */
+  @Override
+  public long allocatedBytesMax(int inputBytes) {
+    return FuzzTarget.super.allocatedBytesMax(8 * inputBytes);
   }
 
   private BackupRecord read(byte[] bytes) throws IOException {
