@@ -87,9 +87,9 @@ public final class Authentication {
   public <Q, R> ServerCall.Listener<Q> authenticate(
       Route route, ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
     String given = headers.get(AUTHORIZATION);
+    // Asked before the state is viewed, which is then at least as new.
+    boolean hasCaughtUp = machine.hasCaughtUp();
     if (given == null) {
-      // Asked before the state is viewed, which is then at least as new.
-      boolean hasCaughtUp = machine.hasCaughtUp();
       return hasCaughtUp || !route.mayBeStale() || machine.leadership().leaderId() != null
           ? decide(null, hasCaughtUp, call, headers, next)
           : defer(
@@ -105,7 +105,7 @@ public final class Authentication {
           call, Refusal.notLoggedIn("that is no token of a log-in: " + e.getMessage()));
     }
     if (isApplied(token)) {
-      return decide(token, true, call, headers, next);
+      return decide(token, hasCaughtUp, call, headers, next);
     }
     if (machine.leadership().leading()) {
       // A leader has applied every login, so made-up tokens get no place to wait in.
@@ -116,7 +116,7 @@ public final class Authentication {
         call,
         (applied, failure) ->
             failure == null
-                ? decide(token, true, call, headers, next)
+                ? decide(token, hasCaughtUp, call, headers, next)
                 : refusals.refuse(call, NOT_HEARD_OF));
   }
 
@@ -149,21 +149,29 @@ public final class Authentication {
     }
   }
 
+  private static boolean includes(StateView view, Token token) {
+    return ClusterLife.idIn(view) == token.life() && token.logIndex() <= view.applied().index();
+  }
+
   /**
    * Whoever shows a token that does not count is told so; who shows none may ask some things.
    *
-   * @param isOpenBelieved whether a state in which authentication is disabled is proof of that
+   * @param isStateBelieved whether the state is proof that authentication is disabled, or that a
+   *     token is of another cluster incarnation; one that is being replayed may precede either
    */
   private <Q, R> ServerCall.Listener<Q> decide(
       Token token,
-      boolean isOpenBelieved,
+      boolean isStateBelieved,
       ServerCall<Q, R> call,
       Metadata headers,
       ServerCallHandler<Q, R> next) {
     Identity identity;
     try (StateView view = machine.view()) {
+      if (!isStateBelieved && token != null && !includes(view, token)) {
+        return refusals.refuse(call, NOT_HEARD_OF);
+      }
       identity = Identity.in(view, token);
-      if (!isOpenBelieved && identity.refusal() == null) {
+      if (!isStateBelieved && token == null && identity.refusal() == null) {
         identity = Identity.UNKNOWN;
       }
       if (identity.loggedIn() != null

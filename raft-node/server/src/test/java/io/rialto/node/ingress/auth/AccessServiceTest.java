@@ -28,6 +28,7 @@ import io.rialto.proto.access.SetAccessRequest;
 import io.rialto.proto.access.SetPasswordRequest;
 import io.rialto.proto.access.SignUpRequest;
 import io.rialto.proto.access.WhoAmIRequest;
+import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.DumpLogRequest;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.OpenSessionRequest;
@@ -336,6 +337,24 @@ class AccessServiceTest {
     assertThat(access("").signUp(signUp.setPassword("x".repeat(10_000)).build()).getCode())
         .isEqualTo(ResultCode.INVALID_ARGUMENT);
     assertThat(access("").signUp(signUp.setPassword(PASSWORD).build()).getCode())
+  @Test
+  void aNodeThatHasNotCaughtUpDoesNotEndALoginOfAnIncarnationThatItMayYetReach() {
+    Token token = Token.parse(root);
+    String later = new Token(token.life() + 1, 1, token.secret(), token.user()).text();
+    SummaryRequest stale =
+        SummaryRequest.newBuilder().setUser("alice").setConsistency(Consistency.STALE).build();
+    node.machine.setReplaying(true);
+    try {
+      assertThat(addAs(later, "alice")).isEqualTo(ResultCode.UNAVAILABLE);
+      assertThat(trading(later).summary(stale).getCode()).isEqualTo(ResultCode.UNAVAILABLE);
+      assertThat(access(later).whoAmI(WhoAmIRequest.getDefaultInstance()).getCode())
+          .isEqualTo(ResultCode.UNAVAILABLE);
+      assertThat(trading(root).summary(stale).getCode()).isEqualTo(ResultCode.OK);
+    } finally {
+      node.machine.setReplaying(false);
+    }
+  }
+
         .isEqualTo(ResultCode.OK);
     assertThat(access("").signUp(signUp.setUser("alice").build()).getCode())
         .as("her money is hers")
