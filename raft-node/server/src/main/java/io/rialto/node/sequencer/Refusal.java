@@ -14,6 +14,8 @@ import io.rialto.proto.trading.ResultCode;
 public record Refusal(
     ResultCode code, String message, int retryAfterMillis, Leader leader, long clusterTimeMillis) {
 
+  private static final String THROTTLED = "after wrong passwords the next one waits";
+
   private Refusal(ResultCode code, String message, int retryAfterMillis, Leader leader) {
     this(code, message, retryAfterMillis, leader, 0);
   }
@@ -95,8 +97,14 @@ public record Refusal(
 
   /** After wrong passwords; says nothing about the next one. */
   public static Refusal tryLater(int retryAfterMillis) {
-    return new Refusal(
-        ResultCode.OVERLOADED, "after wrong passwords the next one waits", retryAfterMillis, null);
+    return new Refusal(ResultCode.OVERLOADED, THROTTLED, retryAfterMillis, null);
+  }
+
+  /**
+   * Whether wrong credentials are the cause, this call's or earlier ones, and not load or a fault.
+   */
+  public boolean blamesCredentials() {
+    return code == ResultCode.WRONG_PASSWORD || THROTTLED.equals(message);
   }
 
   public static Refusal noCertificate() {

@@ -42,7 +42,6 @@ import io.rialto.proto.log.SetCode;
 import io.rialto.proto.log.SetPassword;
 import io.rialto.proto.log.SignUp;
 import io.rialto.proto.shape.CommandShape;
-import io.rialto.proto.trading.ResultCode;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -131,10 +130,12 @@ public final class AccessService extends AccessGrpc.AccessImplBase {
         });
   }
 
-  /** A caller that is sent on to the leader, or has hung up, has not been judged. */
+  /**
+   * A caller that is sent on to the leader, finds the node busy or hangs up has not been judged.
+   */
   private void count(Throwable failure) {
     Refusal refusal = failure == null ? null : Failures.refusal(failure);
-    if (failure == null || (refusal != null && refusal.code() != ResultCode.NOT_LEADER)) {
+    if (failure == null || (refusal != null && refusal.blamesCredentials())) {
       logIns.tried(failure == null);
     }
   }

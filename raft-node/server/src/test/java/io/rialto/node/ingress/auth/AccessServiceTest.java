@@ -45,6 +45,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -131,6 +132,21 @@ class AccessServiceTest {
 
     assertThat(node.ingress.logIns().proven()).isEqualTo(accepted + 1);
     assertThat(node.ingress.logIns().refused()).isEqualTo(refused + 1);
+  }
+
+  @Test
+  void rightPasswordsThatFindTheNodeBusyAreNotCountedAsRefused() {
+    user("fleet", Role.TRADER);
+    long refused = node.ingress.logIns().refused();
+    LogInRequest right = LogInRequest.newBuilder().setUser("fleet").setPassword(PASSWORD).build();
+    AccessGrpc.AccessFutureStub fleet = AccessGrpc.newFutureStub(node.calls().getChannel());
+
+    var replies = Stream.generate(() -> fleet.logIn(right)).limit(30).toList();
+
+    assertThat(replies)
+        .extracting(reply -> reply.get().getCode())
+        .containsOnly(ResultCode.OK, ResultCode.OVERLOADED);
+    assertThat(node.ingress.logIns().refused()).isEqualTo(refused);
   }
 
   @Test
@@ -322,22 +338,6 @@ class AccessServiceTest {
   }
 
   @Test
-  void passwordsHaveRulesAndSignUpHasToBeAllowed() {
-    SignUpRequest.Builder signUp = SignUpRequest.newBuilder().setUser("vera");
-    assertThat(access("").signUp(signUp.setPassword(PASSWORD).build()).getCode())
-        .isEqualTo(ResultCode.PERMISSION_DENIED);
-
-    SetAccessRequest allow =
-        SetAccessRequest.newBuilder().setIsClosed(true).setAllowsSignUp(true).build();
-    assertThat(access(root).setAccess(allow).getCode()).isEqualTo(ResultCode.OK);
-    assertThat(access("").signUp(signUp.setPassword("short").build()).getCode())
-        .isEqualTo(ResultCode.INVALID_ARGUMENT);
-    assertThat(access("").signUp(signUp.setPassword("password1").build()).getMessage())
-        .contains("commonest");
-    assertThat(access("").signUp(signUp.setPassword("x".repeat(10_000)).build()).getCode())
-        .isEqualTo(ResultCode.INVALID_ARGUMENT);
-    assertThat(access("").signUp(signUp.setPassword(PASSWORD).build()).getCode())
-  @Test
   void aNodeThatHasNotCaughtUpDoesNotEndALoginOfAnIncarnationThatItMayYetReach() {
     Token token = Token.parse(root);
     String later = new Token(token.life() + 1, 1, token.secret(), token.user()).text();
@@ -355,6 +355,22 @@ class AccessServiceTest {
     }
   }
 
+  @Test
+  void passwordsHaveRulesAndSignUpHasToBeAllowed() {
+    SignUpRequest.Builder signUp = SignUpRequest.newBuilder().setUser("vera");
+    assertThat(access("").signUp(signUp.setPassword(PASSWORD).build()).getCode())
+        .isEqualTo(ResultCode.PERMISSION_DENIED);
+
+    SetAccessRequest allow =
+        SetAccessRequest.newBuilder().setIsClosed(true).setAllowsSignUp(true).build();
+    assertThat(access(root).setAccess(allow).getCode()).isEqualTo(ResultCode.OK);
+    assertThat(access("").signUp(signUp.setPassword("short").build()).getCode())
+        .isEqualTo(ResultCode.INVALID_ARGUMENT);
+    assertThat(access("").signUp(signUp.setPassword("password1").build()).getMessage())
+        .contains("commonest");
+    assertThat(access("").signUp(signUp.setPassword("x".repeat(10_000)).build()).getCode())
+        .isEqualTo(ResultCode.INVALID_ARGUMENT);
+    assertThat(access("").signUp(signUp.setPassword(PASSWORD).build()).getCode())
         .isEqualTo(ResultCode.OK);
     assertThat(access("").signUp(signUp.setUser("alice").build()).getCode())
         .as("her money is hers")
