@@ -8,11 +8,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** The DNS names and IP addresses that a certificate is for. */
 record HostNames(List<String> names) {
   private static final int DNS_NAME = 2;
   private static final int IP_ADDRESS = 7;
+  private static final Pattern LISTABLE =
+      Pattern.compile("(\\*\\.)?[\\w-]+(\\.[\\w-]+)*|\\[?(\\p{XDigit}*:){2,}[\\p{XDigit}.]*]?");
 
   static HostNames of(X509Certificate certificate) throws CertificateParsingException {
     Collection<List<?>> all = certificate.getSubjectAlternativeNames();
@@ -27,6 +30,22 @@ record HostNames(List<String> names) {
 
   static HostNames of(Collection<String> hosts) {
     return new HostNames(hosts.stream().map(HostNames::canonical).toList());
+  }
+
+  /** Those of {@code --peer-hosts}; throws for an entry that no certificate could match. */
+  static HostNames listed(Collection<String> entries) {
+    List<String> hosts = new ArrayList<>();
+    for (String entry : entries) {
+      String host = entry.strip().replaceFirst("\\.$", "");
+      if (!LISTABLE.matcher(host).matches()) {
+        throw new IllegalArgumentException(
+            "--peer-hosts: '"
+                + entry
+                + "' is not a host name, an IP address or *.DOMAIN; give no port");
+      }
+      hosts.add(host);
+    }
+    return of(hosts);
   }
 
   /** Those by which Java identifies a server: without a DNS name, the common name counts too. */

@@ -60,7 +60,7 @@ public final class NodeCertificates {
 
   private NodeCertificates(TlsFolder folder, Collection<String> peerHosts) throws IOException {
     this.folder = folder;
-    policy = new PeerPolicy(HostNames.of(peerHosts), Optional.empty());
+    policy = new PeerPolicy(HostNames.listed(peerHosts), Optional.empty());
     use(NodeCredentials.read(folder));
   }
 
@@ -78,6 +78,11 @@ public final class NodeCertificates {
   public static NodeCertificates of(TlsFolder folder, Collection<String> peerHosts)
       throws IOException {
     return new NodeCertificates(folder, peerHosts);
+  }
+
+  /** Throws {@link IllegalArgumentException} for a peer host that no certificate could match. */
+  public static void checkPeerHosts(Collection<String> peerHosts) {
+    HostNames.listed(peerHosts);
   }
 
   /**

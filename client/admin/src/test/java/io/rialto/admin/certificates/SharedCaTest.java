@@ -2,6 +2,7 @@ package io.rialto.admin.certificates;
 
 import static io.rialto.admin.certificates.CertificateMakerTest.answers;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_clientAuth;
 import static org.bouncycastle.asn1.x509.KeyPurposeId.id_kp_serverAuth;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who counts as a node where one company root stands behind nodes and clients. */
 class SharedCaTest {
@@ -84,6 +86,7 @@ class SharedCaTest {
     "root,   n2.example, ,           n2.example n4.example, true",
     "root,   n2.example, ,           n4.example,            false",
     "root,   n2.example, n4.example, n4.example,            true",
+    "root,   n2.example, ' n4.example.', n4.example,        true",
     "root,   n2.example, *.example,  n4.example,            true",
     "root,   n2.example, *.example,  n4.other.example,      false",
     "root,   ,           ,           n4.example,            true",
@@ -103,6 +106,14 @@ class SharedCaTest {
     }
 
     assertThat(answers(program.forNodes(), caller(server(hosts), servers))).isEqualTo(isNode);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n4.example:7104", "[::1]:7104", "10.0.0.0/24", "*", "n*.example", ""})
+  void aPeerHostThatNoCertificateCouldMatchIsRefused(String entry) {
+    assertThatThrownBy(() -> load("10.0.0.4", "fd00::4", "[::1]", entry))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageStartingWith("--peer-hosts: '" + entry + "'");
   }
 
   @Test

@@ -213,6 +213,7 @@ public final class NodeOptions {
     if (tls == null && !peerHosts.isEmpty()) {
       throw new IllegalArgumentException("--peer-hosts needs --tls");
     }
+    NodeCertificates.checkPeerHosts(peerHosts);
     quoteProxies();
     diskThresholds();
     memtableBytes();

@@ -1,6 +1,7 @@
 package io.rialto.client.console.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rialto.client.console.ops.ConsoleOptions;
 import java.net.InetSocketAddress;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AllowedHostsTest {
 
@@ -25,10 +27,24 @@ class AllowedHostsTest {
     "0.0.0.0, tls, , rialto.example, true",
     "0.0.0.0, tls, rialto.example, rebound.example, false",
     "127.0.0.1, , , console, false",
+    "127.0.0.1, , rialto.example, rialto.example.:7400, true",
+    "127.0.0.1, , ' rialto.example.', rialto.example, true",
     "127.0.0.1, , rialto.example, rialto.example, true"
   })
   void onlyNamesThatNoOtherSiteControlsAreAllowed(
       String listen, Path certificate, String allowed, String host, boolean isAllowed) {
+    assertThat(hosts(listen, certificate, allowed).contains(host)).isEqualTo(isAllowed);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"https://rialto.example", "rialto.example/", "*.example", "*", ""})
+  void anEntryThatNoHostCouldMatchIsRefused(String entry) {
+    assertThatThrownBy(() -> hosts("127.0.0.1", null, entry))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageStartingWith("--allowed-hosts: '" + entry + "'");
+  }
+
+  private static AllowedHosts hosts(String listen, Path certificate, String allowed) {
     ConsoleOptions options =
         new ConsoleOptions(
             new InetSocketAddress(listen, 0),
@@ -39,6 +55,6 @@ class AllowedHostsTest {
             null,
             null,
             allowed == null ? List.of() : List.of(allowed));
-    assertThat(new AllowedHosts(options).contains(host)).isEqualTo(isAllowed);
+    return new AllowedHosts(options);
   }
 }
