@@ -347,12 +347,19 @@ public final class NodeOptions {
         : join.stream().map(Member.Address::parse).allMatch(Member.Address::isLoopback);
   }
 
-  /** The password with which root is to come in; empty if none is given. */
-  public Optional<String> recoveryPassword() throws IOException {
+  /**
+   * The password with which root is to come in; empty if none is given. Throws {@link
+   * IllegalArgumentException} if its file cannot be read.
+   */
+  public Optional<String> recoveryPassword() {
     if (recoverAccess == null) {
       return Optional.empty();
     }
-    return Optional.of(SavedText.firstLine(recoverAccess).orElse(""));
+    try {
+      return Optional.of(SavedText.firstLine(recoverAccess).orElse(""));
+    } catch (IOException e) {
+      throw new IllegalArgumentException("--recover-access: " + e.getMessage(), e);
+    }
   }
 
   public long electionTimeoutMillisMin() {

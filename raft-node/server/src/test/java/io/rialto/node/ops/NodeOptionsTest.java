@@ -75,6 +75,13 @@ class NodeOptionsTest {
   }
 
   @Test
+  void aMissingRecoveryFileIsAFaultOfTheOptionAndNotOfTheStore() {
+    assertThatThrownBy(populated("--id=n1", "--data=d", "--recover-access=none")::recoveryPassword)
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageStartingWith("--recover-access: none: no such file");
+  }
+
+  @Test
   void whatWorksAtTheBoundsIsTaken() {
     NodeOptions options =
         populated(

@@ -61,9 +61,13 @@ public final class MachineKeys {
     if (!Files.exists(file)) {
       PrivateFile.write(file, random(SECRET_BYTES) + "\n");
     }
-    return new MachineKeys(
-        Files.readString(file).strip().getBytes(StandardCharsets.US_ASCII),
-        Path.of(file + ".revoked"));
+    String secret = Files.readString(file).strip();
+    if (secret.isEmpty()) {
+      throw new IOException(
+          file
+              + " is empty: copy it from another console, or delete it and add the machines again");
+    }
+    return new MachineKeys(secret.getBytes(StandardCharsets.US_ASCII), Path.of(file + ".revoked"));
   }
 
   private static String random(int bytes) {

@@ -1,6 +1,7 @@
 package io.rialto.client.console.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rialto.client.console.ops.ConsoleLimits;
 import java.io.IOException;
@@ -28,6 +29,13 @@ class MachineKeysTest {
     assertThat(keys.accept(keys.invitation(NOW), NOW + ConsoleLimits.INVITATION_MILLIS + 1))
         .as("too late")
         .isEmpty();
+  }
+
+  @Test
+  void anEmptySecretFileIsNamed(@TempDir Path folder) throws IOException {
+    Path file = Files.createFile(folder.resolve("machine-keys"));
+
+    assertThatThrownBy(() -> MachineKeys.of(file)).hasMessageStartingWith(file + " is empty");
   }
 
   @Test
