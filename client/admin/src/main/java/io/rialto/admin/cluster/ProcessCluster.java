@@ -40,6 +40,7 @@ public final class ProcessCluster implements Cluster {
   private final Map<String, Process> children = new HashMap<>();
   private final Map<String, Map<String, String>> environments = new HashMap<>();
   private final Set<String> newcomers = new HashSet<>();
+  private final Set<String> emptied = new HashSet<>();
   private List<String> quoteProxyOptions = List.of();
   private List<String> nodeOptions = List.of();
   private boolean stopped;
@@ -165,6 +166,18 @@ public final class ProcessCluster implements Cluster {
     nodeOptions = List.copyOf(options);
   }
 
+  /**
+   * Lets one node start on an empty data directory. Throws {@link IllegalArgumentException} if
+   * there is no such node.
+   */
+  public synchronized void allowEmpty(String node) {
+    if (!nodes().contains(node)) {
+      throw new IllegalArgumentException(
+          node + " is no node; there are " + String.join(", ", nodes()));
+    }
+    emptied.add(node);
+  }
+
   @Override
   public synchronized List<String> members() {
     return ClusterLayout.members(file);
@@ -247,7 +260,7 @@ public final class ProcessCluster implements Cluster {
 
   @Override
   public void launch(String member) throws ClusterException {
-    launch(member, !isBootstrapped());
+    launch(member, mayBeEmpty(member));
   }
 
   @Override
@@ -302,8 +315,8 @@ public final class ProcessCluster implements Cluster {
     new HealthPorts(directory).forget(id);
   }
 
-  private synchronized boolean isBootstrapped() {
-    return ledger.bootstrapped();
+  synchronized boolean mayBeEmpty(String member) {
+    return !ledger.bootstrapped() || emptied.contains(member);
   }
 
   private synchronized void launch(String member, boolean bootstrap) throws ClusterException {

@@ -1,6 +1,7 @@
 package io.rialto.admin.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +13,21 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ProcessClusterTest {
   @TempDir private Path work;
+
+  @Test
+  void aStoppedClusterAllowsAnEmptyDirectoryOnlyToTheNodeThatIsNamed() throws IOException {
+    Path directory = work.resolve("cluster");
+    ClusterPlan plan = new ClusterPlan(directory, directory, 3, 1, 1, false);
+    ProcessCluster created = ProcessCluster.create(plan, null, line -> {});
+    ProcessLedger.load(directory, created.file()).afterBootstrap().save(directory);
+    ProcessCluster cluster = ProcessCluster.open(directory, null, line -> {});
+
+    cluster.allowEmpty("n2");
+
+    assertThat(cluster.nodes()).filteredOn(cluster::mayBeEmpty).containsExactly("n2");
+    assertThatThrownBy(() -> cluster.allowEmpty("n4"))
+        .hasMessage("n4 is no node; there are n1, n2, n3");
+  }
 
   @Test
   void theFoldersOfANewClusterArePrivateToTheirOwner() throws IOException {

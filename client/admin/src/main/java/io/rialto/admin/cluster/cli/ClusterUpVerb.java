@@ -129,6 +129,14 @@ final class ClusterUpVerb implements Callable<Integer> {
   private Path recoverAccess;
 
   @Option(
+      names = "--bootstrap",
+      paramLabel = "NODE",
+      description =
+          "Allow this node, such as n2, an empty data directory: its disk was replaced while the"
+              + " cluster was down. The others bring it up.")
+  private String emptied;
+
+  @Option(
       names = "--no-console",
       description = "Without the page in the browser, and the helper that it needs.")
   private boolean withoutConsole;
@@ -150,6 +158,9 @@ final class ClusterUpVerb implements Callable<Integer> {
       prepare(new HealthPorts(cluster.directory()));
       if (recoverAccess != null) {
         cluster.setNodeOptions(List.of("--recover-access=" + recoverAccess.toAbsolutePath()));
+      }
+      if (emptied != null) {
+        cluster.allowEmpty(emptied);
       }
       startWithMachine(cluster);
       print(cluster);
