@@ -43,7 +43,9 @@ import io.rialto.proto.trading.TradingGrpc;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -196,8 +198,11 @@ class PolicyInterceptorTest {
             .mapToObj(i -> new TestStream(line, 1))
             .toList();
 
-    assertThat(streams.get(Limits.REFUSED_STREAMS_MAX).ended().getCode())
-        .isEqualTo(Status.Code.UNAUTHENTICATED);
+    // The node starts calls on several threads, so any of them may be the one too many.
+    await().atMost(PATIENCE).until(() -> !streams.stream().allMatch(TestStream::lives));
+    assertThat(streams.stream().filter(stream -> !stream.lives()))
+        .extracting(stream -> stream.ended().getCode())
+        .containsExactly(Status.Code.UNAUTHENTICATED);
     streams.forEach(TestStream::end);
     streams.forEach(TestStream::ended);
   }
@@ -227,6 +232,7 @@ class PolicyInterceptorTest {
             .addAllCommands(Collections.nCopies(7_000, SessionCommand.getDefaultInstance()))
             .build();
     AtomicInteger cutOff = new AtomicInteger();
+    Set<Object> answered = ConcurrentHashMap.newKeySet();
     List<ClientCall<CommandBatch, ReplyBatch>> calls = new ArrayList<>();
     for (int i = 0; i < 48; i++) {
       ClientCall<CommandBatch, ReplyBatch> call =
@@ -234,7 +240,13 @@ class PolicyInterceptorTest {
       call.start(
           new ClientCall.Listener<>() {
             @Override
+            public void onHeaders(Metadata headers) {
+              answered.add(this);
+            }
+
+            @Override
             public void onClose(Status status, Metadata trailers) {
+              answered.add(this);
               if (String.valueOf(status.getDescription()).contains("left unread")) {
                 cutOff.incrementAndGet();
               }
@@ -244,7 +256,8 @@ class PolicyInterceptorTest {
       call.sendMessage(invalid);
       calls.add(call);
     }
-    // Replies go out in order, so these have been queued once a later stream has its own.
+    // Headers leave with a stream's first replies, and are not held back by flow control.
+    await().atMost(PATIENCE).until(() -> answered.size() == calls.size());
     TestStream reader = new TestStream(caller, openSession(alice));
     reader.send(1, 0, add("alice", 1));
     assertThat(reader.reply(1).getCode()).isEqualTo(ResultCode.OK);
