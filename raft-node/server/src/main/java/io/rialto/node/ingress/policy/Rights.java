@@ -28,10 +28,17 @@ public final class Rights {
       case SIGN_UP -> toSignUp();
       case USER, OWNER -> identity.refusal();
       case VIEWER -> identity.mayReadAll();
-      case OPERATOR -> identity.mayOperate();
-      case ADMINISTRATOR -> identity.mayAdminister(method);
+      case OPERATOR -> onceCaughtUp(identity.mayOperate());
+      case ADMINISTRATOR -> onceCaughtUp(identity.mayAdminister(method));
       case PUBLIC, NODE -> throw new IllegalArgumentException(audience + " has no identity");
     };
+  }
+
+  /** A state that is being replayed may still show a login that was revoked later. */
+  private Refusal onceCaughtUp(Refusal refusal) {
+    return refusal != null || machine.hasCaughtUp()
+        ? refusal
+        : Refusal.unavailable("this node has not replayed its log yet");
   }
 
   private Refusal toSignUp() {

@@ -20,6 +20,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.ingress.TestStream;
 import io.rialto.node.ops.Limits;
+import io.rialto.proto.access.ListUsersRequest;
 import io.rialto.proto.access.LogInReply;
 import io.rialto.proto.access.LogInRequest;
 import io.rialto.proto.access.PutUserRequest;
@@ -283,6 +284,18 @@ class PolicyInterceptorTest {
 
     assertThat(guesses.stream().map(reply -> reply.join().getCode()))
         .containsOnly(ResultCode.WRONG_PASSWORD, ResultCode.OVERLOADED);
+  }
+
+  @Test
+  void aNodeThatHasNotCaughtUpServesNoAdministratorWhoMayHaveBeenRevoked() {
+    node.machine.setReplaying(true);
+    try {
+      assertThatThrownBy(
+              () -> access(callers.root).listUsers(ListUsersRequest.getDefaultInstance()).next())
+          .hasMessageContaining("UNAVAILABLE: this node has not replayed its log");
+    } finally {
+      node.machine.setReplaying(false);
+    }
   }
 
   @Test
