@@ -18,7 +18,8 @@ final class WrittenAmount {
       Pattern.compile("[0-9]{1,3}(\\.[0-9]{3})+,[0-9]{1,2}");
   private static final Pattern GROUPS_ONLY = Pattern.compile("[0-9]{1,3}([.,][0-9]{3})+");
 
-  private static final Pattern DOLLAR_SIGN = Pattern.compile("^(US\\$|USD|\\$)\\h*|\\h*(USD|\\$)$");
+  private static final Pattern DOLLAR_SIGN =
+      Pattern.compile("^(US\\$|USD|\\$)\\h*|(?<!\\h)\\h*+(USD|\\$)$");
   private static final Pattern SPACED_GROUPS =
       Pattern.compile("[0-9]{1,3}([\\h'\u2019][0-9]{3})+([.,][0-9]{1,2})?");
   private static final Pattern SCIENTIFIC =
@@ -67,7 +68,8 @@ final class WrittenAmount {
   }
 
   private static String withoutFormatting(String name, String value) throws MalformedException {
-    String number = DOLLAR_SIGN.matcher(value.replaceAll("^\\h+|\\h+$", "")).replaceFirst("");
+    String number =
+        DOLLAR_SIGN.matcher(value.replaceAll("^\\h+|(?<!\\h)\\h++$", "")).replaceFirst("");
     if (SPACED_GROUPS.matcher(number).matches()) {
       return number.replaceAll("[^0-9.,]", "");
     }
