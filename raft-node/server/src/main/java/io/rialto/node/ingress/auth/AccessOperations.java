@@ -3,7 +3,6 @@ package io.rialto.node.ingress.auth;
 import com.google.protobuf.Message;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.ingress.Failures;
-import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.raft.ReplicatedMachine;
@@ -67,7 +66,7 @@ public final class AccessOperations {
       StreamObserver<R> out,
       R kind,
       Function<Result, R> settled) {
-    if (machine.withMachine(Chassis::rowForm) < Rows.FIFTH_FORM) {
+    if (machine.standing().rowForm() < Rows.FIFTH_FORM) {
       refuse(
           out,
           kind,
