@@ -22,7 +22,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: rialto, severity: critical}
             exp_annotations:
-              summary: "rialto has no leader: no command is answered"
+              summary: "rialto has no leader and cannot commit commands"
               runbook: docs/operating/metrics.md#alerts
 
   - name: one heap stays full, another is collected
@@ -42,7 +42,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: rialto, instance: n1, area: heap, severity: warning}
             exp_annotations:
-              summary: "the heap of n1 stays more than 80 % full"
+              summary: "the heap of n1 stays more than 80% full"
               runbook: docs/operating/metrics.md#alerts
 
   - name: a healthy cluster is left in peace
@@ -175,7 +175,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: rialto, instance: n1}
             exp_annotations:
-              summary: n1 takes passwords and tokens without TLS
+              summary: n1 accepts passwords and tokens without TLS
               runbook: docs/operating/metrics.md#alerts
 
   - name: refused certificate files are reported, but not while they are being copied

@@ -1,4 +1,4 @@
-# Alerts for Prometheus: what each means and what to do is in docs/operating/metrics.md.
+# Alerts for Prometheus: docs/operating/metrics.md has the runbook.
 # One scrape job is one cluster, its quote proxies among the targets.
 groups:
   - name: rialto
@@ -9,7 +9,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} does not answer"
+          summary: "{{ $labels.instance }} is down or unreachable"
           runbook: docs/operating/metrics.md#alerts
 
       - alert: RialtoNoLeader
@@ -21,7 +21,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.job }} has no leader: no command is answered"
+          summary: "{{ $labels.job }} has no leader and cannot commit commands"
           runbook: docs/operating/metrics.md#alerts
 
       - alert: RialtoNotReady
@@ -30,7 +30,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} runs, but cannot be counted on"
+          summary: "{{ $labels.instance }} is running but not ready"
           runbook: docs/operating/metrics.md#alerts
 
       - alert: RialtoFollowerLags
@@ -58,7 +58,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.job }} answers more than one command in 20 with retry or unknown"
+          summary: "{{ $labels.job }} ends more than 5% of commands with retry or unknown"
           runbook: docs/operating/metrics.md#alerts
 
       - alert: RialtoSlow
@@ -67,7 +67,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }} takes more than a second for half of its answers"
+          summary: "{{ $labels.job }} has a median latency above one second"
           runbook: docs/operating/metrics.md#alerts
 
       # Twice what a node needs to take commands, as it is by default.
@@ -88,7 +88,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "the heap of {{ $labels.instance }} stays more than 80 % full"
+          summary: "the heap of {{ $labels.instance }} stays more than 80% full"
           runbook: docs/operating/metrics.md#alerts
 
       - alert: RialtoBackupMissing
@@ -97,7 +97,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.job }} has no backup as new as it should be, or one with a gap"
+          summary: "{{ $labels.job }} has an overdue or failing backup, or a gap in its backups"
           runbook: docs/operating/metrics.md#alerts
 
       # Nodes cannot know of a backup service that never reaches them, or that they do not let in.
@@ -116,7 +116,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "the database of {{ $labels.instance }} keeps holding writes back"
+          summary: "RocksDB on {{ $labels.instance }} keeps stalling writes"
           runbook: docs/operating/metrics.md#alerts
 
       - alert: RialtoPricesMissing
@@ -125,7 +125,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "the price source does not reply to {{ $labels.instance }}"
+          summary: "the quote source does not reply to {{ $labels.instance }}"
           runbook: docs/operating/metrics.md#alerts
 
       - alert: RialtoPricesRefused
@@ -134,7 +134,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }} refuses prices: a wrong key, or clocks that are apart"
+          summary: "{{ $labels.job }} rejects quotes because of a wrong key or clock skew"
           runbook: docs/operating/metrics.md#alerts
 
       - alert: RialtoPasswordsGuessed
@@ -142,7 +142,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }} refused {{ $value | humanize }} log-ins in 10 minutes"
+          summary: "{{ $labels.job }} refused {{ $value | humanize }} logins in 10 minutes"
           runbook: docs/operating/metrics.md#alerts
 
       - alert: RialtoAuthenticationWithoutTls
@@ -150,7 +150,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} takes passwords and tokens without TLS"
+          summary: "{{ $labels.instance }} accepts passwords and tokens without TLS"
           runbook: docs/operating/metrics.md#alerts
 
       - alert: RialtoCertificateRefused
@@ -167,5 +167,5 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "the certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}"
+          summary: "the certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
           runbook: docs/operating/metrics.md#alerts
