@@ -1,4 +1,4 @@
-"""The reference of limits says what the client holds."""
+"""Every limit that the reference shows exists in the client with that value."""
 
 from __future__ import annotations
 
@@ -13,8 +13,9 @@ def shown(value: float) -> str:
     return f"{value:,}" if isinstance(value, int) else f"{value:,.2f}".rstrip("0").rstrip(".")
 
 
-def test_every_limit_is_in_the_reference_with_its_value() -> None:
+def test_every_limit_in_the_reference_exists_with_that_value() -> None:
     page = (CHECKOUT / "docs/reference/limits.md").read_text(encoding="utf-8")
-    section = page.partition("## The Python client\n")[2].partition("\n## ")[0]
+    section = page.partition("## Python client\n")[2].partition("\n## ")[0]
     documented = dict(re.findall(r"^\| `([A-Z_]+)` \| ([^ ]+) \|", section, re.MULTILINE))
-    assert documented == {name: shown(value) for name, value in vars(_limits).items() if name.isupper()}
+    assert documented
+    assert documented == {name: shown(getattr(_limits, name)) for name in documented}

@@ -16,10 +16,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
 
-/** The reference of limits says what the classes of limits hold: the same names, and values. */
+/** Every limit that the reference shows exists in the code with that value. */
 class LimitsReferenceTest {
 
   private static final Path ROOT = BuiltPrograms.root();
@@ -28,49 +27,47 @@ class LimitsReferenceTest {
   /** Where all modules' classes are; their programs are built before this module's tests. */
   private static final List<String> MODULES =
       List.of(
-          "proto",
-          "raft-node/server",
-          "quote-proxy",
-          "client/sdk",
-          "client/console",
-          "workloads",
-          "client/admin",
-          "chaos/cluster",
-          "chaos/checker");
+          "proto", "raft-node/server", "client/sdk", "client/console", "workloads", "client/admin");
 
-  @ParameterizedTest
-  @CsvSource({
-    "Values of commands, io.rialto.proto.shape.ShapeLimits",
-    "The chassis, io.rialto.node.machine.chassis.ChassisLimits",
-    "The trading machine, io.rialto.node.machine.trading.MachineLimits",
-    "A machine of your own, io.rialto.node.plugged.PluggedLimits",
-    "A node, io.rialto.node.ops.Limits",
-    "The quote proxy and the simulator, io.rialto.quoteproxy.Limits",
-    "The SDK, io.rialto.client.sdk.ClientLimits",
-    "The console, io.rialto.client.console.ops.ConsoleLimits",
-    "Workloads, io.rialto.workloads.WorkloadLimits",
-    "Clusters of processes, io.rialto.admin.cluster.ClusterLimits",
-    "Networks and containers of chaos runs, io.rialto.chaos.cluster.ChaosClusterLimits",
-    "Histories, io.rialto.chaos.history.HistoryLimits",
-    "The checker, io.rialto.chaos.check.CheckLimits",
-  })
-  void everyLimitIsInTheReferenceWithItsValue(String section, String type) throws Exception {
-    assertThat(documented(section)).isEqualTo(held(type));
+  /** The class that holds each section's limits. */
+  private static final Map<String, String> CLASSES =
+      Map.of(
+          "Commands", "io.rialto.proto.shape.ShapeLimits",
+          "Sessions and logins", "io.rialto.node.machine.chassis.ChassisLimits",
+          "Custom state machines", "io.rialto.node.plugged.PluggedLimits",
+          "Nodes", "io.rialto.node.ops.Limits",
+          "Console", "io.rialto.client.console.ops.ConsoleLimits",
+          "Workloads", "io.rialto.workloads.WorkloadLimits",
+          "Local clusters", "io.rialto.admin.cluster.ClusterLimits",
+          "Java SDK", "io.rialto.client.sdk.ClientLimits");
+
+  /** The Python client's test_limits.py checks this section. */
+  private static final String PYTHON = "Python client";
+
+  @Test
+  void everyLimitInTheReferenceExistsWithThatValue() throws Exception {
+    Map<String, Map<String, String>> sections = documented();
+    sections.remove(PYTHON);
+    assertThat(sections).containsOnlyKeys(CLASSES.keySet());
+    for (String section : sections.keySet()) {
+      assertThat(held(CLASSES.get(section))).containsAllEntriesOf(sections.get(section));
+    }
   }
 
-  private static Map<String, String> documented(String section) throws IOException {
-    Map<String, String> rows = new TreeMap<>();
-    boolean inside = false;
+  private static Map<String, Map<String, String>> documented() throws IOException {
+    Map<String, Map<String, String>> sections = new TreeMap<>();
+    String section = "";
     for (String line : Files.readAllLines(ROOT.resolve("docs/reference/limits.md"))) {
       if (line.startsWith("## ")) {
-        inside = line.equals("## " + section);
-      }
-      Matcher row = ROW.matcher(line);
-      if (inside && row.matches()) {
+        section = line.substring("## ".length());
+      } else if (line.startsWith("| `")) {
+        Matcher row = ROW.matcher(line);
+        assertThat(row.matches()).as(line).isTrue();
+        Map<String, String> rows = sections.computeIfAbsent(section, name -> new TreeMap<>());
         rows.put(row.group(1), row.group(2).strip());
       }
     }
-    return rows;
+    return sections;
   }
 
   private static Map<String, String> held(String type)

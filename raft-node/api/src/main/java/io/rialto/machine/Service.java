@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * The rules of a replicated service. Every node calls them with the same commands in the same
  * order, each command once. So they keep all state in rows, none in fields, and ask no clock,
- * chance, file or network (docs/coding/determinism.md); a node that comes to other rows than the
+ * chance, file or network (docs/concepts/determinism.md); a node that comes to other rows than the
  * rest halts.
  *
  * <p>One thread changes rows; queries come from others meanwhile. Named in its jar's {@code

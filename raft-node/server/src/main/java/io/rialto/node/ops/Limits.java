@@ -30,6 +30,7 @@ public final class Limits {
 
   /**
    * Calls that a follower passes on to one leader at once, over as many connections as that takes.
+   * The next one is answered OVERLOADED.
    */
   public static final int FORWARDED_CALLS_MAX = 1_024;
 
@@ -167,7 +168,7 @@ public final class Limits {
 
   // Pace.
 
-  /** It has much to do if it applied so many operations since the last look. */
+  /** A leader that applied so many operations since its last look at the others looks again. */
   public static final int PACE_BUSY_OPERATIONS = 1_000;
 
   /** A follower may be so many operations behind and costs nothing. */
@@ -283,7 +284,10 @@ public final class Limits {
   /** Threads that read single accounts. */
   public static final int READ_THREADS = 2;
 
-  /** A query that has run for so long is slow: its thread is replaced, and it is not run twice. */
+  /**
+   * A query that has run for so long is slow: its thread is replaced, and the same query is
+   * answered OVERLOADED meanwhile.
+   */
   public static final long QUERY_SLOW_MILLIS = 1_000;
 
   /** So many threads of slow queries are replaced. */

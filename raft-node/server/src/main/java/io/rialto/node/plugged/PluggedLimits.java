@@ -24,10 +24,13 @@ final class PluggedLimits {
   /** The reply to a query. */
   static final int QUERY_REPLY_BYTES_MAX = 1_048_576;
 
-  /** A jar, with its libraries: it is part of the replicated state. */
+  /**
+   * A jar, with its libraries: it is part of the replicated state. A new cluster does not start
+   * with a larger one, and an upgrade refuses it.
+   */
   static final int JAR_BYTES_MAX = 33_554_432;
 
-  /** A rule that has run for so long is reported as hanging. */
+  /** A rule that has run for so long is reported as hanging. It is not stopped. */
   static final long RULE_HANG_MILLIS = 5_000;
 
   /** So many frames of its stack trace are shown. */

@@ -44,7 +44,10 @@ public record MachineLimits(
   /** Such an account is a kilobyte mostly, and accounts may be a quarter of the heap. */
   private static final int HEAP_BYTES_PER_ACCOUNT_MIN = 4_096;
 
-  /** Of the heap, for packed accounts: a million with little in them are some 150 MB. */
+  /**
+   * One part in so many of the heap is for packed accounts, and 3 % of that on top for finding
+   * them. A million with little in them are some 150 MB.
+   */
   private static final int PACKED_ACCOUNTS_SHARE_MAX = 6;
 
   /** For a heap of a gigabyte: what decides answers is the same for any. */
