@@ -700,7 +700,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- What single steps of a command cost: docs/coding/microbench.md. Continuous integration builds it, too. -->
+    <!-- What single steps of a command cost: docs/coding/tests.md. Continuous integration builds it, too. -->
     <profile>
       <id>microbench</id>
       <activation>

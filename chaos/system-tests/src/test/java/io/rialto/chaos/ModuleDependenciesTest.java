@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Which modules' production code may use chaos and admin (docs/coding/house.md). */
+/** Which modules' production code may use chaos and admin (docs/coding/layout.md). */
 class ModuleDependenciesTest {
   private static final Path ROOT = BuiltPrograms.root();
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** What a run breaks, by name. Each has its page: {@code docs/scenarios/NAME.md}. */
+/** What a run breaks, by name. Each has a row in {@code docs/concepts/chaos.md}. */
 public enum Scenario {
   LEADER_KILLED(
       "The leader's process is killed with SIGKILL, again and again, and comes back.",

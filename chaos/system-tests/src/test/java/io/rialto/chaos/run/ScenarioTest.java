@@ -5,41 +5,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rialto.chaos.BuiltPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class ScenarioTest {
 
-  private static final String INDEX = "README.md";
-
   @Test
-  void eachScenarioHasItsPageAndEachPageItsScenario() throws IOException {
-    List<String> scenarios =
-        Arrays.stream(Scenario.values()).map(scenario -> scenario.word() + ".md").toList();
-    try (Stream<Path> pages = Files.list(pages())) {
-      assertThat(pages.map(page -> page.getFileName().toString()))
-          .filteredOn(name -> !name.equals(INDEX))
-          .containsExactlyInAnyOrderElementsOf(scenarios);
-    }
+  void theManualsTableHasOneRowForEachScenarioWithItsDuration() throws IOException {
+    List<String> expected =
+        Arrays.stream(Scenario.values()).map(each -> name(each) + " " + each.seconds()).toList();
+
+    assertThat(rows()).map(row -> row[1] + " " + row[2]).isEqualTo(expected);
   }
 
   @ParameterizedTest
-  @EnumSource
-  void aScenariosPageSaysItsSentenceItsTimeItsCommandAndItsFaults(Scenario scenario)
-      throws IOException {
-    String page =
-        Files.readString(pages().resolve(scenario.word() + ".md")).replaceAll("\\s+", " ");
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "EVERYTHING")
+  void aScenariosRowNamesItsFaults(Scenario scenario) throws IOException {
+    String faults = rows().get(scenario.ordinal())[3];
 
-    assertThat(page)
-        .contains(scenario.title())
-        .contains("--scenario " + scenario.word())
-        .contains(scenario.seconds() + " s");
-    assertThat(Files.readString(pages().resolve(INDEX))).contains(scenario.word() + ".md");
+    assertThat(scenario.kinds())
+        .allSatisfy(kind -> assertThat(faults).contains("`" + kind.word() + "`"));
   }
 
   @ParameterizedTest
@@ -49,7 +37,17 @@ class ScenarioTest {
     assertThat(scenario.kinds()).isNotEmpty();
   }
 
-  private static Path pages() {
-    return BuiltPrograms.root().resolve("docs/scenarios");
+  private static String name(Scenario scenario) {
+    return "`" + scenario.word() + "`";
+  }
+
+  /** The cells of the table's rows, counted from 1. */
+  private static List<String[]> rows() throws IOException {
+    return Files.readAllLines(BuiltPrograms.root().resolve("docs/concepts/chaos.md")).stream()
+        .dropWhile(line -> !line.equals("## Scenarios"))
+        .dropWhile(line -> !line.startsWith("| `"))
+        .takeWhile(line -> line.startsWith("|"))
+        .map(line -> line.split(" *\\| *"))
+        .toList();
   }
 }

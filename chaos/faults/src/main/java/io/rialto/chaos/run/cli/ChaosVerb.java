@@ -229,7 +229,7 @@ public final class ChaosVerb implements Callable<Integer> {
     for (Scenario each : Scenario.values()) {
       out.printf(Locale.ROOT, "%-20s %4d s  %s%n", each.word(), each.seconds(), each.title());
     }
-    out.println("Next: ./rialto chaos --scenario leader-killed; pages: docs/scenarios");
+    out.println("Next: ./rialto chaos --scenario leader-killed; see docs/concepts/chaos.md");
     out.flush();
   }
 }
