@@ -168,7 +168,10 @@ public final class Limits {
 
   // Pace.
 
-  /** A leader that applied so many operations since its last look at the others looks again. */
+  /**
+   * A leader that applied so many operations since its last look at the others looks again at once,
+   * five times a second.
+   */
   public static final int PACE_BUSY_OPERATIONS = 1_000;
 
   /** A follower may be so many operations behind and costs nothing. */
