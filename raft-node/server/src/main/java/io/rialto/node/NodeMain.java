@@ -243,7 +243,7 @@ public final class NodeMain implements Callable<Integer> {
     PlaintextAlarm plaintext = new PlaintextAlarm(transport.isPrivate(), node::view);
     serveHealth(
         health, NodeMetrics.of(node, ingress, transport, directory, health).with(plaintext));
-    CountDownLatch stopped = stopOnSignal(bootstrap, node, ingress);
+    CountDownLatch stopped = stopOnSignal(bootstrap, membership, node, ingress);
     boolean isNew = Identity.isUnused(directory);
     if (isNew) {
       serve(ingress, membership.self());
@@ -425,7 +425,8 @@ public final class NodeMain implements Callable<Integer> {
         options.recoveryPassword());
   }
 
-  private static CountDownLatch stopOnSignal(Bootstrap bootstrap, RaftNode node, Ingress ingress) {
+  private static CountDownLatch stopOnSignal(
+      Bootstrap bootstrap, Membership membership, RaftNode node, Ingress ingress) {
     CountDownLatch stopped = new CountDownLatch(1);
     Runtime.getRuntime()
         .addShutdownHook(
@@ -435,6 +436,7 @@ public final class NodeMain implements Callable<Integer> {
                     haltOnceARuleHangs(plugged.watch());
                   }
                   bootstrap.close();
+                  LeadershipTransfer.beforeStop(node, ingress, membership.otherIds());
                   ingress.close();
                   try {
                     node.close();

@@ -27,6 +27,7 @@ import io.rialto.node.ingress.peers.JarCalls;
 import io.rialto.node.ingress.peers.LossTeller;
 import io.rialto.node.ingress.peers.NodeConnections;
 import io.rialto.node.ingress.peers.PeerService;
+import io.rialto.node.ingress.peers.Successors;
 import io.rialto.node.ingress.policy.CommandGate;
 import io.rialto.node.ingress.policy.PolicyInterceptor;
 import io.rialto.node.ingress.policy.Refusals;
@@ -254,6 +255,11 @@ public final class Ingress implements AutoCloseable {
   /** Who came to log in, since the start. Any thread. */
   public LogInCounts logIns() {
     return logIns;
+  }
+
+  /** Who could lead after this node. */
+  public Successors successors() {
+    return new Successors(connections);
   }
 
   /** What the policy has refused, since the start. Any thread. */

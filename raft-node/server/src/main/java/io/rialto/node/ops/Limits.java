@@ -396,6 +396,12 @@ public final class Limits {
   /** How long a stopping node waits for entries in flight and for its callers to hang up. */
   public static final int STOP_MILLIS_MAX = 5_000;
 
+  /** How long a leader that is being stopped waits for its followers to say how far they are. */
+  public static final int SUCCESSOR_ANSWER_MILLIS_MAX = 500;
+
+  /** How long it then waits for one of them to take leadership over. */
+  public static final int STOP_TRANSFER_MILLIS_MAX = 2_500;
+
   // Backups.
 
   /** Log files that wait for a backup, beyond the log that a node keeps anyway. */

@@ -143,6 +143,10 @@ public final class ServingCluster implements AutoCloseable {
     return nodes.get(id).node();
   }
 
+  public Ingress ingress(String id) {
+    return nodes.get(id).ingress();
+  }
+
   public String endpoint(String id) {
     return nodes.get(id).channel().authority();
   }

@@ -1,0 +1,56 @@
+package io.rialto.node.ingress.peers;
+
+import io.rialto.node.ops.Limits;
+import io.rialto.proto.cluster.ClockReading;
+import io.rialto.proto.cluster.ClockRequest;
+import io.rialto.proto.cluster.PeersGrpc;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Chooses who leads after a leader that is being stopped. */
+public final class Successors {
+  private static final Logger LOG = LoggerFactory.getLogger(Successors.class);
+
+  private final NodeConnections connections;
+
+  public Successors(NodeConnections connections) {
+    this.connections = connections;
+  }
+
+  /**
+   * The voter that has applied most, of those that answer now. Blocks for {@link
+   * Limits#SUCCESSOR_ANSWER_MILLIS_MAX} at most.
+   *
+   * @param others the voters but this node
+   * @return empty if those that answer are no quorum, as when a whole cluster is stopped
+   */
+  public Optional<String> among(List<String> others) throws InterruptedException {
+    Map<String, Future<ClockReading>> asked = new HashMap<>();
+    for (String id : others) {
+      asked.put(
+          id,
+          PeersGrpc.newFutureStub(connections.peer(id))
+              .withDeadlineAfter(Limits.SUCCESSOR_ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS)
+              .readClock(ClockRequest.getDefaultInstance()));
+    }
+    Map<String, Long> applied = new HashMap<>();
+    for (String id : others) {
+      try {
+        applied.put(id, asked.get(id).get().getAppliedLogIndex());
+      } catch (ExecutionException e) {
+        LOG.info("{} cannot take leadership over: {}", id, e.getCause().getMessage());
+      }
+    }
+    return 2 * applied.size() > others.size() + 1
+        ? applied.keySet().stream().max(Comparator.comparing(applied::get))
+        : Optional.empty();
+  }
+}

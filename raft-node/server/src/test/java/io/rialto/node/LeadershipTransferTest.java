@@ -1,0 +1,44 @@
+package io.rialto.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.rialto.node.ingress.TestNode;
+import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.Trading;
+import io.rialto.node.raft.ServingCluster;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LeadershipTransferTest {
+  private static final List<String> NODES = List.of("n1", "n2", "n3");
+
+  @Test
+  void aLeaderThatStopsHandsOverUnlessNoQuorumWouldRemain(@TempDir Path work) throws Exception {
+    try (ServingCluster cluster = new ServingCluster(work, NODES.toArray(String[]::new))) {
+      for (String id : NODES) {
+        cluster.start(id, new Trading(MachineLimits.standard()));
+      }
+      cluster.execute(TestNode.add("alice", 1));
+      String first = cluster.leader();
+      await()
+          .atMost(TestNode.PATIENCE)
+          .until(() -> cluster.ingress(first).successors().among(others(first)).isPresent());
+
+      LeadershipTransfer.beforeStop(cluster.node(first), cluster.ingress(first), others(first));
+
+      assertThat(cluster.node(first).leadership().leading()).isFalse();
+      cluster.stop(first);
+      String second = cluster.leader();
+      assertThat(cluster.ingress(second).successors().among(others(second))).isEmpty();
+      LeadershipTransfer.beforeStop(cluster.node(second), cluster.ingress(second), others(second));
+      assertThat(cluster.node(second).leadership().leading()).isTrue();
+    }
+  }
+
+  private static List<String> others(String id) {
+    return NODES.stream().filter(other -> !other.equals(id)).toList();
+  }
+}
