@@ -21,12 +21,18 @@ public final class DemoText {
     this.lettering = new Lettering(colours, symbols);
   }
 
-  /** The table of commands, then the verdict; several lines, each ended. */
+  /** The table of commands, with the times that users saw; several lines, each ended. */
+  public static String details(DemoOutcome outcome) {
+    return System.lineSeparator() + ReportTable.text(outcome.replay());
+  }
+
+  /** Each failover's timeline, the times, then the verdict; several lines, each ended. */
   public String text(DemoOutcome outcome) {
-    StringBuilder text = new StringBuilder();
-    text.append(System.lineSeparator()).append(times(outcome.service()));
-    text.append(ReportTable.text(outcome.replay()));
-    text.append(System.lineSeparator());
+    StringBuilder text = new StringBuilder(System.lineSeparator());
+    for (int i = 0; i < outcome.kills().size(); i++) {
+      text.append(timeline(outcome.kills().get(i), outcome.outageMillis().get(i)));
+    }
+    text.append(times(outcome.service()));
     Verdict verdict = outcome.verdict();
     verdict
         .points()
@@ -52,13 +58,28 @@ public final class DemoText {
     return text.toString();
   }
 
-  /** What the table's times are made of: the first figures that a viewer sees. */
+  private static String timeline(LeaderKill kill, long outageMillis) {
+    return String.format(
+        Locale.ROOT,
+        "Failover (the longest pause between replies was %,d ms)%n"
+            + "  %,6d ms  %s, the leader, is killed with SIGKILL%n"
+            + "  %,6d ms  %s is the new leader%n"
+            + "  %,6d ms  %s has restarted and rejoined%n%n",
+        outageMillis,
+        0,
+        kill.node(),
+        kill.electionMillis(),
+        kill.successor(),
+        kill.backMillis(),
+        kill.node());
+  }
+
   private static String times(ServiceTime service) {
     return String.format(
         Locale.ROOT,
-        "The service took %.1f ms a command. The times below are the users', who also wait for the"
-            + " slow price source:%n%,.0f ms a command, since a user's commands keep their order"
-            + " behind one that wants a price.%n%n",
+        "Service time  %,7.1f ms per command on average: queueing, replication and execution%n"
+            + "Quote wait    %,7.1f ms per command on average: the simulated quote server is slow on"
+            + " purpose%n%n",
         service.serviceMillis(),
         service.priceWaitMillis());
   }

@@ -82,6 +82,12 @@ public final class DemoVerb implements Callable<Integer> {
   @Option(names = "--keep", description = "Keep the cluster's folder: data, logs, audit log.")
   private boolean keep;
 
+  @Option(
+      names = "--details",
+      description =
+          "Also print counts and latencies by command; these include the waits for quotes.")
+  private boolean details;
+
   @Option(names = "--json", description = "Print the outcome as one JSON object.")
   private boolean json;
 
@@ -121,6 +127,9 @@ public final class DemoVerb implements Callable<Integer> {
     if (json) {
       out.println(DemoText.json(outcome));
     } else {
+      if (details) {
+        out.print(DemoText.details(outcome));
+      }
       out.print(new DemoText(Terminal.isStandardOutput(), symbols).text(outcome));
       out.println(
           outcome.verdict().holds()

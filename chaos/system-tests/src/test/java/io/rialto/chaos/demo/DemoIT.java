@@ -41,7 +41,11 @@ class DemoIT {
     assertThat(json.get("priceWaitMillis").asDouble()).isPositive();
     assertThat(json.get("replicasAgree").asBoolean()).isTrue();
     assertThat(json.get("moneyConserved").asBoolean()).isTrue();
-    assertThat(new DemoText(false, true).text(outcome)).contains("Nothing was lost");
+    assertThat(new DemoText(false, true).text(outcome))
+        .containsSubsequence(
+            "Failover", "is the new leader", "Service time", "Quote wait", "Nothing was lost")
+        .doesNotContain("mean ms");
+    assertThat(DemoText.details(outcome)).contains("mean ms");
     assertThat(said)
         .as("it goes on by itself when nobody answers any more")
         .hasSize(6)
