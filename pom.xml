@@ -451,6 +451,31 @@
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.4.2</version>
         </plugin>
+        <!-- Names the commit in a program's jar, without needing git itself. A module sets commit.package. -->
+        <plugin>
+          <groupId>io.github.git-commit-id</groupId>
+          <artifactId>git-commit-id-maven-plugin</artifactId>
+          <version>9.2.0</version>
+          <executions>
+            <execution>
+              <goals>
+                <goal>revision</goal>
+              </goals>
+              <phase>prepare-package</phase>
+            </execution>
+          </executions>
+          <configuration>
+            <dotGitDirectory>${maven.multiModuleProjectDirectory}/.git</dotGitDirectory>
+            <failOnNoGitDirectory>false</failOnNoGitDirectory>
+            <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
+            <generateGitPropertiesFile>true</generateGitPropertiesFile>
+            <generateGitPropertiesFilename>${project.build.outputDirectory}/${commit.package}/commit.properties</generateGitPropertiesFilename>
+            <includeOnlyProperties>
+              <includeOnlyProperty>^git.commit.id.abbrev$</includeOnlyProperty>
+              <includeOnlyProperty>^git.dirty$</includeOnlyProperty>
+            </includeOnlyProperties>
+          </configuration>
+        </plugin>
         <!-- For those who build on a module: its sources, and what they say to users. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

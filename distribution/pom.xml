@@ -12,6 +12,7 @@
   <description>The main class behind ./rialto, all programs in one folder, and the packages: rialto-VERSION.tar.gz and a .deb.</description>
 
   <properties>
+    <commit.package>io/rialto/launcher</commit.package>
     <!-- Nobody builds on it. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -92,6 +93,10 @@
   <build>
     <finalName>rialto</finalName>
     <plugins>
+      <plugin>
+        <groupId>io.github.git-commit-id</groupId>
+        <artifactId>git-commit-id-maven-plugin</artifactId>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

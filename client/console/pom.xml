@@ -11,6 +11,10 @@
   <name>console</name>
   <description>A page in the browser that shows the cluster, live.</description>
 
+  <properties>
+    <commit.package>io/rialto/client/console</commit.package>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.rialto</groupId>
@@ -91,6 +95,10 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>io.github.git-commit-id</groupId>
+        <artifactId>git-commit-id-maven-plugin</artifactId>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -13,6 +13,7 @@
   <description>The server: the trading machine, its store, Raft, the quote desk and the gRPC services.</description>
 
   <properties>
+    <commit.package>io/rialto/node/ingress/admin</commit.package>
     <!-- Its tests outlast those of all modules that are built beside it. -->
     <unitTestProcesses>4</unitTestProcesses>
   </properties>
@@ -123,6 +124,10 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>io.github.git-commit-id</groupId>
+        <artifactId>git-commit-id-maven-plugin</artifactId>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

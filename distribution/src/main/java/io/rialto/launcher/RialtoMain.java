@@ -16,6 +16,7 @@ import io.rialto.client.cli.ShortUsageErrors;
 import io.rialto.client.cli.TradingCommands;
 import io.rialto.client.console.ConsoleVerb;
 import io.rialto.machine.plugin.MachineJar;
+import io.rialto.metrics.Build;
 import io.rialto.proto.shape.SavedText;
 import io.rialto.workloads.cli.WorkloadVerbs;
 import java.util.ArrayList;
@@ -125,17 +126,16 @@ public final class RialtoMain implements Runnable {
   private static CommandLine commandLineOf(List<?> verbs) {
     CommandLine line = new CommandLine(new RialtoMain());
     verbs.forEach(line::addSubcommand);
-    sayVersion(line);
+    sayVersion(line, Build.of(RialtoMain.class).line());
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.setParameterExceptionHandler(new ShortUsageErrors());
     return line;
   }
 
   /** {@code --version} of every verb: the jar's, or none that is known when run from classes. */
-  private static void sayVersion(CommandLine line) {
-    String version = RialtoMain.class.getPackage().getImplementationVersion();
-    line.getCommandSpec().version("rialto " + (version == null ? "(not packaged)" : version));
-    line.getSubcommands().values().forEach(RialtoMain::sayVersion);
+  private static void sayVersion(CommandLine line, String version) {
+    line.getCommandSpec().version(version);
+    line.getSubcommands().values().forEach(subcommand -> sayVersion(subcommand, version));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.rialto.client.console;
 
 import io.rialto.client.cli.ShortUsageErrors;
+import io.rialto.metrics.Build;
 import io.rialto.proto.shape.SavedText;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -12,9 +13,7 @@ public final class ConsoleMain {
 
   public static void main(String[] arguments) {
     CommandLine console = new CommandLine(new ConsoleVerb());
-    console
-        .getCommandSpec()
-        .version("rialto " + ConsoleMain.class.getPackage().getImplementationVersion());
+    console.getCommandSpec().version(Build.of(ConsoleMain.class).line());
     System.exit(
         new CommandLine(CommandSpec.create().name("rialto"))
             .addSubcommand(console)

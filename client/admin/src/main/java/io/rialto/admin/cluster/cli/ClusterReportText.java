@@ -7,7 +7,9 @@ import io.rialto.proto.cluster.MachineStatus;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.quotes.BreakerState;
 import io.rialto.proto.quotes.QuoteProxyStatus;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A cluster's report, for people and for programs. */
@@ -39,6 +41,7 @@ final class ClusterReportText {
     service(text, "quote proxy", report.quoteProxy());
     report.quoteFigures().ifPresent(figures -> text.append(line(figures)));
     service(text, "quote simulator", report.quoteSimulator());
+    text.append(builds(report));
     // Nodes that wait for the same say so in the same words.
     Stream.of(
             report.nodes().stream().map(ClusterReport.Node::waits),
@@ -57,6 +60,22 @@ final class ClusterReportText {
 
     text.append(verdict(report)).append(System.lineSeparator());
     return text.toString();
+  }
+
+  /** A line, unless no node that answers names its commit. */
+  private static String builds(ClusterReport report) {
+    List<ClusterReport.Node> answering =
+        report.nodes().stream().filter(node -> node.status().isPresent()).toList();
+    if (answering.stream().allMatch(node -> commit(node).isEmpty())) {
+      return "";
+    }
+    return answering.stream()
+        .map(node -> node.id() + " " + (commit(node).isEmpty() ? "unknown" : commit(node)))
+        .collect(Collectors.joining(", ", "builds: ", System.lineSeparator()));
+  }
+
+  private static String commit(ClusterReport.Node node) {
+    return node.status().map(NodeStatus::getCommit).orElse("");
   }
 
   private static MachineStatus machine(ClusterReport.Node node) {
@@ -183,6 +202,7 @@ final class ClusterReportText {
     json.put("snapshotLogIndex", status.getSnapshotLogIndex());
     json.put("uptimeMillis", status.getUptimeMillis());
     json.put("version", status.getVersion());
+    json.put("commit", status.getCommit());
     json.put("snapshotsTaken", status.getSnapshots().getTaken());
     json.put("snapshotBytes", status.getSnapshots().getBytes());
     json.put("snapshotPauseMillisLast", status.getSnapshots().getApplyPauseMillisLast());

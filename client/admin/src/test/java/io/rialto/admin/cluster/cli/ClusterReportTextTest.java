@@ -42,6 +42,18 @@ class ClusterReportTextTest {
     assertThat(ClusterReportText.json(report).at("/listeners/0/id").asText()).isEqualTo("n2");
   }
 
+  @Test
+  void buildsAreToldApartDuringARollingUpgrade() {
+    NodeStatus released = NodeStatus.newBuilder().setRole(Role.LEADER).build();
+    NodeStatus upgraded = NodeStatus.newBuilder().setCommit("abc1234").build();
+    ClusterReport mixed = report(Optional.of("n1"), node("n1", released), node("n2", upgraded));
+
+    assertThat(ClusterReportText.table(mixed)).contains("builds: n1 unknown, n2 abc1234");
+    assertThat(ClusterReportText.json(mixed).at("/nodes/1/commit").asText()).isEqualTo("abc1234");
+    assertThat(ClusterReportText.table(report(Optional.of("n1"), node("n1", released))))
+        .doesNotContain("builds");
+  }
+
   private static ClusterReport report(Optional<String> leader, ClusterReport.Node... nodes) {
     return new ClusterReport(
         "c1",

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.rialto.metrics.Build;
 import io.rialto.node.bootstrap.Bootstrap;
 import io.rialto.node.host.HostReader;
 import io.rialto.node.ingress.Ingress;
@@ -52,6 +53,8 @@ import java.util.function.Supplier;
  * state but starting and stopping; a new node that still waits counts as neither.
  */
 public final class ClusterService extends ClusterGrpc.ClusterImplBase {
+  private static final Build BUILD = Build.of(ClusterService.class);
+
   private final RaftNode node;
   private final Membership membership;
   private final Bootstrap bootstrap;
@@ -299,7 +302,8 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
             .setNodeId(membership.nodeId())
             .setUptimeMillis(ManagementFactory.getRuntimeMXBean().getUptime())
             .setProcessId(ProcessHandle.current().pid())
-            .setVersion(version())
+            .setVersion(BUILD.version() == null ? "development" : BUILD.version())
+            .setCommit(BUILD.commit())
             .setHost(host.read())
             .setWaits(reason == null ? "" : reason);
     return self.addAllMembers(MemberProtos.of(membership.members()))
@@ -357,10 +361,5 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
       case "FOLLOWER" -> Role.FOLLOWER;
       default -> Role.ROLE_UNSPECIFIED;
     };
-  }
-
-  private static String version() {
-    String version = ClusterService.class.getPackage().getImplementationVersion();
-    return version == null ? "development" : version;
   }
 }
