@@ -97,7 +97,7 @@ run_train() {
       ;;
     -h | --help)
       echo "Usage: rialto train"
-      echo "Runs three nodes under load for a minute and keeps what they learn (docs/operating/nodes.md)."
+      echo "Runs three nodes under load for a minute and saves an AOT cache that makes later starts faster (needs JDK 25)."
       exit 0
       ;;
   esac

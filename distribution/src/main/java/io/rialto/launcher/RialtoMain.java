@@ -33,7 +33,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "rialto",
     mixinStandardHelpOptions = true,
-    description = "A replicated trading service: clusters, trading commands, workloads, and proof.")
+    description =
+        "A replicated trading service: cluster management, trading commands, workloads"
+            + " and verification.")
 public final class RialtoMain implements Runnable {
 
   @Spec private CommandSpec spec;
@@ -82,7 +84,7 @@ public final class RialtoMain implements Runnable {
                 new IllegalArgumentException(
                     "the cluster's machine is "
                         + machine.contract().name()
-                        + ", whose verbs are "
+                        + ", whose subcommands are "
                         + String.join(", ", MachineVerbs.synopses(machine))))
         .run(whole.getOut(), whole.getErr(), Arrays.copyOfRange(arguments, 1, arguments.length));
   }
@@ -141,6 +143,6 @@ public final class RialtoMain implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "say what to do; ./rialto --help lists the verbs");
+        spec.commandLine(), "missing subcommand; ./rialto --help lists the subcommands");
   }
 }

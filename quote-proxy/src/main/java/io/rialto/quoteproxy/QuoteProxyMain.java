@@ -13,14 +13,14 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "rialto",
-    description = "The price source's front, and the simulated price source.",
-    synopsisSubcommandLabel = "VERB",
+    description = "The quote proxy and the quote simulator.",
+    synopsisSubcommandLabel = "SUBCOMMAND",
     subcommands = {QuoteProxyVerb.class, QuoteSimulatorVerb.class},
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       " 0:done",
-      " 1:could not start, or broke off; stderr says why",
-      " 2:wrong usage",
+      " 1:failed to start, or failed while running; see standard error",
+      " 2:invalid options",
       "143:stopped by SIGTERM"
     })
 public final class QuoteProxyMain {

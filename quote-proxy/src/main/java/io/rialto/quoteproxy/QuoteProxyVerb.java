@@ -21,16 +21,17 @@ import picocli.CommandLine.Option;
 @Command(
     name = "quote-proxy",
     description = {
-      "The price source's front: checks, signs and caches quotes.",
+      "Runs a quote proxy, which validates, signs and caches quotes.",
       "",
-      "Fetches prices from the legacy quote server, checks, time-stamps and signs them, and keeps"
-          + " each for 60 seconds. Runs until it is stopped."
+      "Fetches prices from the legacy quote server, validates, timestamps and signs"
+          + " them, and caches each for 60 seconds. Runs until it is stopped."
     },
     showDefaultValues = true,
     sortOptions = false)
 final class QuoteProxyVerb implements Callable<Integer> {
   static final String HEALTH =
-      "Also serve health over HTTP here: /live and /ready answer 200 or 503, /metrics is for Prometheus.";
+      "Serve health checks and metrics over HTTP at this address: /live and /ready"
+          + " return 200 or 503, and /metrics is for Prometheus.";
 
   private static final Logger LOG = LoggerFactory.getLogger(QuoteProxyVerb.class);
 
@@ -38,14 +39,14 @@ final class QuoteProxyVerb implements Callable<Integer> {
       names = "--listen",
       paramLabel = "HOST:PORT",
       defaultValue = "127.0.0.1:7300",
-      description = "Where gRPC is served; port 0 takes any free one.")
+      description = "The gRPC address to listen on; port 0 picks a free port.")
   private Endpoint listen;
 
   @Option(
       names = "--source",
       paramLabel = "HOST:PORT",
       defaultValue = "127.0.0.1:4444",
-      description = "The legacy quote server.")
+      description = "The address of the legacy quote server.")
   private Endpoint source;
 
   @Option(
@@ -53,8 +54,9 @@ final class QuoteProxyVerb implements Callable<Integer> {
       paramLabel = "DIR",
       required = true,
       description = {
-        "Holds the signing key, made when there is none, and quote-keys.txt,",
-        "the public keys for the nodes' --quote-keys. Looked at every few seconds."
+        "The directory for the signing key, which is created if missing, and for"
+            + " quote-keys.txt,",
+        "the public keys for the nodes' --quote-keys. Checked for changes every few" + " seconds."
       })
   private Path data;
 
@@ -62,28 +64,30 @@ final class QuoteProxyVerb implements Callable<Integer> {
       names = "--name",
       paramLabel = "NAME",
       defaultValue = "proxy1",
-      description = "Stands in every quote and audit log.")
+      description = "The proxy's name, recorded in every quote and in the audit log.")
   private String name;
 
   @Option(
       names = "--connections",
       paramLabel = "N",
       defaultValue = "" + Limits.CONNECTIONS_DEFAULT,
-      description = "Hits on the source side by side, at most.")
+      description = "Maximum number of concurrent upstream requests.")
   private int connections;
 
   @Option(
       names = "--hits-per-second",
       paramLabel = "N",
       defaultValue = "" + Limits.HITS_PER_SECOND_DEFAULT,
-      description = "Hits on the source a second, at most; it lies above some 1000.")
+      description =
+          "Maximum upstream requests per second. The legacy server returns wrong replies"
+              + " above about 1000.")
   private int hitsPerSecond;
 
   @Option(
       names = "--hit-timeout-millis",
       paramLabel = "MS",
       defaultValue = "" + Limits.HIT_MILLIS_DEFAULT,
-      description = "How long one hit may take; the source needs up to 4 s.")
+      description = "Timeout of one upstream request. The legacy server takes up to 4 s.")
   private long hitMillis;
 
   @Option(
@@ -91,9 +95,9 @@ final class QuoteProxyVerb implements Callable<Integer> {
       paramLabel = "POLICY",
       defaultValue = "thrifty",
       description = {
-        "How many hits it may cost to be quick. thrifty: one for a price;",
-        "hedged: a second one beside a slow one;",
-        "eager: prices in demand are fetched anew before they run out."
+        "Trades upstream requests for latency. thrifty: one request per quote;",
+        "hedged: a second request when the first is slow;",
+        "eager: quotes in demand are refreshed before they expire."
       })
   private Policy policy;
 
@@ -101,20 +105,25 @@ final class QuoteProxyVerb implements Callable<Integer> {
       names = "--hedge-percentile",
       paramLabel = "P",
       defaultValue = "" + Limits.HEDGE_PERCENTILE_DEFAULT,
-      description = "hedged: a hit is slow when it takes longer than P %% of recent ones, 1 to 99.")
+      description =
+          "For hedged: a request is slow when it takes longer than P %% of recent ones, 1"
+              + " to 99.")
   private int hedgePercentile;
 
   @Option(
       names = "--hedge-budget-percent",
       paramLabel = "N",
       defaultValue = "" + Limits.HEDGE_BUDGET_PERCENT_DEFAULT,
-      description = "hedged: second hits for a hundred first ones, at most, 0 to 100.")
+      description =
+          "For hedged: maximum number of second requests per 100 first requests, 0 to 100.")
   private int hedgeBudgetPercent;
 
   @Option(
       names = "--tls",
       paramLabel = "DIR",
-      description = "Certificates, as ./rialto certs makes them: only nodes can connect.")
+      description =
+          "Enable mTLS with the certificates in DIR (see rialto certs), so that only"
+              + " nodes can connect.")
   private Path tls;
 
   @Option(
@@ -122,7 +131,7 @@ final class QuoteProxyVerb implements Callable<Integer> {
       split = ",",
       paramLabel = "HOST",
       showDefaultValue = Visibility.NEVER,
-      description = "With --tls: only certificates for these hosts or *.DOMAIN can connect.")
+      description = "With --tls: accept only certificates for these hosts or *.DOMAIN patterns.")
   private List<String> peerHosts = List.of();
 
   @Option(names = "--health", paramLabel = "HOST:PORT", description = HEALTH)

@@ -12,9 +12,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "quote-simulator",
     description = {
-      "Stands in for the legacy quote server.",
+      "Runs a simulator of the legacy quote server.",
       "",
-      "Same wire format, delays and prices, repeatable by seed. Runs until it is stopped."
+      "It has the same wire format, delays and prices, reproducible from a seed. Runs"
+          + " until it is stopped."
     },
     showDefaultValues = true,
     sortOptions = false)
@@ -24,57 +25,61 @@ final class QuoteSimulatorVerb implements Callable<Integer> {
       names = "--listen",
       paramLabel = "HOST:PORT",
       defaultValue = "127.0.0.1:4444",
-      description = "Where it listens; port 0 takes any free one.")
+      description = "The address to listen on; port 0 picks a free port.")
   private Endpoint listen;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Of prices, delays and faults.")
+      description = "Random seed for prices, delays and faults.")
   private long seed;
 
   @Option(
       names = "--delay-scale",
       paramLabel = "X",
       defaultValue = "1.0",
-      description = "Multiplies every delay: 1 is the real source (0 to 4 s), 0 is none.")
+      description =
+          "Multiply every delay by X: 1 matches the real server (0 to 4 s), 0 disables"
+              + " delays.")
   private double delayScale;
 
   @Option(
       names = "--fault-rate",
       paramLabel = "X",
       defaultValue = "0.0",
-      description = "Share of requests, 0 to 1, that end in a fault.")
+      description = "Fraction of requests, 0 to 1, that get a fault.")
   private double faultRate;
 
   @Option(
       names = "--faults",
       paramLabel = "KIND",
       split = ",",
-      description = "Which faults, if not all: ${COMPLETION-CANDIDATES}.")
+      description = "The faults to inject, if not all: ${COMPLETION-CANDIDATES}.")
   private Set<Fault> faults = EnumSet.allOf(Fault.class);
 
   @Option(
       names = "--lie-above",
       paramLabel = "N",
       defaultValue = "" + Limits.SIMULATOR_LIE_ABOVE_DEFAULT,
-      description = "Hits a second above which it answers for wrong symbols and users; 0: never.")
+      description =
+          "Requests per second above which replies name wrong symbols and users; 0 disables"
+              + " this.")
   private int lieAbove;
 
   @Option(
       names = "--connections",
       paramLabel = "N",
       defaultValue = "" + Limits.SIMULATOR_CONNECTIONS_DEFAULT,
-      description = "Connections served side by side; more wait to be accepted.")
+      description = "Maximum number of concurrent connections; further ones wait to be accepted.")
   private int connections;
 
   @Option(
       names = "--controllable",
       description = {
-        "Change behaviour when a connection says so, for tests:",
+        "Accept control requests, for tests. To change the behaviour:",
         "CONTROL [delay-millis=N] [fault-rate=X] [faults=KIND,...]",
-        "and say what was asked so far: FIGURES"
+        "To get the request counts so far: FIGURES"
       })
   private boolean controllable;
 

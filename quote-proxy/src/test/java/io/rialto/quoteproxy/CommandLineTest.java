@@ -32,12 +32,7 @@ class CommandLineTest {
     assertThat(written.toString()).contains("quote-proxy", "quote-simulator", "Exit codes");
     assertThat(run("quote-proxy", "--help")).isZero();
     assertThat(written.toString())
-        .contains(
-            "--source",
-            "--data",
-            "127.0.0.1:7300",
-            "hedged: a second one",
-            "slow when it takes longer than P");
+        .contains("--source", "--data", "127.0.0.1:7300", "hedged: a second", "--hedge-percentile");
     assertThat(run("quote-simulator", "--help")).isZero();
     assertThat(written.toString()).contains("--delay-scale", "WRONG_SYMBOL", "127.0.0.1:4444");
   }
@@ -57,7 +52,7 @@ class CommandLineTest {
         "quote-proxy --data d --hedge-budget-percent 101    | hedge budget in percent: 101",
         "quote-proxy --data d --source host:0               | the source host:0 has port 0",
         "quote-proxy --data d --source 127.0.0.1:7300       | cannot be its own source",
-        "quote-proxy --data d --policy hedged --connections 1 | needs 2 connections",
+        "quote-proxy --data d --policy hedged --connections 1 | at least 2 connections",
         "quote-proxy --data d --peer-hosts n1               | --peer-hosts needs --tls",
         "quote-simulator --delay-scale -1                   | the delay scale: -1.0",
         "quote-simulator --delay-scale NaN                  | the delay scale: NaN",

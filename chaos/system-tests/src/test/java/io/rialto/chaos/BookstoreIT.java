@@ -59,7 +59,7 @@ class BookstoreIT {
         .isEqualTo(
             new LinkedCheckout.Ended(1, "lookup: rejected, RULE_FAILED: there is no item 9\n"));
     assertThat(checkout.run("rialto", "add", "alice", "1").words())
-        .contains("whose verbs are search TOPIC");
+        .contains("whose subcommands are search TOPIC");
   }
 
   @Test

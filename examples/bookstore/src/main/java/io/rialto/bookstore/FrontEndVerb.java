@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 @CommandLine.Command(
     name = "front-end",
     mixinStandardHelpOptions = true,
-    description = "Serves the shop over HTTP, on loopback, until it is interrupted.")
+    description = "Serves the bookstore over HTTP on the loopback interface until interrupted.")
 @OutsideRules
 public final class FrontEndVerb implements ToolProvider, Callable<Integer> {
   private static final int THREADS = 16;
@@ -32,13 +32,15 @@ public final class FrontEndVerb implements ToolProvider, Callable<Integer> {
   @Spec private CommandSpec spec;
   @ArgGroup private ClusterPlace place = new ClusterPlace();
 
-  @Option(names = "--port", description = "Default: a free one.")
+  @Option(names = "--port", description = "The port to listen on (default: a free port).")
   private int port;
 
   @Option(names = "--user", description = "The customer (default: guest).")
   private String user = "guest";
 
-  @Option(names = "--no-cache", description = "Ask the nodes each time.")
+  @Option(
+      names = "--no-cache",
+      description = "Disable the cache and query the nodes for every request.")
   private boolean withoutCache;
 
   @Override

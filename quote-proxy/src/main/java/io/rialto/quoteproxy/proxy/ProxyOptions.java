@@ -42,7 +42,7 @@ public record ProxyOptions(
     }
     if (policy == Policy.HEDGED && source.connectionsMax() < 2) {
       throw new IllegalArgumentException(
-          "the policy hedged makes a second hit beside the first, and needs 2 connections at least");
+          "the hedged policy sends a second request in parallel and needs at least 2 connections");
     }
   }
 }

@@ -23,12 +23,13 @@ import picocli.CommandLine.Spec;
     name = "generate",
     sortOptions = false,
     description = {
-      "Writes a workload file like the real ones: their mix of commands, amounts and symbols, users"
-          + " interleaved at random, the administrator's DUMPLOG as its last line.",
-      "The same options make the same file, on every machine."
+      "Generates a workload file that resembles the real ones. It has their mix of"
+          + " commands, amounts and symbols, interleaves users at random, and ends with the"
+          + " administrator's DUMPLOG.",
+      "The same options produce the same file on every host."
     },
     exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {"0:written", "1:could not be written", "2:bad options"})
+    exitCodeList = {"0:written", "1:the file could not be written", "2:invalid options"})
 final class GenerateVerb implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
@@ -37,28 +38,28 @@ final class GenerateVerb implements Callable<Integer> {
       names = "--users",
       paramLabel = "N",
       defaultValue = "100",
-      description = "How many users (default: ${DEFAULT-VALUE}).")
+      description = "Number of users (default: ${DEFAULT-VALUE}).")
   private int users;
 
   @Option(
       names = "--commands",
       paramLabel = "N",
       defaultValue = "10000",
-      description = "How many lines, the DUMPLOG among them (default: ${DEFAULT-VALUE}).")
+      description = "Number of lines, including the DUMPLOG (default: ${DEFAULT-VALUE}).")
   private long commands;
 
   @Option(
       names = "--seed",
       paramLabel = "S",
       defaultValue = "1",
-      description = "Another seed makes another file (default: ${DEFAULT-VALUE}).")
+      description = "Random seed (default: ${DEFAULT-VALUE}).")
   private long seed;
 
   @Option(
       names = "--symbols",
       paramLabel = "N",
       description =
-          "How many different symbols; each costs a price a minute (default: "
+          "Number of stock symbols; each needs one quote lookup per minute (default: "
               + WorkloadLimits.SYMBOLS
               + ").")
   private int symbols = WorkloadLimits.SYMBOLS;
@@ -66,7 +67,7 @@ final class GenerateVerb implements Callable<Integer> {
   @Option(
       names = "--out",
       paramLabel = "FILE",
-      description = "Where to write; without it, or with -, standard output.")
+      description = "The output file, or - for standard output (default: standard output).")
   private Path file = OutputFile.STANDARD_OUTPUT;
 
   @Option(
@@ -75,7 +76,9 @@ final class GenerateVerb implements Callable<Integer> {
       description = "Show this help.")
   private boolean help;
 
-  @Option(names = "--json", description = "With --out: print what was written as a JSON object.")
+  @Option(
+      names = "--json",
+      description = "With --out: print a summary of the file as one JSON object.")
   private boolean json;
 
   @Override

@@ -34,17 +34,18 @@ import picocli.CommandLine.Spec;
     name = "replay",
     sortOptions = false,
     description = {
-      "Sends a workload file to the cluster: a user's commands in file order, users side by side,"
-          + " the administrator's DUMPLOG last; then streams the audit log and counts its events.",
-      "Prints a table of latencies by command. A malformed line is reported and counted, and the"
-          + " rest goes on."
+      "Replays a workload file against the cluster. Each user's commands are sent in"
+          + " file order, users run concurrently, and the administrator's DUMPLOG is sent"
+          + " last. Then streams the audit log and counts its events.",
+      "Prints a table of latencies by command. Malformed lines are reported, counted"
+          + " and skipped."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:every well-formed line was answered (a rejection is an answer)",
-      "1:some was not, or the audit log could not be read or written",
-      "2:nothing was sent: bad options, unreadable file or one without a command, no cluster, or"
-          + " --strict and a malformed line"
+      "0:every well-formed line got a reply (a rejection counts as a reply)",
+      "1:a line got no reply, or the audit log could not be read or written",
+      "2:nothing was sent: invalid options, an unreadable file or one without commands,"
+          + " no cluster, or a malformed line with --strict"
     })
 final class ReplayVerb implements Callable<Integer> {
 
@@ -59,40 +60,42 @@ final class ReplayVerb implements Callable<Integer> {
   @Option(
       names = "--as",
       paramLabel = "USER",
-      description = "Whose log-in is used (default: the latest).")
+      description = "Use this user's stored login (default: the most recent login).")
   private String user;
 
   @Option(
       names = "--window",
       paramLabel = "N",
       description =
-          "Commands of one user under way at once (default: " + WorkloadLimits.WINDOW + ").")
+          "Maximum number of commands in flight per user (default: " + WorkloadLimits.WINDOW + ").")
   private int window = WorkloadLimits.WINDOW;
 
   @Option(
       names = "--rate",
       paramLabel = "R",
       description =
-          "Commands a second, sent when due whatever the answers do; latency then counts from"
-              + " when a command was due (default: as fast as the windows allow).")
+          "Commands per second, sent on a fixed schedule regardless of replies. Latency is"
+              + " then measured from the scheduled send time (default: as fast as --window"
+              + " allows).")
   private double rate;
 
   @Option(
       names = "--patience",
       paramLabel = "SECONDS",
-      description = "How long a command is sent again while nothing happens to it (default: 120).")
+      description = "How long to keep retrying a command that has not been applied (default: 120).")
   private long patienceSeconds = WorkloadLimits.PATIENCE.toSeconds();
 
   @Option(
       names = "--dump",
       paramLabel = "FILE",
-      description = "Write the audit log there; a workload never says where.")
+      description =
+          "Write the audit log to FILE. File names in the workload are never used as paths.")
   private Path dump;
 
-  @Option(names = "--strict", description = "Stop at a malformed line, before anything is sent.")
+  @Option(names = "--strict", description = "Send nothing if the file has a malformed line.")
   private boolean strict;
 
-  @Option(names = "--quiet", description = "No progress.")
+  @Option(names = "--quiet", description = "Do not print progress.")
   private boolean quiet;
 
   @Option(

@@ -22,16 +22,17 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     exitCodeOnExecutionException = CheckVerb.UNKNOWN,
     description = {
-      "Checks the history of a run, with the audit logs beside it: was nothing lost, doubled or out"
-          + " of order, and does every reply, read and balance follow from the log?",
-      "Needs some 1.3 KB of memory an operation; no cluster."
+      "Checks the recorded history of a run against its audit logs. Verifies that no"
+          + " command was lost, duplicated or reordered, and that every reply, read and"
+          + " balance follows from the log.",
+      "Needs about 1.3 KB of memory per operation. Does not need a cluster."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:pass",
-      "1:fail: there are violations",
-      "2:bad options, or no history that can be read",
-      "3:unknown: no violation, but not all could be looked at; not a pass, and no verdict"
+      "1:fail: violations were found",
+      "2:invalid options, or no readable history",
+      "3:unknown: no violation was found, but the check is incomplete; this is not a" + " pass"
     })
 public final class CheckVerb implements Callable<Integer> {
 
@@ -47,7 +48,7 @@ public final class CheckVerb implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "HISTORY",
-      description = "The history, a file of lines of JSON, or a run's directory with one.")
+      description = "A history file in JSON Lines format, or a run directory that contains one.")
   private Path history;
 
   @Mixin private MachineChoice machine;

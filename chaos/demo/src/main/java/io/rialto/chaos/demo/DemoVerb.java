@@ -25,16 +25,17 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Starts a cluster of its own, replays a workload, kills the leader in the middle with SIGKILL,"
-          + " brings it back, and checks from outside that nothing was lost and nothing was doubled.",
-      "Ends by itself and leaves no process behind."
+      "Demonstrates leader failover on a temporary cluster. Replays a workload, kills"
+          + " the leader with SIGKILL partway through, restarts it, and verifies as a client"
+          + " that no command was lost or duplicated.",
+      "Stops all processes that it started before it exits."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:every point of the verdict holds",
-      "1:some point does not hold",
-      "2:bad options",
-      "3:it could not be carried through, so there is no verdict"
+      "0:all checks passed",
+      "1:a check failed",
+      "2:invalid options",
+      "3:the run could not be completed; there is no verdict"
     })
 public final class DemoVerb implements Callable<Integer> {
 
@@ -52,34 +53,34 @@ public final class DemoVerb implements Callable<Integer> {
       names = "--kills",
       paramLabel = "N",
       defaultValue = "1",
-      description = "How often the leader is killed, spread evenly (default: ${DEFAULT-VALUE}).")
+      description =
+          "Number of times to kill the leader, at even intervals (default:" + " ${DEFAULT-VALUE}).")
   private int kills;
 
   @Option(
       names = "--nodes",
       paramLabel = "N",
       defaultValue = "3",
-      description = "How many nodes (default: ${DEFAULT-VALUE}).")
+      description = "Number of nodes (default: ${DEFAULT-VALUE}).")
   private int nodes;
 
   @Option(
       names = "--step",
-      description = "Wait for Enter before each event, and say what to look at.")
+      description = "Wait for Enter before each event, and explain what to look for.")
   private boolean step;
 
   @Option(
       names = "--watch",
-      description = "Print the address of a page to follow it on, and begin when it is opened.")
+      description =
+          "Print the URL of a page that shows the demo, and start when the page is opened.")
   private boolean watch;
 
   @Mixin private SimulatorOptions simulator;
 
-  @Option(
-      names = "--secure",
-      description = "On a cluster with certificates, in which nobody acts without a log-in.")
+  @Option(names = "--secure", description = "Enable TLS and authentication in the cluster.")
   private boolean secure;
 
-  @Option(names = "--keep", description = "Keep the cluster's folder: data, logs, audit log.")
+  @Option(names = "--keep", description = "Keep the cluster directory (data, logs and audit log).")
   private boolean keep;
 
   @Option(

@@ -30,17 +30,17 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Sends commands of many users to the cluster that is up, while you break it: kill nodes, pause"
-          + " them, hand leadership over. Then it looks for each command in the audit log, and says"
-          + " whether any was lost or done twice.",
-      "On a closed cluster it wants an administrator's log-in."
+      "Checks a running cluster for lost or duplicated commands while you inject"
+          + " faults. Sends commands for many users while you kill or pause nodes or transfer"
+          + " leadership, then looks up each command in the audit log.",
+      "Requires an administrator login if authentication is enabled."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:nothing was lost, and nothing done twice",
-      "1:something was, or not all was answered",
-      "2:bad options, or no cluster",
-      "3:it could not be carried through, so there is no verdict"
+      "0:no command was lost or duplicated",
+      "1:a command was lost, duplicated or not answered",
+      "2:invalid options, or no cluster",
+      "3:the run could not be completed; there is no verdict"
     })
 public final class ProveVerb implements Callable<Integer> {
 
@@ -55,19 +55,19 @@ public final class ProveVerb implements Callable<Integer> {
       names = "--commands",
       paramLabel = "N",
       defaultValue = "6000",
-      description = "How many; up to 9999 (default: ${DEFAULT-VALUE}).")
+      description = "Number of commands, at most 9999 (default: ${DEFAULT-VALUE}).")
   private int commands;
 
   @Option(
       names = "--rate",
       paramLabel = "N",
       defaultValue = "200",
-      description = "How many a second (default: ${DEFAULT-VALUE}).")
+      description = "Commands per second (default: ${DEFAULT-VALUE}).")
   private double rate;
 
   @Option(
       names = "--json",
-      description = "Print one JSON object a line: how it stands, and at last what came of it.")
+      description = "Print one JSON object per line: progress, then the result.")
   private boolean json;
 
   @ArgGroup(exclusive = true)

@@ -31,52 +31,60 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Backs the cluster up while it serves: everything that was acknowledged by now, into a folder"
-          + " that other backups of it may be in. Only what is new is fetched, from a follower if"
-          + " there is one, and applied anew to see that it is good.",
-      "./rialto restore brings any moment back. A backup holds what everybody has: in a cluster that"
-          + " is closed, only administrators may take one."
+      "Takes an online, incremental backup of the cluster. The backup contains every"
+          + " command acknowledged so far. Only data that the directory does not have yet is"
+          + " fetched, from a follower if possible, and it is replayed to verify it.",
+      "Use ./rialto restore for point-in-time recovery. A backup contains every user's"
+          + " data, so only administrators may take one if authentication is enabled."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:the backup is good",
-      "1:there is no cluster, no node could be asked, the backup is not good, or the folder cannot be"
-          + " written; with --verify, the folder is damaged",
-      "2:bad options"
+      "0:the backup is complete and verified",
+      "1:no cluster, no reachable node, verification failed, or the directory is not"
+          + " writable; with --verify, the directory is damaged",
+      "2:invalid options"
     })
 public final class BackupVerb implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "TO", description = "The folder; made if it is not there.")
+  @Parameters(
+      paramLabel = "TO",
+      description =
+          "The backup directory; created if it does not exist. It may hold earlier backups"
+              + " of this cluster.")
   private Path to;
 
   @Option(
       names = "--every",
       paramLabel = "TIME",
       description =
-          "Go on: one backup every 30m, 1h, 1d, … until it is interrupted. Nodes give an alarm once"
-              + " the latest good one is twice as old.")
+          "Take a backup at this interval (such as 30m, 1h or 1d) until interrupted. The"
+              + " nodes raise an alarm when the latest good backup is older than twice the"
+              + " interval.")
   private String every;
 
   @Option(
       names = "--keep",
       paramLabel = "TIME",
-      description = "Any moment of the last 12h, 7d, … can be restored; delete what is older.")
+      description =
+          "Retention period (such as 12h or 7d). Any point in this period stays restorable;"
+              + " older data is deleted.")
   private String keep;
 
   @Option(
       names = "--verify",
       description =
-          "Take no backup: check every file of the folder, replay its log, and print the ranges that"
-              + " can be restored. Needs no cluster and changes nothing.")
+          "Instead of taking a backup, check every file in the directory, replay its log,"
+              + " and print the restorable ranges. Needs no cluster and changes nothing.")
   private boolean verify;
 
   @Option(
       names = "--forget",
       description =
-          "Take no backup: tell the nodes that no more go to this folder, so that they keep no log"
-              + " and raise no alarm for it. Deletes nothing in the folder.")
+          "Instead of taking a backup, tell the nodes that this directory is no longer"
+              + " used, so that they stop retaining log entries and raising alarms for it."
+              + " Deletes nothing in the directory.")
   private boolean forget;
 
   @ArgGroup(exclusive = true)
@@ -85,15 +93,15 @@ public final class BackupVerb implements Callable<Integer> {
   @Option(
       names = "--as",
       paramLabel = "USER",
-      description = "Whose log-in is used (default: the latest).")
+      description = "Use this user's stored login (default: the most recent login).")
   private String user;
 
   @Option(
       names = "--password-file",
       paramLabel = "FILE",
       description =
-          "Log in for each backup, as the user of --as, with the password on FILE's first line. A"
-              + " stored login ends after 12 hours.")
+          "Log in before each backup as the --as user, with the password on the first line"
+              + " of FILE. Use this for long runs: a stored login expires after 12 hours.")
   private Path passwordFile;
 
   @Mixin private MachineChoice machine;

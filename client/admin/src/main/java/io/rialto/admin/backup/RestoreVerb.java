@@ -22,45 +22,49 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Makes data directories for all nodes out of a backup: the state after exactly one log entry,"
-          + " proven by the hash chain. The backup stays as it is.",
-      "It is a new life of the cluster, with an id of its own: no node of before can join it, and"
-          + " clients, sessions and log-ins of before are told so."
+      "Restores a backup to a point in time. Creates data directories for all nodes"
+          + " with the state after one log entry, verified against the hash chain. The backup"
+          + " is not modified.",
+      "The result is a new cluster incarnation with its own id. Nodes of the old"
+          + " cluster cannot join it, and old clients, sessions and logins are told that the"
+          + " cluster has changed."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:the directories are made",
-      "1:no backup holds that moment, the backup is damaged, or a directory cannot be written",
-      "2:bad options"
+      "0:the directories were created",
+      "1:no backup covers that point, the backup is damaged, or a directory is not" + " writable",
+      "2:invalid options"
     })
 public final class RestoreVerb implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "FROM", description = "The folder that ./rialto backup has written.")
+  @Parameters(paramLabel = "FROM", description = "A directory written by ./rialto backup.")
   private Path from;
 
   @Option(
       names = "--at",
       paramLabel = "INDEX|TIME",
       description =
-          "The last log index that counts, or the time: 2026-12-19T18:02:11Z, \"2026-12-19"
-              + " 18:02:11\" in this machine's time zone, @SECONDS, or what date prints (default:"
-              + " the latest moment there is).")
+          "The last log index to include, or a time: 2026-12-19T18:02:11Z, \"2026-12-19"
+              + " 18:02:11\" in this host's time zone, @SECONDS, or the output of date (default:"
+              + " the latest point in the backup).")
   private String at;
 
   @Option(
       names = "--data",
       paramLabel = "DIR",
-      description = "Make the nodes' directories below DIR, which is empty or not there.")
+      description =
+          "Create the nodes' data directories under DIR, which must be empty or not exist.")
   private Path data;
 
   @Option(
       names = "--accounts",
       paramLabel = "FILE",
       description =
-          "Instead, write every account at that moment into FILE: messages SummaryReply"
-              + " (trading.proto), each after its length. --at may name several, separated by commas.")
+          "Instead of --data, write all accounts at that point to FILE as length-delimited"
+              + " SummaryReply messages (trading.proto). --at may then list several points,"
+              + " separated by commas.")
   private Path accounts;
 
   @Mixin private MachineChoice machine;

@@ -20,17 +20,22 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Makes certificates for --tls: one for nodes and quote proxies, good for a year, and two"
-          + " authorities unless they are there. With --client, one for a client.",
-      "Nodes and quote proxies that run take the new one without a restart."
+      "Creates TLS certificates for --tls. Issues one certificate for nodes and quote"
+          + " proxies, valid for a year, and creates the node CA and the client CA if they do"
+          + " not exist. With --client, issues a client certificate.",
+      "Running nodes and quote proxies load the new certificate without a restart."
     },
     exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {"0:made", "1:they could not be written", "2:bad options"})
+    exitCodeList = {
+      "0:the certificates were created",
+      "1:the certificates could not be written",
+      "2:invalid options"
+    })
 public final class CertsVerb implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "DIR", description = "Where the certificates and keys are kept.")
+  @Parameters(paramLabel = "DIR", description = "The directory for certificates and keys.")
   private Path folder;
 
   @Option(
@@ -39,14 +44,15 @@ public final class CertsVerb implements Callable<Integer> {
       split = ",",
       splitSynopsisLabel = ",",
       description =
-          "Names and addresses by which nodes and quote proxies are called (default: those of the"
-              + " certificate that is there, or localhost,127.0.0.1).")
+          "Host names and IP addresses of the nodes and quote proxies (default: those of"
+              + " the existing certificate, or localhost,127.0.0.1).")
   private List<String> hosts = List.of();
 
   @Option(
       names = "--client",
       paramLabel = "USER",
-      description = "Makes a certificate with which this user logs in, in a folder of its own.")
+      description =
+          "Issue a client certificate that authenticates this user, in a separate" + " directory.")
   private String client;
 
   @Option(
@@ -54,7 +60,8 @@ public final class CertsVerb implements Callable<Integer> {
       paramLabel = "HOST",
       split = ",",
       splitSynopsisLabel = ",",
-      description = "Makes a certificate for ./rialto console, by these names and addresses.")
+      description =
+          "Issue a certificate for ./rialto console with these host names and IP addresses.")
   private List<String> consoles = List.of();
 
   @Override

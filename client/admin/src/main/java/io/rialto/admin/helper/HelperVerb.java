@@ -16,10 +16,11 @@ import picocli.CommandLine.Parameters;
     name = "helper",
     hidden = true,
     description =
-        "Started by cluster up: keeps the console running, and does what its page orders.")
+        "Keeps the console running and carries out the actions requested in it. Started"
+            + " by cluster up.")
 public final class HelperVerb implements Callable<Integer> {
 
-  @Parameters(paramLabel = "DIR", description = "The cluster's directory.")
+  @Parameters(paramLabel = "DIR", description = "The cluster directory.")
   private Path directory;
 
   @Override

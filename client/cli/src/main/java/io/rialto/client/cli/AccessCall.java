@@ -24,7 +24,7 @@ abstract class AccessCall {
   @Option(
       names = "--as",
       paramLabel = "USER",
-      description = "Whose log-in is used (default: the latest).")
+      description = "Use this user's stored login (default: the most recent login).")
   private String user;
 
   /** What is done with a connection; returns the exit code. */

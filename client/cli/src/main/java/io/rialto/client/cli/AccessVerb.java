@@ -24,7 +24,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "access",
     mixinStandardHelpOptions = true,
-    description = "Who may come in: a new cluster is open, and everybody an administrator.",
+    description =
+        "Enables and disables authentication. By default it is disabled, and every client"
+            + " is an administrator.",
     subcommands = {
       AccessVerb.Show.class,
       AccessVerb.Close.class,
@@ -37,14 +39,15 @@ final class AccessVerb implements Runnable {
 
   @Override
   public void run() {
-    throw new ParameterException(spec.commandLine(), "say which: show, close, open or sign-up");
+    throw new ParameterException(
+        spec.commandLine(), "missing subcommand: show, close, open or sign-up");
   }
 
   @Command(
       name = "show",
       mixinStandardHelpOptions = true,
       sortOptions = false,
-      description = "Says whether the cluster is closed, and who you are there.")
+      description = "Shows whether authentication is enabled, and who you are logged in as.")
   static final class Show extends AccessCall implements Callable<Integer> {
     @Override
     public Integer call() {
@@ -90,8 +93,8 @@ final class AccessVerb implements Runnable {
       mixinStandardHelpOptions = true,
       sortOptions = false,
       description = {
-        "Closes the cluster: from one log index on nobody acts without a log-in. The administrator"
-            + " is made if need be, or gets this password."
+        "Enables authentication. From one log index on, every client must log in. Creates"
+            + " the administrator if necessary, and sets that user's password."
       })
   static final class Close extends AccessCall implements Callable<Integer> {
 
@@ -125,7 +128,7 @@ final class AccessVerb implements Runnable {
       name = "open",
       mixinStandardHelpOptions = true,
       sortOptions = false,
-      description = "Opens the cluster again: everybody who reaches it is an administrator.")
+      description = "Disables authentication: every client that can connect is an administrator.")
   static final class Open extends AccessCall implements Callable<Integer> {
     @Override
     public Integer call() {
@@ -140,16 +143,19 @@ final class AccessVerb implements Runnable {
       name = "sign-up",
       mixinStandardHelpOptions = true,
       sortOptions = false,
-      description = "Says whether anybody may make a trader. The cluster is closed, or stays so.")
+      description =
+          "Allows or forbids self-registration of traders. Also enables authentication if"
+              + " it is disabled.")
   static final class SignUp extends AccessCall implements Callable<Integer> {
 
-    @Parameters(paramLabel = "on|off", description = "on or off.")
+    @Parameters(paramLabel = "on|off", description = "Whether anyone may register as a trader.")
     private String allowed;
 
     @Override
     public Integer call() {
       if (!allowed.equals("on") && !allowed.equals("off")) {
-        throw new ParameterException(spec.commandLine(), "say on or off, not '" + allowed + "'");
+        throw new ParameterException(
+            spec.commandLine(), "expected on or off, not '" + allowed + "'");
       }
       SetAccessRequest request =
           SetAccessRequest.newBuilder()

@@ -25,13 +25,13 @@ final class ClusterOptions {
       names = "--deadline",
       paramLabel = "SECONDS",
       defaultValue = "30",
-      description = "How long to try, over all retries; 1 to 86400 (default: ${DEFAULT-VALUE}).")
+      description = "Time limit including all retries, 1 to 86400 (default: ${DEFAULT-VALUE}).")
   private int deadlineSeconds;
 
   @Option(
       names = "--as",
       paramLabel = "USER",
-      description = "Whose log-in is used (default: the latest).")
+      description = "Use this user's stored login (default: the most recent login).")
   private String user;
 
   /** Connects; a cluster that cannot be found or named is the user's error. */

@@ -14,7 +14,7 @@ public final class ClusterPlace {
   @Option(
       names = "--cluster",
       paramLabel = "DIR",
-      description = "The cluster's directory (default: the cluster started last).")
+      description = "The cluster directory (default: the most recently started cluster).")
   private Path directory;
 
   @ArgGroup(exclusive = false)
@@ -29,13 +29,13 @@ public final class ClusterPlace {
         paramLabel = "HOST:PORT",
         split = ",",
         splitSynopsisLabel = ",",
-        description = "Public addresses of one or more nodes, separated by commas.")
+        description = "Client addresses of one or more nodes, separated by commas.")
     private List<String> endpoints = List.of();
 
     @Option(
         names = "--tls",
         paramLabel = "DIR",
-        description = "Where their nodes-ca.crt is, if they speak no plain text.")
+        description = "The directory that contains nodes-ca.crt, if the nodes use TLS.")
     private Path tls;
   }
 

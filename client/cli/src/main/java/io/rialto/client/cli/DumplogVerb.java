@@ -28,10 +28,11 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Sends DUMPLOG and writes the audit log up to that command to FILE, as XML. A plain FILE"
-          + " appears when it is complete; a device or a pipe is written through.",
-      "With --json one object: file, user, logIndex, bytes, and the command's reply (null with"
-          + " --up-to)."
+      "Sends DUMPLOG and writes the audit log up to that command to FILE as XML. A"
+          + " regular file appears only when it is complete; a device or pipe is written"
+          + " directly.",
+      "With --json, prints one object: file, user, logIndex, bytes, and the command's"
+          + " reply (null with --up-to)."
     })
 final class DumplogVerb implements Callable<Integer> {
 
@@ -39,19 +40,19 @@ final class DumplogVerb implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "FILE",
-      description = "Where to write, - for standard output; the audit log names it so, too.")
+      description = "The output file, or - for standard output. The audit log records this name.")
   private String file;
 
   @Option(
       names = "--user",
       paramLabel = "USER",
-      description = "Only this user's events (default: everyone's).")
+      description = "Include only this user's events (default: all users).")
   private String user = "";
 
   @Option(
       names = "--up-to",
       paramLabel = "INDEX",
-      description = "A dump of the past, up to this log index, without sending a command.")
+      description = "Dump the audit log up to this log index, without sending a command.")
   private Long upTo;
 
   @Option(names = "--json", description = "Print the result as one JSON object.")

@@ -24,9 +24,9 @@ final class ExitCodes {
   static final List<String> LIST =
       List.of(
           DONE + ":done",
-          REJECTED + ":rejected: a rule failed, the message says which",
-          USAGE + ":bad options or values, no cluster, or a file that cannot be written",
-          RETRY + ":nothing happened within the deadline: try again",
+          REJECTED + ":rejected by a rule; the message names it",
+          USAGE + ":invalid options or values, no cluster, or a file that cannot be written",
+          RETRY + ":not applied within the deadline: safe to retry",
           UNKNOWN + ":no answer within the deadline: it may or may not have been applied");
 
   private ExitCodes() {}

@@ -24,28 +24,29 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Logs in; later verbs for the same cluster then act as this user. The token is kept below"
-          + " ~/.rialto/logins, where nobody else can read it."
+      "Logs in to the cluster. Later subcommands for the same cluster act as this user."
+          + " The token is stored under ~/.rialto/logins, readable only by you."
     })
 final class LogInVerb extends AccessCall implements Callable<Integer> {
 
-  @Parameters(paramLabel = "USER", description = "Who logs in.")
+  @Parameters(paramLabel = "USER", description = "The user name.")
   private String name;
 
-  @Option(names = "--remember", description = "For 30 days instead of 12 hours.")
+  @Option(names = "--remember", description = "Stay logged in for 30 days instead of 12 hours.")
   private boolean remember;
 
   @Option(
       names = "--code",
       paramLabel = "CODE",
-      description = "Sets a new password first, with a code from ./rialto users password.")
+      description = "Set a new password first, using a code from rialto users password.")
   private String code;
 
   @Option(
       names = "--certificate",
       paramLabel = "DIR",
       description =
-          "Shows the certificate there instead of a password: ./rialto certs --client makes it.")
+          "Authenticate with the client certificate in DIR instead of a password. Create"
+              + " one with ./rialto certs --client.")
   private Path certificate;
 
   @Mixin private PasswordOptions passwords;

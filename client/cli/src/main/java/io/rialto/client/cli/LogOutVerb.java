@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
     name = "logout",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Ends a log-in, and forgets its token.")
+    description = "Logs out and deletes the stored token.")
 final class LogOutVerb extends AccessCall implements Callable<Integer> {
 
   @Override

@@ -14,7 +14,9 @@ public final class MachineChoice {
       names = "--machine",
       paramLabel = "JAR",
       converter = Loader.class,
-      description = "A machine other than trading: its jar, or bookstore.")
+      description =
+          "A custom state machine to use instead of trading: the path of its jar, or"
+              + " bookstore.")
   private MachineJar jar;
 
   /** Empty if none was named. */

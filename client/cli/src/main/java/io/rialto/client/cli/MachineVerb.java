@@ -60,7 +60,8 @@ final class MachineVerb implements Callable<Integer> {
     CommandSpec spec = CommandSpec.forAnnotatedObject(verb);
     spec.name(method.name().replaceAll("(?<=[a-z0-9])(?=[A-Z])", "-").toLowerCase(Locale.ROOT));
     spec.usageMessage()
-        .description((method.isQuery() ? "A query" : "A command") + " of the cluster's machine.")
+        .description(
+            (method.isQuery() ? "A query" : "A command") + " of the cluster's state machine.")
         .exitCodeListHeading("%nExit codes:%n")
         .exitCodeList(TradingCommands.exitCodes());
     spec.addMixin("machine", CommandSpec.forAnnotatedObject(new MachineChoice()));
@@ -70,14 +71,16 @@ final class MachineVerb implements Callable<Integer> {
               .type(Consistency.class)
               .paramLabel("KIND")
               .defaultValue("STRICT")
-              .description("strict, or stale: what the node has that is asked (default: strict).")
+              .description(
+                  "strict for a linearizable read, or stale for the local state of the node that is"
+                      + " queried (default: strict).")
               .build());
     } else {
       spec.addOption(
           OptionSpec.builder(USER)
               .type(String.class)
               .paramLabel("USER")
-              .description("For whom it is (default: who is logged in, or guest).")
+              .description("The user to act for (default: the logged-in user, or guest).")
               .build());
       spec.addMixin("request", CommandSpec.forAnnotatedObject(verb.request));
     }
@@ -159,7 +162,7 @@ final class MachineVerb implements Callable<Integer> {
   private Reply ask(RialtoClient client, Message query) {
     Consistency consistency = spec.findOption(CONSISTENCY).getValue();
     if (consistency == Consistency.UNRECOGNIZED) {
-      throw new ParameterException(spec.commandLine(), CONSISTENCY + " is strict or stale");
+      throw new ParameterException(spec.commandLine(), CONSISTENCY + " must be strict or stale");
     }
     QueryReply reply = client.query(query, consistency).join();
     return Reply.newBuilder()

@@ -12,7 +12,7 @@ public final class PasswordOptions {
   @Option(
       names = "--password-file",
       paramLabel = "FILE",
-      description = "Whose first line is the password; - is standard input.")
+      description = "Read the password from the first line of FILE; - is standard input.")
   private Path file;
 
   /**

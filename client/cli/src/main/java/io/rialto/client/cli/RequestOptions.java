@@ -17,15 +17,16 @@ final class RequestOptions {
   @Option(
       names = "--number",
       paramLabel = "N",
-      description = "The transaction number in the audit log (default: the service numbers it).")
+      description = "The transaction number in the audit log (default: assigned by the service).")
   private long number;
 
   @Option(
       names = "--request-id",
       paramLabel = "ID",
       description =
-          "Under one id a command is applied once: to learn the outcome of an earlier one, send it"
-              + " again with its id, within 10 minutes (default: a new one).")
+          "Idempotency key: a command is applied at most once per id. To learn the outcome"
+              + " of an earlier command, resend it with the same id within 10 minutes (default: a"
+              + " new id).")
   private String id;
 
   /** The transaction number; 0 if none was given. */

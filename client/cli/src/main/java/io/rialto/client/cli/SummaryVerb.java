@@ -24,10 +24,11 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Shows a user's account, or everyone's at one log index. A strict read: what it shows was"
-          + " true while it ran. It leaves no trace in the audit log.",
-      "With --json one object a line: user, logIndex, logTime, cash, available, reserved, holdings,"
-          + " pendingBuys, pendingSells, buyTriggers, sellTriggers, transactions."
+      "Shows one user's account, or all accounts at one log index. The read is"
+          + " linearizable unless --stale is given, and is not recorded in the audit log.",
+      "With --json, prints one object per line: user, logIndex, logTime, cash,"
+          + " available, reserved, holdings, pendingBuys, pendingSells, buyTriggers,"
+          + " sellTriggers, transactions."
     })
 final class SummaryVerb implements Callable<Integer> {
 
@@ -36,20 +37,22 @@ final class SummaryVerb implements Callable<Integer> {
   @ArgGroup(exclusive = true, multiplicity = "1")
   private Whose whose;
 
-  @Option(names = "--stale", description = "Ask any node for what it has, at once.")
+  @Option(
+      names = "--stale",
+      description = "Read the local state of any node. The result may be out of date.")
   private boolean stale;
 
-  @Option(names = "--json", description = "Print one JSON object a line.")
+  @Option(names = "--json", description = "Print one JSON object per line.")
   private boolean json;
 
   @Mixin private ClusterOptions cluster;
 
   private static final class Whose {
 
-    @Parameters(paramLabel = "USER", description = "Whose account.")
+    @Parameters(paramLabel = "USER", description = "The user whose account to show.")
     private String user;
 
-    @Option(names = "--all", description = "Everyone's, in user order, at one log index.")
+    @Option(names = "--all", description = "Show all accounts at one log index, sorted by user.")
     private boolean all;
   }
 

@@ -26,10 +26,10 @@ final class TradingVerb implements Callable<Integer> {
 
   /** What a verb takes after its name. */
   enum Field {
-    USER("The user: 1 to 64 printable ASCII characters without blank or comma."),
-    SYMBOL("The stock: 1 to 3 letters."),
+    USER("The user name: 1 to 64 printable ASCII characters, without spaces or commas."),
+    SYMBOL("The stock symbol: 1 to 3 letters."),
     AMOUNT("An amount of money, such as 123.45."),
-    PRICE("The trigger's price, such as 123.45.");
+    PRICE("The limit price, such as 123.45.");
 
     private final String description;
 
@@ -53,50 +53,53 @@ final class TradingVerb implements Callable<Integer> {
           new Shape(
               CommandKind.ADD,
               List.of(Field.USER, Field.AMOUNT),
-              "Adds money to a user's cash; the first time creates the user."),
-          new Shape(CommandKind.QUOTE, USER_SYMBOL, "Asks for a stock's price."),
+              "Deposits money into a user's account, creating the account if necessary."),
+          new Shape(CommandKind.QUOTE, USER_SYMBOL, "Gets a stock's current price."),
           new Shape(
               CommandKind.BUY,
               USER_SYMBOL_AMOUNT,
-              "Locks a price for 60 seconds, to buy as many shares as AMOUNT pays for."),
-          new Shape(CommandKind.COMMIT_BUY, USER, "Buys what the newest pending buy has locked."),
-          new Shape(CommandKind.CANCEL_BUY, USER, "Drops the newest pending buy."),
+              "Creates a pending buy of as many shares as AMOUNT pays for. The price is locked"
+                  + " for 60 seconds."),
+          new Shape(CommandKind.COMMIT_BUY, USER, "Executes the most recent pending buy."),
+          new Shape(CommandKind.CANCEL_BUY, USER, "Cancels the most recent pending buy."),
           new Shape(
               CommandKind.SELL,
               USER_SYMBOL_AMOUNT,
-              "Locks a price for 60 seconds, to sell as many shares as make up AMOUNT."),
-          new Shape(
-              CommandKind.COMMIT_SELL, USER, "Sells what the newest pending sell has locked."),
-          new Shape(CommandKind.CANCEL_SELL, USER, "Drops the newest pending sell."),
+              "Creates a pending sell of shares worth up to AMOUNT. The price is locked for 60"
+                  + " seconds."),
+          new Shape(CommandKind.COMMIT_SELL, USER, "Executes the most recent pending sell."),
+          new Shape(CommandKind.CANCEL_SELL, USER, "Cancels the most recent pending sell."),
           new Shape(
               CommandKind.SET_BUY_AMOUNT,
               USER_SYMBOL_AMOUNT,
-              "Sets money aside to buy a stock once its price has fallen far enough."),
+              "Reserves money for a buy trigger on a stock."),
           new Shape(
               CommandKind.SET_BUY_TRIGGER,
               USER_SYMBOL_PRICE,
-              "Buys with the money set aside when the stock costs PRICE or less."),
+              "Sets a trigger that buys with the reserved money when the stock costs PRICE or"
+                  + " less."),
           new Shape(
               CommandKind.CANCEL_SET_BUY,
               USER_SYMBOL,
-              "Takes the money set aside back, with the trigger."),
+              "Cancels a buy trigger and releases the reserved money."),
           new Shape(
               CommandKind.SET_SELL_AMOUNT,
               USER_SYMBOL_AMOUNT,
-              "Says for how much of a stock a sell trigger is to be set."),
+              "Sets the amount of money for a sell trigger on a stock."),
           new Shape(
               CommandKind.SET_SELL_TRIGGER,
               USER_SYMBOL_PRICE,
-              "Sets shares aside, and sells them when the stock costs PRICE or more."),
+              "Reserves shares and sets a trigger that sells them when the stock costs PRICE or"
+                  + " more."),
           new Shape(
               CommandKind.CANCEL_SET_SELL,
               USER_SYMBOL,
-              "Takes the shares set aside back, with the trigger."),
+              "Cancels a sell trigger and releases the reserved shares."),
           new Shape(
               CommandKind.DISPLAY_SUMMARY,
               USER,
-              "Shows a user's account, as a command of its own in the audit log (summary leaves no"
-                  + " trace)."));
+              "Shows a user's account and, unlike summary, records the command in the audit"
+                  + " log."));
 
   private final Shape shape;
   private CommandSpec spec;

@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "users",
     mixinStandardHelpOptions = true,
-    description = "Who may log in, and what they may do. For administrators.",
+    description = "Manages users and their roles (RBAC). Requires the administrator role.",
     subcommands = {
       UsersVerb.Add.class,
       UsersVerb.Change.class,
@@ -40,21 +40,23 @@ final class UsersVerb implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "say which: add, change, password, list or log");
+        spec.commandLine(), "missing subcommand: add, change, password, list or log");
   }
 
   /** What {@code add} and {@code change} have in common. */
   abstract static class Put extends AccessCall implements Callable<Integer> {
 
-    @Parameters(paramLabel = "USER", description = "The name; the account of that name is theirs.")
+    @Parameters(
+        paramLabel = "USER",
+        description = "The user name. The user owns the account of the same name.")
     private String name;
 
     @Option(
         names = "--role",
         paramLabel = "ROLE",
         description =
-            "trader (at first), viewer (sees every account), operator (gives orders to the cluster)"
-                + " or administrator.")
+            "trader (the default for a new user), viewer (reads every account), operator"
+                + " (manages the cluster) or administrator.")
     private String role;
 
     int put(PutUserRequest.Builder request, String done) {
@@ -82,7 +84,7 @@ final class UsersVerb implements Runnable {
       } catch (IllegalArgumentException e) {
         throw new ParameterException(
             spec.commandLine(),
-            "'" + text + "' is no role: trader, viewer, operator or administrator",
+            "'" + text + "' is not a role: use trader, viewer, operator or administrator",
             e);
       }
     }
@@ -92,10 +94,10 @@ final class UsersVerb implements Runnable {
       name = "add",
       mixinStandardHelpOptions = true,
       sortOptions = false,
-      description = "Makes a user, who needs a code to set a password.")
+      description = "Creates a user, who then needs a code to set a password.")
   static final class Add extends Put {
 
-    @Option(names = "--premium", description = "In the premium tier.")
+    @Option(names = "--premium", description = "Put the user in the premium tier.")
     private boolean premium;
 
     @Override
@@ -111,8 +113,8 @@ final class UsersVerb implements Runnable {
       mixinStandardHelpOptions = true,
       sortOptions = false,
       description =
-          "Changes what is named, and leaves the rest. Another role, and --disable, end the user's"
-              + " log-ins.")
+          "Changes a user's role, tier or status. Settings that are not given stay"
+              + " unchanged. A role change or --disable ends the user's logins.")
   static final class Change extends Put {
 
     @ArgGroup(exclusive = true)
@@ -122,18 +124,20 @@ final class UsersVerb implements Runnable {
     private Entry entry = new Entry();
 
     private static final class Tier {
-      @Option(names = "--premium", description = "Into the premium tier.")
+      @Option(names = "--premium", description = "Move the user to the premium tier.")
       private boolean premium;
 
-      @Option(names = "--free", description = "Into the free tier.")
+      @Option(names = "--free", description = "Move the user to the free tier.")
       private boolean free;
     }
 
     private static final class Entry {
-      @Option(names = "--disable", description = "The user may not log in, and all log-ins end.")
+      @Option(
+          names = "--disable",
+          description = "Prevent the user from logging in, and end the user's logins.")
       private boolean disable;
 
-      @Option(names = "--enable", description = "The user may log in again.")
+      @Option(names = "--enable", description = "Allow the user to log in again.")
       private boolean enable;
     }
 
@@ -154,10 +158,10 @@ final class UsersVerb implements Runnable {
       name = "password",
       mixinStandardHelpOptions = true,
       sortOptions = false,
-      description = "Prints a code, good for an hour, for a first or a forgotten password.")
+      description = "Prints a code, valid for one hour, for setting or resetting a password.")
   static final class Password extends AccessCall implements Callable<Integer> {
 
-    @Parameters(paramLabel = "USER", description = "Whose password it is to be.")
+    @Parameters(paramLabel = "USER", description = "The user who needs the code.")
     private String name;
 
     @Override
@@ -176,7 +180,7 @@ final class UsersVerb implements Runnable {
       name = "list",
       mixinStandardHelpOptions = true,
       sortOptions = false,
-      description = "Shows all users.")
+      description = "Lists all users.")
   static final class Listing extends AccessCall implements Callable<Integer> {
     private static final String LINE = "%-24s %-14s %-8s %-12s %s";
 
@@ -212,15 +216,15 @@ final class UsersVerb implements Runnable {
       mixinStandardHelpOptions = true,
       sortOptions = false,
       description =
-          "Shows log-ins, also refused ones, changes of users, and who acted for others; the latest"
-              + " last.")
+          "Shows the access log. It lists successful and refused logins, changes to users,"
+              + " and actions on behalf of other users, oldest first.")
   static final class Log extends AccessCall implements Callable<Integer> {
 
     @Option(
         names = "--latest",
         paramLabel = "N",
         defaultValue = "100",
-        description = "So many at most; 0 for all (default: ${DEFAULT-VALUE}).")
+        description = "Show at most the latest N entries; 0 shows all (default: ${DEFAULT-VALUE}).")
     private int latest;
 
     @Override

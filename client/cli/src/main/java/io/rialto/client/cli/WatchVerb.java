@@ -27,9 +27,9 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Shows accounts as they are, and again whenever they change, until it is interrupted. It goes"
-          + " on when nodes fail, and leaves no trace in the audit log.",
-      "With --json one object a line, as summary has them."
+      "Shows accounts, and again whenever they change, until interrupted. Continues across node"
+          + " failures, and is not recorded in the audit log.",
+      "With --json, prints one object per line in the format of summary."
     })
 final class WatchVerb implements Callable<Integer> {
 
@@ -38,17 +38,20 @@ final class WatchVerb implements Callable<Integer> {
   @ArgGroup(exclusive = true, multiplicity = "1")
   private Whose whose;
 
-  @Option(names = "--json", description = "Print one JSON object a line.")
+  @Option(names = "--json", description = "Print one JSON object per line.")
   private boolean json;
 
   @Mixin private ClusterOptions cluster;
 
   private static final class Whose {
 
-    @Parameters(paramLabel = "USER", arity = "1..*", description = "Whose accounts; up to 100.")
+    @Parameters(
+        paramLabel = "USER",
+        arity = "1..*",
+        description = "The users whose accounts to watch, at most 100.")
     private List<String> users = List.of();
 
-    @Option(names = "--all", description = "Everyone's.")
+    @Option(names = "--all", description = "Watch all accounts.")
     private boolean all;
   }
 

@@ -31,11 +31,12 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Serves a page that shows the cluster, live, and where people trade: who leads, who is missing"
-          + " and what to do, how soon commands are answered, how busy and how full each computer is.",
-      "This computer's browsers can open it; others with --listen, which wants a certificate and a"
-          + " cluster in which nobody acts without a log-in. It runs until it is interrupted, and goes"
-          + " on while nodes are gone."
+      "Serves the web console for monitoring and trading. It shows the leader,"
+          + " unavailable nodes and how to repair them, command latency, and the resource"
+          + " usage of each host.",
+      "By default only browsers on this host can connect. Remote access with --listen"
+          + " requires a certificate and a cluster with authentication enabled. The console"
+          + " runs until interrupted, even while nodes are down."
     })
 public final class ConsoleVerb implements Callable<Integer> {
 
@@ -45,27 +46,29 @@ public final class ConsoleVerb implements Callable<Integer> {
       names = "--port",
       paramLabel = "PORT",
       defaultValue = "7400",
-      description = "Where the page is; 0 for any port that is free (default: ${DEFAULT-VALUE}).")
+      description = "The port to listen on; 0 picks a free port (default: ${DEFAULT-VALUE}).")
   private int port;
 
   @Option(
       names = "--listen",
       paramLabel = "HOST",
       defaultValue = "127.0.0.1",
-      description = "The address on which other computers reach it (default: ${DEFAULT-VALUE}).")
+      description = "The address to listen on (default: ${DEFAULT-VALUE}).")
   private String host;
 
   @Option(
       names = "--certificate",
       paramLabel = "DIR",
       description =
-          "Where its console.crt and console.key are: ./rialto certs DIR --console HOST makes them.")
+          "The directory that contains console.crt and console.key. Create them with"
+              + " ./rialto certs DIR --console HOST.")
   private Path certificate;
 
   @Option(
       names = "--open",
       description =
-          "Let other computers' browsers in though anybody may then do everything; the page says so.")
+          "Allow remote browsers even though authentication is disabled and anyone can do"
+              + " anything. The console shows a warning.")
   private boolean isOpen;
 
   @Option(
@@ -74,8 +77,8 @@ public final class ConsoleVerb implements Callable<Integer> {
       split = ",",
       splitSynopsisLabel = ",",
       description =
-          "Further host names under which browsers ask for the page; the rest are refused, against"
-              + " DNS rebinding.")
+          "Additional host names under which browsers may request the console. Other names"
+              + " are refused, to prevent DNS rebinding.")
   private List<String> allowedHosts = List.of();
 
   @Option(
@@ -84,30 +87,34 @@ public final class ConsoleVerb implements Callable<Integer> {
       split = ",",
       splitSynopsisLabel = ",",
       description =
-          "The cluster's other consoles, as https://HOST:PORT: pages go on there when this one dies.")
+          "The cluster's other consoles, as https://HOST:PORT. Open pages fail over to them"
+              + " if this console stops.")
   private List<String> others = List.of();
 
   @Option(
       names = "--environment",
       paramLabel = "NAME",
       defaultValue = "",
-      description = "What the cluster is to you, as production: the page shows it, in a colour.")
+      description =
+          "A label for the cluster, such as production, which the console shows in colour.")
   private String environment;
 
   @Option(
       names = "--machine-keys",
       paramLabel = "FILE",
       description =
-          "The secret by which the cluster's consoles know machines, made if it is not there: give all"
-              + " the same (default: ~/.rialto/machine-keys).")
+          "The secret with which consoles authenticate reporting hosts; created if it does"
+              + " not exist. Use the same secret for all consoles of a cluster (default:"
+              + " ~/.rialto/machine-keys).")
   private Path machineKeys = Home.folder().resolve("machine-keys");
 
   @Option(
       names = "--health",
       paramLabel = "HOST:PORT",
       description =
-          "Also serve health over HTTP here, without a log-in: /live and /ready answer 200 or 503,"
-              + " /metrics is for Prometheus.")
+          "Serve health checks and metrics over HTTP at this address, without"
+              + " authentication: /live and /ready return 200 or 503, and /metrics is for"
+              + " Prometheus.")
   private String health;
 
   @Option(names = "--helper", paramLabel = "FILE", hidden = true)

@@ -51,7 +51,7 @@ public final class BackupMain {
     if (!parts.matches()) {
       throw new ParameterException(
           spec.commandLine(),
-          option + " is a number with s, m, h or d behind it, such as 1h, not \"" + text + "\"");
+          option + " must be a number followed by s, m, h or d, such as 1h, not \"" + text + "\"");
     }
     long number = Long.parseLong(parts.group(1));
     return switch (parts.group(2)) {

@@ -28,28 +28,33 @@ final class RestoreCommand implements Callable<Integer> {
 
   @Mixin private MachineOption machine;
 
-  @Parameters(paramLabel = "FROM", description = "The backup's folder.")
+  @Parameters(paramLabel = "FROM", description = "The backup directory.")
   private Path from;
 
   @Option(
       names = "--at",
       paramLabel = "INDEX|TIME",
-      description = "The moment; the latest if there is none. Several only with --accounts.")
+      description =
+          "The point to restore (default: the latest). Several are allowed only with"
+              + " --accounts.")
   private List<String> at = List.of();
 
-  @Option(names = "--data", paramLabel = "DIR", description = "Make the nodes' directories here.")
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description = "Create the nodes' data directories under DIR.")
   private Path data;
 
   @Option(
       names = "--accounts",
       paramLabel = "FILE",
-      description = "Write every account at that moment instead.")
+      description = "Instead of --data, write all accounts at that point to FILE.")
   private Path accounts;
 
   @Option(
       names = "--next",
       hidden = true,
-      description = "The command that starts the restored cluster, to be printed.")
+      description = "The command to print for starting the restored cluster.")
   private String next;
 
   @Override
@@ -73,7 +78,7 @@ final class RestoreCommand implements Callable<Integer> {
 
   private List<Moment> moments() {
     if ((data == null) == (accounts == null)) {
-      throw new ParameterException(spec.commandLine(), "say either --data or --accounts");
+      throw new ParameterException(spec.commandLine(), "specify either --data or --accounts");
     }
     List<Moment> moments;
     try {
@@ -85,7 +90,7 @@ final class RestoreCommand implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), "--at: " + e.getMessage(), e);
     }
     if (moments.size() > 1 && accounts == null) {
-      throw new ParameterException(spec.commandLine(), "--data takes one moment");
+      throw new ParameterException(spec.commandLine(), "--data accepts only one value for --at");
     }
     return moments.isEmpty() ? List.of(Moment.LATEST) : moments;
   }

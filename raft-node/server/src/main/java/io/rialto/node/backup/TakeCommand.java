@@ -46,7 +46,7 @@ final class TakeCommand implements Callable<Integer> {
 
   @Mixin private MachineOption machine;
 
-  @Parameters(paramLabel = "TO", description = "The backup's folder.")
+  @Parameters(paramLabel = "TO", description = "The backup directory.")
   private Path to;
 
   @Option(names = "--endpoints", split = ",", paramLabel = "HOST:PORT")
@@ -99,8 +99,8 @@ final class TakeCommand implements Callable<Integer> {
     if ((verify && forget) || ((verify || forget) && (every != null || keep != null))) {
       throw new ParameterException(
           spec.commandLine(),
-          "--verify and --forget take no backup: they go with neither each other, --every nor"
-              + " --keep");
+          "--verify and --forget take no backup: they cannot be combined with each other,"
+              + " --every or --keep");
     }
     if (!verify && endpoints == null) {
       throw new ParameterException(spec.commandLine(), "--endpoints is missing");

@@ -28,22 +28,24 @@ public final class NodeOptions {
   @Option(
       names = "--id",
       paramLabel = "ID",
-      description = "This node's id; one of --members. With --join the next number by default.")
+      description =
+          "This node's id, one of those in --members. With --join, the default is the next"
+              + " number.")
   private String nodeId;
 
   @Option(
       names = "--data",
       required = true,
       paramLabel = "DIR",
-      description = "Where this node keeps its log, state and snapshots.")
+      description = "The directory for this node's log, state and snapshots.")
   private Path dataDirectory;
 
   @Option(
       names = "--members",
       paramLabel = "LIST",
       description =
-          "All nodes: ID=RAFTHOST:PORT/HOST:PORT,... The first address is the Raft engine's, the"
-              + " second the public services'.")
+          "All members: ID=RAFTHOST:PORT/HOST:PORT,... The first address of each is for"
+              + " Raft traffic, the second for clients.")
   private String members;
 
   @Option(
@@ -51,16 +53,17 @@ public final class NodeOptions {
       split = ",",
       paramLabel = "HOST:PORT",
       description =
-          "Instead of --members: become a member of the cluster that runs there. The addresses are"
-              + " those of some of its nodes' public services; they tell all else.")
+          "Instead of --members: join a running cluster. Give the client addresses of one"
+              + " or more of its nodes, which supply the rest of the configuration.")
   private List<String> join = List.of();
 
   @Option(
       names = "--address",
       paramLabel = "RAFTHOST:PORT/HOST:PORT",
       description =
-          "With --join: where the others reach this node. By default at the address by which it"
-              + " reaches them, with their ports or the next free ones.")
+          "With --join: this node's Raft and client addresses. Default: the local address"
+              + " from which it reaches the cluster, with the same ports as the other nodes or"
+              + " the next free ones.")
   private String address;
 
   @Option(
@@ -68,12 +71,13 @@ public final class NodeOptions {
       defaultValue = "rialto",
       paramLabel = "NAME",
       description =
-          "The cluster's name; a data directory belongs to one. Default: ${DEFAULT-VALUE}.")
+          "The cluster's id. A data directory belongs to one cluster. Default:"
+              + " ${DEFAULT-VALUE}.")
   private String clusterId;
 
   @Option(
       names = "--bootstrap",
-      description = "Allow to start on an empty data directory, as a node that has never voted.")
+      description = "Allow starting with an empty data directory, as a node that has never voted.")
   private boolean bootstrap;
 
   @Option(
@@ -81,8 +85,9 @@ public final class NodeOptions {
       split = ",",
       paramLabel = "ID",
       description =
-          "With --bootstrap: begin a new cluster before these members answer. They never held"
-              + " data of it, on your word.")
+          "With --bootstrap: bootstrap a new cluster without waiting for these members. Use"
+              + " it only if they have never held data of this cluster; the node cannot verify"
+              + " that.")
   private Set<String> without = Set.of();
 
   @Option(
@@ -90,13 +95,14 @@ public final class NodeOptions {
       split = ",",
       paramLabel = "HOST:PORT",
       description =
-          "Quote proxies, tried in turn. Without any, commands that need a price are sent back.")
+          "Quote proxies, tried in order. Without one, commands that need a price are"
+              + " refused.")
   private List<String> quoteProxies = List.of();
 
   @Option(
       names = "--quote-keys",
       paramLabel = "FILE",
-      description = "The quote proxies' public keys, one a line: KEY_ID BASE64.")
+      description = "A file with the quote proxies' public keys, one per line: KEY_ID BASE64.")
   private Path quoteKeys;
 
   @Option(
@@ -104,23 +110,24 @@ public final class NodeOptions {
       defaultValue = "1000",
       paramLabel = "MILLIS",
       description =
-          "A follower that hears nothing from a leader for this long, or up to twice, starts an"
-              + " election. Default: ${DEFAULT-VALUE}.")
+          "Minimum election timeout. A follower starts an election after hearing nothing"
+              + " from a leader for between one and two times this value. Default:"
+              + " ${DEFAULT-VALUE}.")
   private long electionTimeoutMillisMin;
 
   @Option(
       names = "--snapshot-entries",
       defaultValue = "20000",
       paramLabel = "N",
-      description = "Log entries between two snapshots. Default: ${DEFAULT-VALUE}.")
+      description = "Number of log entries between snapshots. Default: ${DEFAULT-VALUE}.")
   private long snapshotEntries;
 
   @Option(
       names = "--tls",
       paramLabel = "DIR",
       description =
-          "Certificates, as ./rialto certs makes them: nobody speaks plain text with this node, and"
-              + " only nodes are nodes.")
+          "Enable TLS on all connections with the certificates in DIR (see ./rialto certs)."
+              + " Nodes authenticate each other with mTLS. The --health port stays plain HTTP.")
   private Path tls;
 
   @Option(
@@ -128,24 +135,26 @@ public final class NodeOptions {
       split = ",",
       paramLabel = "HOST",
       description =
-          "With --tls: a node's certificate has to name a member, a quote proxy, or one of these"
-              + " hosts or *.DOMAIN. For newcomers, where the CA issues to others as well.")
+          "With --tls: a peer's certificate must name a member, a quote proxy, or one of"
+              + " these hosts or *.DOMAIN patterns. Use it to admit new nodes when the CA also"
+              + " issues certificates to others.")
   private List<String> peerHosts = List.of();
 
   @Option(
       names = "--recover-access",
       paramLabel = "FILE",
       description =
-          "Once this node leads, root is an administrator whose password is the first line of FILE:"
-              + " for whoever can come in no more. Start it without this option then.")
+          "Recover from a lockout: when this node becomes leader, make root an"
+              + " administrator whose password is the first line of FILE. Afterwards, restart the"
+              + " node without this option.")
   private Path recoverAccess;
 
   @Option(
       names = "--health",
       paramLabel = "HOST:PORT",
       description =
-          "Also serve health over HTTP here: /live and /ready answer 200 or 503, /metrics is for"
-              + " Prometheus.")
+          "Serve health checks and metrics over HTTP at this address: /live and /ready"
+              + " return 200 or 503, and /metrics is for Prometheus.")
   private String health;
 
   @Option(
@@ -153,8 +162,9 @@ public final class NodeOptions {
       defaultValue = "10",
       paramLabel = "PERCENT",
       description =
-          "No new commands while less of the data's disk is free, unless --disk-free-bytes-min is"
-              + " less; below half of it a leader steps down. Default: ${DEFAULT-VALUE}.")
+          "Refuse new commands while free space on the data disk is below both this"
+              + " percentage and --disk-free-bytes-min. Below half of that threshold a leader"
+              + " steps down; below an eighth the node halts. Default: ${DEFAULT-VALUE}.")
   private int diskFreePercentMin;
 
   @Option(
@@ -169,8 +179,8 @@ public final class NodeOptions {
       defaultValue = "20000",
       paramLabel = "N",
       description =
-          "Log entries kept behind a snapshot, so that a node that was away shortly needs none."
-              + " Default: ${DEFAULT-VALUE}.")
+          "Number of log entries to retain before a snapshot, so that a follower can catch"
+              + " up after a short outage without a snapshot transfer. Default: ${DEFAULT-VALUE}.")
   private long logEntriesKept;
 
   @Option(
@@ -178,16 +188,17 @@ public final class NodeOptions {
       defaultValue = "8388608",
       paramLabel = "N",
       description =
-          "Bytes of one file of the log; whole files are purged. Default: ${DEFAULT-VALUE}.")
+          "Size of a log segment file. The log is purged in whole segments. Default:"
+              + " ${DEFAULT-VALUE}.")
   private int logSegmentBytes;
 
   @Option(
       names = "--memtable-bytes",
       paramLabel = "N",
       description =
-          "Memory outside the heap for rows that are not in files yet; more of it means fewer and"
-              + " larger files to merge. Default: a sixteenth of the machine's or container's"
-              + " memory, from 32 to 128 MB; what is read from files may take as much.")
+          "Off-heap memory for rows not yet flushed to disk. A larger value means fewer and"
+              + " larger files to compact. The read cache may use the same amount again. Default:"
+              + " 1/16 of the host's or container's memory, between 32 and 128 MB.")
   private Long memtableBytes;
 
   /**

@@ -12,7 +12,9 @@ public final class MachineOption {
   @Option(
       names = "--machine",
       paramLabel = "JAR",
-      description = "The cluster's machine, if that is not trading: its jar, or bookstore.")
+      description =
+          "A custom state machine to use instead of trading: the path of its jar, or"
+              + " bookstore.")
   private String named;
 
   /**

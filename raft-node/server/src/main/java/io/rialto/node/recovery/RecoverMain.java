@@ -36,12 +36,14 @@ import picocli.CommandLine.Spec;
     name = "recover",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Makes data directories for all nodes of a cluster from the best that is left.",
+    description =
+        "Creates data directories for all nodes of a cluster from the most up-to-date"
+            + " surviving one.",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:they are made",
-      "1:no data is left, nothing is lost for good, or a directory cannot be read or written",
-      "2:bad options"
+      "0:the directories were created",
+      "1:no data is left, recovery is not needed, or a directory cannot be read or" + " written",
+      "2:invalid options"
     })
 public final class RecoverMain implements Callable<Integer> {
   private static final int DONE = 0;
@@ -57,14 +59,14 @@ public final class RecoverMain implements Callable<Integer> {
       paramLabel = "DIR",
       required = true,
       arity = "1..*",
-      description = "The data directories that are left, of nodes that are stopped.")
+      description = "The surviving data directories. Their nodes must be stopped.")
   private List<Path> from;
 
   @Option(
       names = "--to",
       paramLabel = "DIR",
       required = true,
-      description = "Where a directory for each node is made.")
+      description = "Create a data directory for each node under DIR.")
   private Path to;
 
   @Option(

@@ -12,37 +12,37 @@ import picocli.CommandLine.Option;
     name = "rialto simulate",
     mixinStandardHelpOptions = true,
     description =
-        "Runs the seeded simulation of the whole chain above the engine: clients, retries, leader"
-            + " changes, restarts, snapshots and clocks, around the real machine and store. A run"
-            + " repeats exactly from its seed.",
+        "Runs the deterministic simulation of everything above Ratis: clients, retries,"
+            + " leader changes, restarts, snapshots and clocks, with the real state machine and"
+            + " store. A run is exactly reproducible from its seed.",
     exitCodeListHeading = "Exit codes:%n",
-    exitCodeList = {"0:no promise was broken", "1:a promise was broken", "2:wrong options"})
+    exitCodeList = {"0:every guarantee held", "1:a guarantee was violated", "2:invalid options"})
 final class SimulateMain implements Callable<Integer> {
 
   @Option(
       names = "--seed",
       paramLabel = "S",
-      description = "run this seed alone and print what happens in it")
+      description = "Run only this seed and print its events.")
   private Long seed;
 
   @Option(
       names = "--seeds",
       paramLabel = "N",
-      description = "run this many seeds (default: ${DEFAULT-VALUE})",
+      description = "Number of seeds to run (default: ${DEFAULT-VALUE}).",
       defaultValue = "2000")
   private long seeds;
 
   @Option(
       names = "--first-seed",
       paramLabel = "S",
-      description = "the first of them (default: ${DEFAULT-VALUE})",
+      description = "The first seed (default: ${DEFAULT-VALUE}).",
       defaultValue = "1")
   private long firstSeed;
 
   @Option(
       names = "--planted-fault",
       paramLabel = "FAULT",
-      description = "run with a bug that must be found: ${COMPLETION-CANDIDATES}",
+      description = "Inject a bug that the simulation must detect: ${COMPLETION-CANDIDATES}.",
       defaultValue = "NONE")
   private PlantedFault planted;
 

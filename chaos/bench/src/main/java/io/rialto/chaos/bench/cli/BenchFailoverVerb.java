@@ -15,10 +15,10 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Fills a cluster of its own, kills the leader with SIGKILL again and again in the middle of a"
-          + " sustained load, and measures how long it takes until a command is acknowledged that"
-          + " was sent since. Elections that no kill caused are counted.",
-      "Ends by itself and leaves no process behind."
+      "Measures failover time on a temporary cluster. Kills the leader repeatedly with"
+          + " SIGKILL under sustained load, and measures the time until a command sent after"
+          + " the kill is acknowledged. Also counts elections that no kill caused.",
+      "Stops all processes that it started before it exits."
     })
 final class BenchFailoverVerb implements Callable<Integer> {
 
@@ -31,7 +31,7 @@ final class BenchFailoverVerb implements Callable<Integer> {
       names = "--kills",
       paramLabel = "N",
       defaultValue = "20",
-      description = "How often the leader is killed (default: ${DEFAULT-VALUE}).")
+      description = "Number of times to kill the leader (default: ${DEFAULT-VALUE}).")
   private int kills;
 
   @Option(
@@ -39,15 +39,15 @@ final class BenchFailoverVerb implements Callable<Integer> {
       paramLabel = "N",
       defaultValue = "0",
       description =
-          "How long the load runs at least; with --kills 0, to look for false elections (default:"
-              + " ${DEFAULT-VALUE}).")
+          "Minimum duration of the load. Use with --kills 0 to look for spurious elections"
+              + " (default: ${DEFAULT-VALUE}).")
   private int minutes;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Of the moments of the kills (default: ${DEFAULT-VALUE}).")
+      description = "Random seed for the timing of the kills (default: ${DEFAULT-VALUE}).")
   private long seed;
 
   @Option(
@@ -55,8 +55,8 @@ final class BenchFailoverVerb implements Callable<Integer> {
       paramLabel = "MILLIS",
       defaultValue = "0",
       description =
-          "How long a follower of these nodes hears nothing before it asks for votes, or up to"
-              + " twice; 0 for the nodes' own default (default: ${DEFAULT-VALUE}).")
+          "Minimum election timeout of the nodes; the maximum is twice this value. 0 uses"
+              + " the nodes' default (default: ${DEFAULT-VALUE}).")
   private int electionTimeoutMillisMin;
 
   @Override

@@ -14,10 +14,10 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Sends commands of the real workloads' mix at a steady rate to a cluster of its own, whatever"
-          + " the answers, and measures once all is warm how long each took from the moment when it"
-          + " was to be sent",
-      "Ends by itself and leaves no process behind."
+      "Measures latency at a fixed request rate on a temporary cluster. Sends the"
+          + " command mix of the real workloads in an open loop and, after a warm-up,"
+          + " measures each command from its scheduled send time.",
+      "Stops all processes that it started before it exits."
     })
 final class BenchLatencyVerb implements Callable<Integer> {
 
@@ -27,7 +27,7 @@ final class BenchLatencyVerb implements Callable<Integer> {
       names = "--rate",
       paramLabel = "N",
       defaultValue = "10000",
-      description = "Commands a second (default: ${DEFAULT-VALUE}).")
+      description = "Commands per second (default: ${DEFAULT-VALUE}).")
   private int commandsPerSecond;
 
   @Mixin private LoadOptions options;

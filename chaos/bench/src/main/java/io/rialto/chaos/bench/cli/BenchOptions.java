@@ -10,10 +10,10 @@ import picocli.CommandLine.Spec;
 @Command(
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:measured; nothing was lost or doubled, and the replicas hold the same",
-      "1:measured, but one of these does not hold",
-      "2:bad options",
-      "3:it could not be carried through, so there are no figures"
+      "0:measured; no command was lost or duplicated, and the replicas are identical",
+      "1:measured, but one of these checks failed",
+      "2:invalid options",
+      "3:the run could not be completed; there are no results"
     })
 final class BenchOptions {
 
@@ -24,14 +24,14 @@ final class BenchOptions {
       names = "--accounts",
       paramLabel = "N",
       defaultValue = "10000",
-      description = "How many accounts the state holds (default: ${DEFAULT-VALUE}).")
+      description = "Number of accounts to create (default: ${DEFAULT-VALUE}).")
   private int accounts;
 
   @Option(
       names = "--heap",
       paramLabel = "MB",
       defaultValue = "256",
-      description = "The Java heap of each node (default: ${DEFAULT-VALUE}).")
+      description = "Java heap size of each node (default: ${DEFAULT-VALUE}).")
   private int heapMegabytes;
 
   @Option(
@@ -39,7 +39,7 @@ final class BenchOptions {
       paramLabel = "N",
       defaultValue = "100000",
       description =
-          "Commands that the cluster goes through before it is measured, however few the accounts"
+          "Minimum number of commands to run before measuring, regardless of --accounts"
               + " (default: ${DEFAULT-VALUE}).")
   private int warmUpCommands;
 
@@ -47,14 +47,14 @@ final class BenchOptions {
       names = "--rate",
       paramLabel = "N",
       description =
-          "Commands a second of the sustained load"
-              + " (default: snapshot 1000, restart 250, failover 200).")
+          "Commands per second of the sustained load (default: 1000 for snapshot, 250 for"
+              + " restart, 200 for failover).")
   private Integer commandsPerSecond;
 
-  @Option(names = "--keep", description = "Keep the cluster's folder: data and logs.")
+  @Option(names = "--keep", description = "Keep the cluster directory (data and logs).")
   private boolean keep;
 
-  @Option(names = "--json", description = "Print the figures as one JSON object.")
+  @Option(names = "--json", description = "Print the results as one JSON object.")
   private boolean json;
 
   /** With the rate of the sustained load in commands a second, unless another one is asked for. */

@@ -25,17 +25,18 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Replays a workload against a cluster of its own and counts what its prices cost: hits on the"
-          + " quote source, against how many the audit log says were needed; and how long the"
-          + " commands took that need a price.",
-      "Ends by itself and leaves no process behind."
+      "Measures the cost of quotes on a temporary cluster. Replays a workload, compares"
+          + " the number of upstream quote requests with the number that the audit log shows"
+          + " were needed, and reports the latency of commands that need a price.",
+      "Stops all processes that it started before it exits."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:measured; every command was answered, once and rightly, and the replicas hold the same",
-      "1:measured, but one of these does not hold",
-      "2:bad options",
-      "3:it could not be carried through, so there are no figures"
+      "0:measured; every command was answered correctly and exactly once, and the"
+          + " replicas are identical",
+      "1:measured, but one of these checks failed",
+      "2:invalid options",
+      "3:the run could not be completed; there are no results"
     })
 final class BenchQuotesVerb implements Callable<Integer> {
 
@@ -47,8 +48,8 @@ final class BenchQuotesVerb implements Callable<Integer> {
       defaultValue = "thrifty",
       converter = QuotePolicy.class,
       description =
-          "How many hits the quote proxy makes to be quick: thrifty, hedged or eager (default:"
-              + " ${DEFAULT-VALUE}).")
+          "Quote proxy policy, which trades upstream requests for latency: thrifty, hedged"
+              + " or eager (default: ${DEFAULT-VALUE}).")
   private SpeedPolicy policy;
 
   @Option(
@@ -62,8 +63,8 @@ final class BenchQuotesVerb implements Callable<Integer> {
       paramLabel = "N",
       defaultValue = "0",
       description =
-          "Commands a second, sent when they are due; 0: as fast as answers come (default:"
-              + " ${DEFAULT-VALUE}).")
+          "Commands per second, sent on a fixed schedule; 0 sends as fast as replies arrive"
+              + " (default: ${DEFAULT-VALUE}).")
   private double rate;
 
   @Option(
@@ -71,8 +72,8 @@ final class BenchQuotesVerb implements Callable<Integer> {
       paramLabel = "N",
       defaultValue = "0",
       description =
-          "Seconds for which commands are not timed yet; hits count from the start (default:"
-              + " ${DEFAULT-VALUE}).")
+          "Seconds before latency measurement starts. Upstream requests are counted from"
+              + " the beginning (default: ${DEFAULT-VALUE}).")
   private int warmUpSeconds;
 
   @Option(
@@ -80,15 +81,16 @@ final class BenchQuotesVerb implements Callable<Integer> {
       paramLabel = "WHO",
       split = ",",
       description =
-          "Kill once with SIGKILL: proxy when a third is answered, leader when two thirds are.")
+          "Processes to kill once with SIGKILL, separated by commas: proxy (after a third"
+              + " of the commands), leader (after two thirds).")
   private Set<QuotesPlan.Victim> victims = Set.of();
 
   @Mixin private SimulatorOptions simulator;
 
-  @Option(names = "--keep", description = "Keep the cluster's folder: data, logs, audit log.")
+  @Option(names = "--keep", description = "Keep the cluster directory (data, logs and audit log).")
   private boolean keep;
 
-  @Option(names = "--json", description = "Print the figures as one JSON object.")
+  @Option(names = "--json", description = "Print the results as one JSON object.")
   private boolean json;
 
   @Override

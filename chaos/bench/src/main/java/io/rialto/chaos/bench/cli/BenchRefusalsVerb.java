@@ -18,16 +18,17 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Measures a trader's latency on a cluster of its own with TLS and authentication: alone, and"
-          + " while others send calls in that trader's name that are refused",
-      "Ends by itself and leaves no process behind."
+      "Measures how refused calls affect a trader's latency. Uses a temporary cluster"
+          + " with TLS and authentication, and compares the trader alone with the trader"
+          + " while other clients send unauthorized calls in that trader's name.",
+      "Stops all processes that it started before it exits."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:measured; no call without rights was served",
-      "1:measured, but one was, or nothing was answered",
-      "2:bad options",
-      "3:it could not be carried through, so there are no figures"
+      "0:measured; no unauthorized call was served",
+      "1:measured, but an unauthorized call was served, or no command was answered",
+      "2:invalid options",
+      "3:the run could not be completed; there are no results"
     })
 final class BenchRefusalsVerb implements Callable<Integer> {
   private static final int NODES = 3;
@@ -39,38 +40,40 @@ final class BenchRefusalsVerb implements Callable<Integer> {
       names = "--rate",
       paramLabel = "N",
       defaultValue = "200",
-      description = "The trader's commands a second (default: ${DEFAULT-VALUE}).")
+      description = "The trader's commands per second (default: ${DEFAULT-VALUE}).")
   private int rate;
 
   @Option(
       names = "--refused",
       paramLabel = "N",
       defaultValue = "1000",
-      description = "Refused calls a second (default: ${DEFAULT-VALUE}).")
+      description = "Refused calls per second (default: ${DEFAULT-VALUE}).")
   private int refused;
 
   @Option(
       names = "--rounds",
       paramLabel = "N",
       defaultValue = "4",
-      description = "Pairs of windows without and with them (default: ${DEFAULT-VALUE}).")
+      description =
+          "Number of pairs of measurement windows, one without and one with refused calls"
+              + " (default: ${DEFAULT-VALUE}).")
   private int rounds;
 
   @Option(
       names = "--seconds",
       paramLabel = "N",
       defaultValue = "5",
-      description = "Of each window (default: ${DEFAULT-VALUE}).")
+      description = "Length of each window in seconds (default: ${DEFAULT-VALUE}).")
   private int seconds;
 
   @Option(
       names = "--warmup",
       paramLabel = "N",
       defaultValue = "60",
-      description = "Seconds for which both loads run before (default: ${DEFAULT-VALUE}).")
+      description = "Seconds to run both loads before measuring (default: ${DEFAULT-VALUE}).")
   private int warmUpSeconds;
 
-  @Option(names = "--json", description = "Print the figures as one JSON object.")
+  @Option(names = "--json", description = "Print the results as one JSON object.")
   private boolean json;
 
   @Override

@@ -13,9 +13,10 @@ import picocli.CommandLine.Mixin;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Fills a cluster of its own, kills a node and then all nodes with SIGKILL in the middle of a"
-          + " sustained load, and measures how soon they serve again.",
-      "Ends by itself and leaves no process behind."
+      "Measures restart time on a temporary cluster. Kills one node and then all nodes"
+          + " with SIGKILL under sustained load, and measures the time until they serve"
+          + " requests again.",
+      "Stops all processes that it started before it exits."
     })
 final class BenchRestartVerb implements Callable<Integer> {
 

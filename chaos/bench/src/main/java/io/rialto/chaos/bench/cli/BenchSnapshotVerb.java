@@ -13,9 +13,10 @@ import picocli.CommandLine.Mixin;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Fills a cluster of its own and measures, under a sustained load, how long snapshots keep the"
-          + " nodes from applying, and how soon a blank node is a whole replica.",
-      "Ends by itself and leaves no process behind."
+      "Measures the cost of snapshots on a temporary cluster. Under sustained load,"
+          + " measures how long a snapshot pauses the state machine, and how long a node with"
+          + " an empty disk takes to catch up.",
+      "Stops all processes that it started before it exits."
     })
 final class BenchSnapshotVerb implements Callable<Integer> {
 

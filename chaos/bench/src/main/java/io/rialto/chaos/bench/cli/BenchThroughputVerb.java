@@ -10,10 +10,10 @@ import picocli.CommandLine.Mixin;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Keeps as many commands of the real workloads' mix under way as --in-flight says, on a cluster of"
-          + " its own, and measures how many are answered once all is warm, how long each took, and"
-          + " what it cost the processors",
-      "Ends by itself and leaves no process behind."
+      "Measures throughput on a temporary cluster. Keeps --in-flight commands of the"
+          + " real workloads' mix in flight and, after a warm-up, reports throughput, latency"
+          + " and CPU time.",
+      "Stops all processes that it started before it exits."
     })
 final class BenchThroughputVerb implements Callable<Integer> {
 

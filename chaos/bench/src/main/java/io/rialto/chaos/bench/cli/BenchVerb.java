@@ -9,7 +9,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "bench",
     mixinStandardHelpOptions = true,
-    description = "Measures a cluster of its own, and leaves no process behind.",
+    description = "Runs a benchmark on a temporary cluster.",
     subcommands = {
       BenchThroughputVerb.class,
       BenchLatencyVerb.class,
@@ -27,6 +27,7 @@ public final class BenchVerb implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "say which: throughput, latency, failover, restart, snapshot, quotes or refusals");
+        "missing subcommand: throughput, latency, failover, restart, snapshot, quotes or"
+            + " refusals");
   }
 }

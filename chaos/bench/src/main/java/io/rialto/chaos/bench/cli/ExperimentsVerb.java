@@ -24,23 +24,23 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "The experiments of the published reports on systems of this kind, in our system, beside the"
-          + " published figures:",
+      "Repeats the experiments from published reports on similar systems. Shows"
+          + " Rialto's results next to the published ones:",
       "  a  one user's commands with and without a quote cache",
-      "  b  response times of QUOTE and BUY, and where the time goes",
-      "  c  a price that is known, and the same one after it has run out",
-      "  d  processor time and memory of each process",
-      "  e  retrieving quotes with and without second requests",
+      "  b  response times of QUOTE and BUY, broken down by stage",
+      "  c  response times with a cached quote and after it has expired",
+      "  d  CPU time and memory of each process",
+      "  e  quote retrieval with and without hedged requests",
       "  f  the bookstore: response times with and without a cache, and a crash",
-      "On clusters of its own, of real processes. Takes some minutes, ends by itself and leaves no"
-          + " process behind."
+      "Uses temporary clusters of real processes and takes several minutes. Stops all"
+          + " processes that it started before it exits."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:measured; everything was answered as it should be",
-      "1:measured, but something was not",
-      "2:bad options",
-      "3:it could not be carried through, so there are no figures"
+      "0:measured; all replies were as expected",
+      "1:measured, but some replies were not as expected",
+      "2:invalid options",
+      "3:the run could not be completed; there are no results"
     })
 public final class ExperimentsVerb implements Callable<Integer> {
 
@@ -53,14 +53,14 @@ public final class ExperimentsVerb implements Callable<Integer> {
       paramLabel = "a,b,...",
       split = ",",
       converter = ExperimentLetter.class,
-      description = "Run only these.")
+      description = "Run only these experiments.")
   private Set<Experiment> only = EnumSet.allOf(Experiment.class);
 
   @Option(
       names = "--directory",
       paramLabel = "DIR",
       description =
-          "Where experiments.md, experiments.json and pictures are written (default:"
+          "Output directory for experiments.md, experiments.json and the charts (default:"
               + " .rialto/experiments).")
   private Path directory;
 
@@ -69,10 +69,11 @@ public final class ExperimentsVerb implements Callable<Integer> {
       paramLabel = "S",
       defaultValue = "1",
       description =
-          "Of workloads, symbols, and the simulated prices and delays (default: ${DEFAULT-VALUE}).")
+          "Random seed for workloads, symbols, and simulated prices and delays (default:"
+              + " ${DEFAULT-VALUE}).")
   private long seed;
 
-  @Option(names = "--json", description = "Print the figures as one JSON object.")
+  @Option(names = "--json", description = "Print the results as one JSON object.")
   private boolean json;
 
   @Override

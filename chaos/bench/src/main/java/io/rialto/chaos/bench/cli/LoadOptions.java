@@ -23,10 +23,10 @@ import picocli.CommandLine.Spec;
 @Command(
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:measured; the replicas hold the same",
-      "1:measured, but they do not",
-      "2:bad options",
-      "3:it could not be carried through, so there are no figures"
+      "0:measured; the replicas are identical",
+      "1:measured, but the replicas differ",
+      "2:invalid options",
+      "3:the run could not be completed; there are no results"
     })
 final class LoadOptions {
 
@@ -37,7 +37,7 @@ final class LoadOptions {
       names = "--seconds",
       paramLabel = "N",
       defaultValue = "20",
-      description = "For how long it is measured (default: ${DEFAULT-VALUE}).")
+      description = "Duration of the measurement in seconds (default: ${DEFAULT-VALUE}).")
   private int seconds;
 
   @Option(
@@ -45,35 +45,37 @@ final class LoadOptions {
       paramLabel = "N",
       defaultValue = "10",
       description =
-          "Seconds for which the load runs before that (default: ${DEFAULT-VALUE}, as with nodes that"
-              + " were just started).")
+          "Seconds to run the load before measuring. The default measures recently started"
+              + " nodes (default: ${DEFAULT-VALUE}).")
   private int warmUpSeconds;
 
   @Option(
       names = "--later",
       paramLabel = "N",
-      description = "Measure once more, N seconds later: what nodes do that have run for a while.")
+      description = "Measure again N seconds later, when the nodes have warmed up further.")
   private int laterSeconds;
 
   @Option(
       names = "--in-flight",
       paramLabel = "N",
       defaultValue = "16384",
-      description = "Commands under way at most, over all clients (default: ${DEFAULT-VALUE}).")
+      description =
+          "Maximum number of commands in flight across all clients (default:"
+              + " ${DEFAULT-VALUE}).")
   private int inFlight;
 
   @Option(
       names = "--clients",
       paramLabel = "N",
       defaultValue = "4",
-      description = "Sessions that the users share (default: ${DEFAULT-VALUE}).")
+      description = "Number of client sessions, shared by the users (default: ${DEFAULT-VALUE}).")
   private int clients;
 
   @Option(
       names = "--users",
       paramLabel = "N",
       defaultValue = "1000",
-      description = "Users that trade (default: ${DEFAULT-VALUE}).")
+      description = "Number of trading users (default: ${DEFAULT-VALUE}).")
   private int users;
 
   @Option(
@@ -81,7 +83,7 @@ final class LoadOptions {
       paramLabel = "N",
       defaultValue = "100",
       description =
-          "Symbols that they trade, each of which costs a lookup a minute (default:"
+          "Number of stock symbols; each needs one quote lookup per minute (default:"
               + " ${DEFAULT-VALUE}).")
   private int symbols;
 
@@ -89,45 +91,49 @@ final class LoadOptions {
       names = "--nodes",
       paramLabel = "N",
       defaultValue = "3",
-      description = "Nodes of the cluster (default: ${DEFAULT-VALUE}).")
+      description = "Number of nodes (default: ${DEFAULT-VALUE}).")
   private int nodes;
 
   @Option(
       names = "--heap",
       paramLabel = "MB",
       defaultValue = "" + NodeRuntime.HEAP_MEGABYTES,
-      description = "The Java heap of each node (default: ${DEFAULT-VALUE}, as of cluster up).")
+      description =
+          "Java heap size of each node (default: ${DEFAULT-VALUE}, the same as for cluster"
+              + " up).")
   private int heapMegabytes;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Of the commands (default: ${DEFAULT-VALUE}).")
+      description = "Random seed for the commands (default: ${DEFAULT-VALUE}).")
   private long seed;
 
   @Option(
       names = "--then",
       paramLabel = "UPHEAVAL",
       description =
-          "Afterwards, while the load goes on: ${COMPLETION-CANDIDATES}. restart: kill all nodes and"
-              + " start them again; failover: kill the leader. Counts the answers of the first 10 s.")
+          "Fault to inject after the measurement, while the load continues:"
+              + " ${COMPLETION-CANDIDATES}. restart kills and restarts all nodes; failover kills"
+              + " the leader. Counts the replies in the first 10 s.")
   private Upheaval then;
 
   @Option(
       names = "--compare",
       paramLabel = "PEER",
       description =
-          "Measure a peer in the same run: ${COMPLETION-CANDIDATES}. noop-ratis: the engine alone"
-              + " with entries of the same size, and nodes that do nothing with them. etcd: as many"
-              + " nodes of it, with unbatched puts of 100 bytes. secure: the same cluster with certificates and"
-              + " log-ins, and then beside 20 more log-ins a second.")
+          "Also measure a baseline in the same run: ${COMPLETION-CANDIDATES}. noop-ratis:"
+              + " Ratis alone, with entries of the same size and a no-op state machine. etcd: the"
+              + " same number of etcd nodes, with unbatched 100-byte puts. secure: the same"
+              + " cluster with TLS and authentication, then again with 20 additional logins per"
+              + " second.")
   private LoadPeer peer;
 
-  @Option(names = "--keep", description = "Keep the cluster's folder: data and logs.")
+  @Option(names = "--keep", description = "Keep the cluster directory (data and logs).")
   private boolean keep;
 
-  @Option(names = "--json", description = "Print the figures as one JSON object.")
+  @Option(names = "--json", description = "Print the results as one JSON object.")
   private boolean json;
 
   /**

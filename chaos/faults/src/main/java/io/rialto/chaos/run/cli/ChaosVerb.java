@@ -42,17 +42,19 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Starts a cluster of its own, lets many users trade on it, breaks it in as many ways as this"
-          + " machine has, mends it, and proves from the outside that every promise held.",
-      "Ends by itself, or earlier in good order by Ctrl-C, and leaves no process behind."
+      "Runs a fault-injection test on a temporary cluster. Many users trade while the"
+          + " faults that this host supports are injected and healed; the recorded history is"
+          + " then checked against every guarantee.",
+      "Ctrl-C ends the run early and cleanly. Stops all processes that it started"
+          + " before it exits."
     },
     exitCodeOnExecutionException = ExitCodes.NO_VERDICT,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:pass: every promise held, and enough was done to say so",
-      "1:fail: something happened that must not; or unknown, which is not a pass",
-      "2:bad options",
-      "3:it could not be carried through, so there is no verdict"
+      "0:pass: every guarantee held, and the run did enough to show it",
+      "1:fail: a guarantee was violated; or the verdict is unknown, which is not a pass",
+      "2:invalid options",
+      "3:the run could not be completed; there is no verdict"
     })
 public final class ChaosVerb implements Callable<Integer> {
 
@@ -61,54 +63,58 @@ public final class ChaosVerb implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Option(names = "--list", description = "List the scenarios and end.")
+  @Option(names = "--list", description = "List the scenarios and exit.")
   private boolean list;
 
   @Option(
       names = "--scenario",
       paramLabel = "NAME",
       defaultValue = "everything",
-      description = "What is broken: see --list (default: ${DEFAULT-VALUE}).")
+      description = "The scenario to run; see --list (default: ${DEFAULT-VALUE}).")
   private String scenario;
 
   @Option(
       names = "--seconds",
       paramLabel = "N",
-      description = "For how long things are broken (default: the scenario's).")
+      description = "Duration of fault injection in seconds (default: set by the scenario).")
   private Integer seconds;
 
   @Option(
       names = "--seed",
       paramLabel = "S",
       defaultValue = "1",
-      description = "Of schedule, workload and prices (default: ${DEFAULT-VALUE}).")
+      description =
+          "Random seed for the fault schedule, workload and prices (default:"
+              + " ${DEFAULT-VALUE}).")
   private long seed;
 
   @Option(
       names = "--cluster",
       paramLabel = "KIND",
       defaultValue = "processes",
-      description = "In what the nodes run (default: ${DEFAULT-VALUE}).")
+      description =
+          "How to run the nodes: processes, namespaces or containers (default:"
+              + " ${DEFAULT-VALUE}).")
   private String cluster;
 
   @Option(
       names = "--nodes",
       paramLabel = "N",
       defaultValue = "3",
-      description = "How many nodes, 3 to 7 (default: ${DEFAULT-VALUE}).")
+      description = "Number of nodes, 3 to 7 (default: ${DEFAULT-VALUE}).")
   private int nodes;
 
   @Option(
       names = "--directory",
       paramLabel = "DIR",
       description =
-          "Where history, logs and report are written; must not exist"
-              + " (default: .rialto/chaos/SCENARIO-SEED-TIME).")
+          "Output directory for the history, logs and report; must not exist (default:"
+              + " .rialto/chaos/SCENARIO-SEED-TIME).")
   private Path directory;
 
   @Mixin private MachineChoice machine;
 
-  @Option(names = "--keep", description = "Keep the nodes' data too.")
+  @Option(names = "--keep", description = "Also keep the nodes' data.")
   private boolean keep;
 
   @Option(names = "--json", description = "Print the outcome as one JSON object.")

@@ -20,11 +20,11 @@ import picocli.CommandLine.Spec;
     name = "add",
     mixinStandardHelpOptions = true,
     description = {
-      "Starts one more node, which becomes a member while the others serve; returns when it votes.",
+      "Adds a node to the running cluster. Returns when the new node is a voting" + " member.",
       NewcomerByHand.HOW
     },
     exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {"0:done", "1:could not be done", "2:bad options"})
+    exitCodeList = {"0:done", "1:the operation failed", "2:invalid options"})
 final class ClusterAddVerb implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
@@ -32,7 +32,7 @@ final class ClusterAddVerb implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "NODE",
-      description = "What it is to be called (default: the next number, as n4).")
+      description = "The new node's id (default: the next number, such as n4).")
   private String node;
 
   @Option(names = "--to", paramLabel = "ADDRESS", description = ClusterMoveVerb.TO)

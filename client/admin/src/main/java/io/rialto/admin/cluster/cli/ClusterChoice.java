@@ -16,7 +16,7 @@ final class ClusterChoice {
   @Option(
       names = "--cluster",
       paramLabel = "DIR",
-      description = "The cluster's directory; without it the current cluster.")
+      description = "The cluster directory (default: the current cluster).")
   private Path directory;
 
   Path directory() throws IOException {

@@ -21,14 +21,14 @@ import picocli.CommandLine.Spec;
     name = "down",
     mixinStandardHelpOptions = true,
     description = {
-      "Stops all processes of the cluster, with SIGTERM and after a while SIGKILL; returns when all"
-          + " are gone. Its data stays."
+      "Stops all processes of the cluster and keeps its data. Sends SIGTERM, then"
+          + " SIGKILL after a grace period, and returns when all processes have exited."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:all are gone",
+      "0:all processes have exited",
       "1:there is no cluster, or it could not be stopped",
-      "2:bad options"
+      "2:invalid options"
     })
 final class ClusterDownVerb implements Callable<Integer> {
 

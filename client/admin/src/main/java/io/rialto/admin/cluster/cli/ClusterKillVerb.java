@@ -8,9 +8,9 @@ import picocli.CommandLine.Command;
 @Command(
     name = "kill",
     mixinStandardHelpOptions = true,
-    description = "Ends a process with SIGKILL, as a power cut would; returns when it is gone.",
+    description = "Kills a process with SIGKILL to simulate a crash. Returns when it has exited.",
     exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {"0:done", "1:could not be done", "2:bad options"})
+    exitCodeList = {"0:done", "1:the operation failed", "2:invalid options"})
 final class ClusterKillVerb extends MemberVerb {
 
   @Override

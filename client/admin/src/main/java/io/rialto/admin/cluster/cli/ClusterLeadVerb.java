@@ -8,9 +8,9 @@ import picocli.CommandLine.Command;
 @Command(
     name = "lead",
     mixinStandardHelpOptions = true,
-    description = "Has the leader hand over to a node; returns when that one leads.",
+    description = "Transfers leadership to a node. Returns when that node is the leader.",
     exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {"0:done", "1:could not be done", "2:bad options"})
+    exitCodeList = {"0:done", "1:the operation failed", "2:invalid options"})
 final class ClusterLeadVerb extends NodeOrderVerb {
 
   @Override

@@ -23,9 +23,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "log",
     mixinStandardHelpOptions = true,
-    description = "Prints what a process of the cluster has printed.",
+    description = "Prints the log output of a cluster process.",
     exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {"0:printed", "1:there is no such process or no log", "2:bad options"})
+    exitCodeList = {"0:printed", "1:no such process, or it has no log", "2:invalid options"})
 final class ClusterLogVerb implements Callable<Integer> {
 
   private static final long LOOK_EVERY_MILLIS = 200;
@@ -35,12 +35,12 @@ final class ClusterLogVerb implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "NODE",
-      description = "1 or n1, leader, follower, quote-proxy or quote-simulator.")
+      description = "A node (such as 1 or n1), leader, follower, quote-proxy or quote-simulator.")
   private String member;
 
   @Mixin private ClusterChoice choice;
 
-  @Option(names = "--follow", description = "Go on printing until Ctrl-C.")
+  @Option(names = "--follow", description = "Keep printing new output until Ctrl-C.")
   private boolean follow;
 
   @Override

@@ -9,16 +9,19 @@ import picocli.CommandLine.Option;
     name = "move",
     mixinStandardHelpOptions = true,
     description = {
-      "Has a node serve at another address, while the others serve.",
-      "Its successor there votes before it goes, and is called n1.2 after n1; n1 means it then.",
+      "Moves a node to another address while the cluster keeps running.",
+      "A successor at the new address becomes a voting member before the old node is"
+          + " removed. The successor of n1 has the id n1.2, and the name n1 then refers to"
+          + " it.",
       NewcomerByHand.HOW
     },
     exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {"0:done", "1:could not be done", "2:bad options"})
+    exitCodeList = {"0:done", "1:the operation failed", "2:invalid options"})
 final class ClusterMoveVerb extends SuccessorVerb {
 
   static final String TO =
-      "Where it is to listen, as RAFTHOST:PORT/HOST:PORT (default: free ports of its machine).";
+      "The new node's Raft and client addresses, as RAFTHOST:PORT/HOST:PORT (default:"
+          + " free ports on its host).";
 
   @Option(names = "--to", paramLabel = "ADDRESS", description = TO)
   private Optional<String> address = Optional.empty();

@@ -8,9 +8,11 @@ import picocli.CommandLine.Command;
 @Command(
     name = "pause",
     mixinStandardHelpOptions = true,
-    description = "Stops a process in its tracks with SIGSTOP: it answers nobody and does not end.",
+    description =
+        "Pauses a process with SIGSTOP. It stays alive but does not respond until it is"
+            + " resumed.",
     exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {"0:done", "1:could not be done", "2:bad options"})
+    exitCodeList = {"0:done", "1:the operation failed", "2:invalid options"})
 final class ClusterPauseVerb extends MemberVerb {
 
   @Override

@@ -29,16 +29,19 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Builds a new cluster from one stopped node's disk, when a majority of the disks is lost,"
-          + " replicas have diverged, or a log entry halts every node. That disk stays as it is.",
-      "Sessions of before end with it, and a node of before cannot join: the cluster has another id."
+      "Creates a new cluster from the data directory of one stopped node. Use it after"
+          + " quorum loss (a majority of the disks is lost), when replicas have diverged, or"
+          + " when a log entry halts every node. The source directory is not modified.",
+      "The new cluster has a different id: existing sessions end, and nodes of the old"
+          + " cluster cannot join it."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:the directories are made",
-      "1:no data is left, a majority is there, a node runs, INDEX cannot be reached, an entry"
-          + " cannot be applied, or a directory cannot be read or written",
-      "2:bad options"
+      "0:the directories were created",
+      "1:no data is left, a majority still has its data, a node is running, INDEX is"
+          + " not reachable, an entry cannot be applied, or a directory cannot be read or"
+          + " written",
+      "2:invalid options"
     })
 final class ClusterRecoverVerb implements Callable<Integer> {
 
@@ -51,24 +54,24 @@ final class ClusterRecoverVerb implements Callable<Integer> {
       paramLabel = "DIR",
       split = ",",
       description =
-          "The data directories that are left, instead of all of a cluster on this host. Of"
-              + " several, the one with the latest entry is taken; a diverged one only if it is"
-              + " named alone.")
+          "The surviving data directories (default: all those of a cluster on this host)."
+              + " The one with the latest log entry is used; a diverged one is used only if it is"
+              + " the only one given.")
   private List<Path> from = List.of();
 
   @Option(
       names = "--to",
       paramLabel = "DIR",
       required = true,
-      description = "Make the nodes' new data directories below DIR.")
+      description = "Create the nodes' new data directories under DIR.")
   private Path to;
 
   @Option(
       names = "--at",
       paramLabel = "INDEX",
       description =
-          "The last log entry to keep; the commands after it are listed and dropped (default: keep"
-              + " the disk's rows, and replay the rest of its log).")
+          "The last log entry to keep; later commands are listed and dropped (default: keep"
+              + " the stored state and replay the rest of the log).")
   private Long at;
 
   @Mixin private MachineChoice machine;

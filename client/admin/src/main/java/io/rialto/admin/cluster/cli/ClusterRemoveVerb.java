@@ -22,21 +22,23 @@ import picocli.CommandLine.Spec;
     name = "remove",
     mixinStandardHelpOptions = true,
     description =
-        "Has the others do without a node, while they serve; its process ends, its data stays.",
+        "Removes a node from the running cluster. Its process exits and its data is kept.",
     exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {"0:done", "1:could not be done", "2:bad options"})
+    exitCodeList = {"0:done", "1:the operation failed", "2:invalid options"})
 final class ClusterRemoveVerb implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
   @Parameters(
       paramLabel = "NODE",
-      description = "1 or n1, leader, follower; with --endpoints an id.")
+      description = "A node (such as 1 or n1), leader or follower; with --endpoints, a node id.")
   private String node;
 
   @Option(
       names = "--force",
-      description = "Also if no further node could fail then; never if the quorum would be lost.")
+      description =
+          "Remove the node even if the cluster then tolerates no further failure. A removal"
+              + " that would lose quorum is always refused.")
   private boolean isForced;
 
   @Mixin private NodesByHand byHand;

@@ -8,12 +8,13 @@ import picocli.CommandLine.Command;
     name = "replace",
     mixinStandardHelpOptions = true,
     description = {
-      "Puts a new node, with an empty disk, in the place of one that may be lost.",
-      "The new one votes before the other one goes. It is called n1.2 after n1, and n1 means it then.",
+      "Replaces a node, which may have failed, with a new node on an empty disk.",
+      "The new node becomes a voting member before the old one is removed. The"
+          + " replacement of n1 has the id n1.2, and the name n1 then refers to it.",
       NewcomerByHand.HOW
     },
     exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {"0:done", "1:could not be done", "2:bad options"})
+    exitCodeList = {"0:done", "1:the operation failed", "2:invalid options"})
 final class ClusterReplaceVerb extends SuccessorVerb {
 
   @Override

@@ -10,15 +10,17 @@ import picocli.CommandLine.Option;
     name = "restart",
     mixinStandardHelpOptions = true,
     description =
-        "Starts a process that is gone, or kills and starts one that runs; returns when it takes part.",
+        "Restarts a process, killing it first if it is running. Returns when it is"
+            + " serving again.",
     exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {"0:done", "1:could not be done", "2:bad options"})
+    exitCodeList = {"0:done", "1:the operation failed", "2:invalid options"})
 final class ClusterRestartVerb extends MemberVerb {
 
   @Option(
       names = "--bootstrap",
       description =
-          "Allow an empty data directory: of a node whose disk was replaced. The others bring it up.")
+          "Allow an empty data directory, for a node whose disk was replaced. The node"
+              + " catches up from the others.")
   private boolean bootstrap;
 
   @Override

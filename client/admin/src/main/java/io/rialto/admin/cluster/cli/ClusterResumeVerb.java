@@ -8,9 +8,9 @@ import picocli.CommandLine.Command;
 @Command(
     name = "resume",
     mixinStandardHelpOptions = true,
-    description = "Lets a paused process go on, with SIGCONT.",
+    description = "Resumes a paused process with SIGCONT.",
     exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {"0:done", "1:could not be done", "2:bad options"})
+    exitCodeList = {"0:done", "1:the operation failed", "2:invalid options"})
 final class ClusterResumeVerb extends MemberVerb {
 
   @Override

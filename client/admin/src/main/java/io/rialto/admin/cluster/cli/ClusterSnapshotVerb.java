@@ -8,9 +8,9 @@ import picocli.CommandLine.Command;
 @Command(
     name = "snapshot",
     mixinStandardHelpOptions = true,
-    description = "Has a node take a snapshot now; returns when it is on its disk.",
+    description = "Makes a node take a snapshot now. Returns when the snapshot is on disk.",
     exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {"0:done", "1:could not be done", "2:bad options"})
+    exitCodeList = {"0:done", "1:the operation failed", "2:invalid options"})
 final class ClusterSnapshotVerb extends NodeOrderVerb {
 
   @Override

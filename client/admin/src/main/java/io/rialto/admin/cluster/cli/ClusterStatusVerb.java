@@ -18,12 +18,13 @@ import picocli.CommandLine.Spec;
     name = "status",
     mixinStandardHelpOptions = true,
     description =
-        "Shows each node's role, term and log index, and compares what they hold at one log index.",
+        "Shows each node's role, term and log index, and compares their state at one log"
+            + " index.",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:a node leads, all take part, and all hold the same",
-      "1:there is no cluster, or it is not whole",
-      "2:bad options"
+      "0:there is a leader, all nodes are participating, and the replicas are identical",
+      "1:there is no cluster, or it is not healthy",
+      "2:invalid options"
     })
 final class ClusterStatusVerb implements Callable<Integer> {
 

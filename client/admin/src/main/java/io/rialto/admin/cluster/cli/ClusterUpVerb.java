@@ -51,15 +51,16 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Starts a simulated quote server, a quote proxy and the nodes as processes that go on by"
-          + " themselves, and makes them the current cluster. Returns when a leader answers.",
-      "A cluster that was stopped is started again on its data, also if its cluster.json is gone."
+      "Starts a local cluster in the background. Starts a quote simulator, a quote"
+          + " proxy and the nodes, makes them the current cluster, and returns when a leader"
+          + " responds.",
+      "A stopped cluster is restarted with its data, even if its cluster.json is" + " missing."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:a leader answers",
-      "1:one is up there already, or it could not be started; what was started is stopped",
-      "2:bad options"
+      "0:a leader responds",
+      "1:the cluster is already running, or it failed to start and its processes were" + " stopped",
+      "2:invalid options"
     })
 final class ClusterUpVerb implements Callable<Integer> {
 
@@ -72,33 +73,33 @@ final class ClusterUpVerb implements Callable<Integer> {
       names = "--data",
       paramLabel = "DIR",
       description =
-          "Keep the data of all nodes below DIR, and the cluster's other files there too unless"
-              + " --cluster says where.")
+          "Store the data of all nodes under DIR. The cluster's other files also go there"
+              + " unless --cluster is given.")
   private Path data;
 
   @Option(
       names = "--cluster",
       paramLabel = "DIR",
       description =
-          "The cluster's directory (default: the one of --data, or .rialto/cluster, with"
-              + " --machine .rialto/cluster-NAME).")
+          "The cluster directory (default: the --data directory if given, otherwise"
+              + " .rialto/cluster, or .rialto/cluster-NAME with --machine).")
   private Path directory;
 
-  @Option(names = "--nodes", paramLabel = "N", description = "How many nodes (default: 3).")
+  @Option(names = "--nodes", paramLabel = "N", description = "Number of nodes (default: 3).")
   private Integer nodes;
 
   @Option(
       names = "--delay-scale",
       paramLabel = "X",
       description =
-          "Multiply the simulated quote server's delays by X: 1 is like the real one, 0 is none"
-              + " (default: 1).")
+          "Multiply the quote simulator's delays by X: 1 matches the real quote server, 0"
+              + " disables delays (default: 1).")
   private Double delayScale;
 
   @Option(
       names = "--seed",
       paramLabel = "S",
-      description = "Of the simulated quote server's prices and delays (default: 1).")
+      description = "Random seed for the quote simulator's prices and delays (default: 1).")
   private Long seed;
 
   @Option(
@@ -106,7 +107,8 @@ final class ClusterUpVerb implements Callable<Integer> {
       paramLabel = "POLICY",
       converter = QuotePolicy.class,
       description = {
-        "How many hits the quote proxy makes to be quick: thrifty, hedged or eager",
+        "Quote proxy policy, which trades upstream requests for latency: thrifty, hedged"
+            + " or eager",
         "(default: thrifty)."
       })
   private SpeedPolicy policy;
@@ -114,8 +116,8 @@ final class ClusterUpVerb implements Callable<Integer> {
   @Option(
       names = "--secure",
       description =
-          "A new cluster whose ports speak no plain text, and in which nobody acts without a log-in;"
-              + " says where the first password is.")
+          "Create the cluster with TLS and authentication enabled, and print where the"
+              + " initial password is stored.")
   private boolean secure;
 
   @Mixin private MachineChoice machine;
@@ -124,27 +126,29 @@ final class ClusterUpVerb implements Callable<Integer> {
       names = "--recover-access",
       paramLabel = "FILE",
       description =
-          "If you are locked out: make root an administrator whose password is the first line of"
-              + " FILE. Log in, then start the cluster again without this option.")
+          "Recover from a lockout: make root an administrator whose password is the first"
+              + " line of FILE. Log in, then restart the cluster without this option.")
   private Path recoverAccess;
 
   @Option(
       names = "--bootstrap",
       paramLabel = "NODE",
       description =
-          "Allow this node, such as n2, an empty data directory: its disk was replaced while the"
-              + " cluster was down. The others bring it up.")
+          "Allow this node (such as n2) to start with an empty data directory, because its"
+              + " disk was replaced while the cluster was down. The node catches up from the"
+              + " others.")
   private String emptied;
 
   @Option(
       names = "--no-console",
-      description = "Without the page in the browser, and the helper that it needs.")
+      description = "Do not start the web console or its helper process.")
   private boolean withoutConsole;
 
   @Option(
       names = "--health",
       description =
-          "Each program serves /live, /ready and /metrics on a free port, from now on; says where.")
+          "Serve /live, /ready and /metrics from each process on a free port, and print the"
+              + " addresses. The setting persists across restarts.")
   private boolean withHealth;
 
   @Option(names = "--json", description = "Print the cluster's status as one JSON object.")
@@ -263,7 +267,7 @@ final class ClusterUpVerb implements Callable<Integer> {
     refuseIfOther(existing.nodes().size());
     if (secure && existing.tls() == null) {
       throw new ClusterException(
-          "the cluster there speaks plain text: --secure makes a new one, with another --cluster");
+          "that cluster does not use TLS: --secure needs a new cluster, so give another --cluster");
     }
     if (data != null
         && !data.toAbsolutePath().normalize().equals(Path.of(existing.dataDirectory()))) {

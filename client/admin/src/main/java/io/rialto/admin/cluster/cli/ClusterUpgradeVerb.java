@@ -19,15 +19,16 @@ import picocli.CommandLine.Spec;
     name = "upgrade",
     mixinStandardHelpOptions = true,
     description = {
-      "Brings the rows of all nodes into the newest form, at one log index, while they serve.",
-      "Puts the jar of a custom state machine in force that all nodes were started with.",
-      "To be run once all nodes have the new version; they cannot go back to the old one then."
+      "Upgrades all nodes to the newest storage format, online and at one log index.",
+      "For a custom state machine, activates the jar that all nodes were started with.",
+      "Run it as the last step of a rolling upgrade, when all nodes run the new"
+          + " version. The nodes cannot be downgraded afterwards."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:all rows have the newest form",
-      "1:there is no cluster, or a node cannot be asked or has an earlier version",
-      "2:bad options"
+      "0:all nodes use the newest storage format",
+      "1:there is no cluster, or a node is unreachable or runs an older version",
+      "2:invalid options"
     })
 final class ClusterUpgradeVerb implements Callable<Integer> {
 

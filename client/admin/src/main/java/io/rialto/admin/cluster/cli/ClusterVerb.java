@@ -10,7 +10,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "cluster",
     mixinStandardHelpOptions = true,
-    description = "Starts, watches, hurts and stops a cluster of processes on this machine.",
+    description = "Starts, monitors, reconfigures and stops a cluster, and injects faults into it.",
     subcommands = {
       ClusterUpVerb.class,
       ClusterDownVerb.class,
@@ -38,7 +38,7 @@ public final class ClusterVerb implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "say which: up, down, status, kill, pause, resume, restart, lead, snapshot, upgrade, add,"
-            + " remove, replace, move, recover or log");
+        "missing subcommand: up, down, status, kill, pause, resume, restart, lead,"
+            + " snapshot, upgrade, add, remove, replace, move, recover or log");
   }
 }

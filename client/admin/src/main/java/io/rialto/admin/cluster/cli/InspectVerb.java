@@ -26,14 +26,15 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Shows what a stopped node's data directory or a backup folder holds, and changes nothing.",
-      "Without an option it prints a summary."
+      "Shows the contents of a stopped node's data directory or of a backup, read-only.",
+      "Prints a summary if no option is given."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:shown, and neither damage nor a difference was found",
-      "1:damage or a difference was found, a node runs there, or it could not be shown",
-      "2:bad options"
+      "0:no damage or difference was found",
+      "1:damage or a difference was found, a node is using the directory, or the"
+          + " inspection failed",
+      "2:invalid options"
     })
 public final class InspectVerb implements Callable<Integer> {
 
@@ -42,7 +43,7 @@ public final class InspectVerb implements Callable<Integer> {
   @Parameters(
       arity = "1..2",
       paramLabel = "DIR",
-      description = "A node's data directory or a backup folder; two with --diff.")
+      description = "A node's data directory or a backup directory; two directories with --diff.")
   private List<Path> directories;
 
   @Option(
@@ -69,7 +70,9 @@ public final class InspectVerb implements Callable<Integer> {
 
   @Option(
       names = "--diff",
-      description = "Name the rows in which two replicas differ, and the entries where it began.")
+      description =
+          "List the rows in which two replicas differ, and the log entries at which they"
+              + " diverged.")
   private boolean isDiff;
 
   @Option(

@@ -25,7 +25,7 @@ abstract class MemberVerb implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "NODE",
-      description = "1 or n1, leader, follower, quote-proxy or quote-simulator.")
+      description = "A node (such as 1 or n1), leader, follower, quote-proxy or quote-simulator.")
   private String member;
 
   @Mixin private ClusterChoice choice;

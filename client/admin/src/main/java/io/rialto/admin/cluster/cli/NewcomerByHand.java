@@ -10,7 +10,8 @@ import picocli.CommandLine.Option;
 /** Options for verbs that wait for a node which somebody starts on another machine. */
 final class NewcomerByHand {
   static final String HOW =
-      "With --endpoints NODE is an id; it says what to start on the new machine, and waits for that.";
+      "With --endpoints, NODE is a node id; the subcommand prints the command to run on"
+          + " the new host and waits for that node to join.";
 
   @Mixin private NodesByHand byHand;
 

@@ -22,22 +22,22 @@ final class NodesByHand {
       split = ",",
       splitSynopsisLabel = ",",
       description =
-          "Public addresses of one or more nodes, separated by commas, of a cluster whose nodes were"
-              + " started by hand.")
+          "Client addresses of one or more nodes, separated by commas. Use this for a"
+              + " cluster that was not started by cluster up.")
   private List<String> endpoints = List.of();
 
   @Option(
       names = "--tls",
       paramLabel = "DIR",
-      description = "With --endpoints: where their nodes-ca.crt is, if they speak no plain text.")
+      description =
+          "With --endpoints: the directory that contains nodes-ca.crt, if the nodes use" + " TLS.")
   private Path tls;
 
   /** Throws {@link ParameterException} if the verb was told another cluster, too. */
   boolean areMeant() {
     CommandLine verb = spec.commandLine();
     if (!endpoints.isEmpty() && verb.getParseResult().hasMatchedOption("--cluster")) {
-      throw new ParameterException(
-          verb, "--cluster and --endpoints both say which cluster: leave one out");
+      throw new ParameterException(verb, "--cluster and --endpoints are mutually exclusive");
     }
     return !endpoints.isEmpty();
   }

@@ -10,8 +10,8 @@ public final class SimulatorOptions {
       paramLabel = "X",
       defaultValue = "1",
       description =
-          "Multiply the simulated quote server's delays by X: 1 is like the real one, 0 is none"
-              + " (default: ${DEFAULT-VALUE}).")
+          "Multiply the quote simulator's delays by X: 1 matches the real quote server, 0"
+              + " disables delays (default: ${DEFAULT-VALUE}).")
   private double delayScale;
 
   @Option(
@@ -19,8 +19,8 @@ public final class SimulatorOptions {
       paramLabel = "S",
       defaultValue = "1",
       description =
-          "Of the simulated prices and delays, and of a generated workload (default:"
-              + " ${DEFAULT-VALUE}).")
+          "Random seed for simulated prices and delays, and for a generated workload"
+              + " (default: ${DEFAULT-VALUE}).")
   private long seed;
 
   public double delayScale() {
