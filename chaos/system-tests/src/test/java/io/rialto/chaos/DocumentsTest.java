@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,7 +21,10 @@ class DocumentsTest {
   private static final Pattern TEST =
       Pattern.compile("`([A-Z][A-Za-z0-9]*(?:Test|IT))(?:\\.(\\w+))?`");
   private static final Pattern PROMISE = Pattern.compile("(?m)^\\| (P\\d) \\|(.*)$");
-  private static final Pattern LINK = Pattern.compile("\\]\\(([^)#\\s]+)[^)\\s]*\\)");
+  private static final Pattern LINK = Pattern.compile("\\]\\(([^)#\\s]*)(?:#([^)\\s]*))?\\)");
+  private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
+  private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```.*?^```");
+  private static final Pattern PAGE = Pattern.compile("\\b(docs/[a-z/-]+\\.md)(?:#([a-z0-9-]+))?");
 
   @Test
   void everyTestThatADocumentNamesExists() throws IOException {
@@ -40,7 +44,9 @@ class DocumentsTest {
   void everyTestOfAPromiseRunsWithThePromisesCommand() throws IOException {
     List<Path> tests = files("src/test/java", ".java");
     List<String> missing = new ArrayList<>();
-    for (MatchResult row : matches(PROMISE, ROOT.resolve("README.md"))) {
+    List<MatchResult> rows = matches(PROMISE, ROOT.resolve("docs/concepts/guarantees.md"));
+    assertThat(rows).hasSize(8);
+    for (MatchResult row : rows) {
       String tag = "@Tag(\"" + row.group(1) + "\")";
       for (MatchResult named : TEST.matcher(row.group(2)).results().toList()) {
         for (Path file : tests) {
@@ -63,12 +69,49 @@ class DocumentsTest {
     for (Path document : documents()) {
       for (MatchResult link : matches(LINK, document)) {
         String target = link.group(1);
-        if (!target.contains("://") && !Files.exists(document.resolveSibling(target))) {
-          broken.add(ROOT.relativize(document) + " links to " + target);
+        Path page = target.isEmpty() ? document : document.resolveSibling(target);
+        if (!target.contains("://") && !resolves(page, link.group(2))) {
+          broken.add(ROOT.relativize(document) + " links to " + link.group());
         }
       }
     }
     assertThat(broken).isEmpty();
+  }
+
+  /** Released alerts link to metrics.md#alerts, as today's do. */
+  @Test
+  void everyPageThatAnAlertOrAMessageNamesExists() throws IOException {
+    List<Path> sources = new ArrayList<>(files("src/main", ".java"));
+    sources.add(ROOT.resolve("distribution/monitoring/alerts.yml"));
+    List<String> broken = new ArrayList<>();
+    for (Path source : sources) {
+      for (MatchResult named : matches(PAGE, source)) {
+        if (!resolves(ROOT.resolve(named.group(1)), named.group(2))) {
+          broken.add(ROOT.relativize(source) + " names " + named.group());
+        }
+      }
+    }
+    assertThat(broken).isEmpty();
+  }
+
+  @Test
+  void theIndexListsEveryPage() throws IOException {
+    Path index = ROOT.resolve("docs/README.md");
+    List<Path> listed =
+        matches(LINK, index).stream().map(link -> index.resolveSibling(link.group(1))).toList();
+    assertThat(files("docs", ".md")).filteredOn(page -> !page.equals(index)).isSubsetOf(listed);
+  }
+
+  /** Anchors are made from headings as GitHub makes them; null is the page's top. */
+  private static boolean resolves(Path page, String anchor) throws IOException {
+    if (anchor == null || !Files.exists(page)) {
+      return Files.exists(page);
+    }
+    return HEADING
+        .matcher(CODE_BLOCK.matcher(Files.readString(page)).replaceAll(""))
+        .results()
+        .map(heading -> heading.group(1).toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", ""))
+        .anyMatch(words -> words.replace(' ', '-').equals(anchor));
   }
 
   private static List<Path> documents() throws IOException {
