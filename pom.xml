@@ -650,6 +650,18 @@
   </build>
 
   <profiles>
+    <!-- In a linked worktree .git is a file, and the plugin would name the main checkout's commit. None is better. -->
+    <profile>
+      <id>commit-unknown</id>
+      <activation>
+        <file>
+          <missing>${maven.multiModuleProjectDirectory}/.git/HEAD</missing>
+        </file>
+      </activation>
+      <properties>
+        <maven.gitcommitid.skip>true</maven.gitcommitid.skip>
+      </properties>
+    </profile>
     <!-- All tests: docs/coding/tests.md. -Dgroups=P1 runs all of that promise. -->
     <profile>
       <id>full</id>
