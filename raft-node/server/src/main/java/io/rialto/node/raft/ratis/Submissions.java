@@ -64,7 +64,7 @@ public final class Submissions {
     } else if (!reply.isSuccess()) {
       // Most of the engine's refusals do not tell whether the entry is in the log already.
       boolean mayStillApply = !(reply.getException() instanceof LeaderNotReadyException);
-      fail(message, "the engine gave the entry up", mayStillApply, reply.getException());
+      fail(message, "Ratis abandoned the entry", mayStillApply, reply.getException());
     }
   }
 
