@@ -17,5 +17,8 @@ fi
 lost=$(mktemp -d "$data.lost.XXXXXX")
 mv "$data" "$lost"
 "$rialto" cluster restart --bootstrap "$node"
+# The node takes part before it has applied a long log, and hashes can be compared only then.
+tries=60
+until "$rialto" cluster status >/dev/null || [ $((tries -= 1)) -eq 0 ]; do sleep 1; done
 "$rialto" cluster status
 rm -r "$lost"

@@ -61,4 +61,19 @@ class DiskReplacedScriptTest {
     assertThat(foreign).hasContent("mine");
     assertThat(root.resolve("n2")).doesNotExist();
   }
+
+  @Test
+  void aNodeThatStillCatchesUpIsWaitedFor() throws Exception {
+    write("n2/identity.properties", "node=n2\n");
+    write(
+        "rialto",
+        """
+        #!/bin/sh
+        echo '{"log":"%1$s/n2.log"}'
+        [ "$*" != "cluster status" ] || ! mkdir "%1$s/lagged-once"
+        """
+            .formatted(root));
+
+    assertThat(run()).isZero();
+  }
 }
