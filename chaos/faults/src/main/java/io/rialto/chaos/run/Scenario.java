@@ -23,19 +23,19 @@ public enum Scenario {
       60,
       offer -> offer.equals(new Offer(FaultKind.KILL, Target.FOLLOWER))),
   PARTITIONED_LEADER(
-      "The leader is cut off from the others, on both ways or on one.",
+      "The leader is partitioned from the others, in both directions or in one.",
       60,
       offer ->
           offer.target() == Target.LEADER
               && (offer.kind() == FaultKind.LEADER_ALONE || offer.kind() == FaultKind.ONE_WAY_CUT)),
   PAUSED_LEADER(
-      "The leader stands still, longer than an election takes or shorter, and then goes on.",
+      "The leader is paused, for more or less than an election timeout, and then resumes.",
       60,
       offer ->
           offer.target() == Target.LEADER
               && (offer.kind() == FaultKind.LONG_PAUSE || offer.kind() == FaultKind.SHORT_PAUSE)),
   POWER_CUT(
-      "Nodes lose power, and with it all that their disks were not made to keep.",
+      "Nodes lose power, and with it all writes that were not fsynced.",
       60,
       of(FaultKind.POWER_CUT)),
   FULL_DISK("A node's disk is full, and has room again.", 60, of(FaultKind.FULL_DISK)),
@@ -50,7 +50,7 @@ public enum Scenario {
       60,
       of(FaultKind.DISKS_LOST)),
   MADE_ANEW(
-      "The cluster is made anew under living clients; in both lives its leader is killed.",
+      "The cluster is recreated while clients run; both incarnations lose their leader.",
       30,
       offer -> offer.equals(new Offer(FaultKind.KILL, Target.LEADER))),
   ROLLING_RESTART(
@@ -58,7 +58,7 @@ public enum Scenario {
       60,
       of(FaultKind.ROLLING_RESTART)),
   QUOTE_SOURCE_DOWN(
-      "The source of prices is slow, wrong, silent or dead, or the proxy before it is.",
+      "The quote server or the quote proxy is slow, wrong, silent or down.",
       60,
       of(
           FaultKind.PROXY_KILLED,
@@ -67,7 +67,7 @@ public enum Scenario {
           FaultKind.SOURCE_SLOW,
           FaultKind.SOURCE_WRONG)),
   EVERYTHING(
-      "Everything that this machine can break, a shifting few at a time.",
+      "All faults that this host supports, a changing few at a time.",
       120,
       offer -> offer.kind() != FaultKind.DISKS_LOST);
 
