@@ -15,7 +15,7 @@ enum PlantedFault {
   INSTALL_MISSES_ROWS,
   /** The token of a stream is checked only when the stream opens. */
   STREAM_OUTLIVES_LOGIN,
-  /** A stream's commands name the user's current version, not the one of their login. */
+  /** A stream goes on with its user's current version instead of the one of its login. */
   CALLER_VERSION_REFRESHED,
   /** A read's token is checked on arrival, and not again by the state that is read. */
   READ_JUDGED_ON_ARRIVAL,

@@ -120,7 +120,7 @@ final class SimulatedAuthentication {
     return new Stream(opened, new StreamLogin(node, identity, node));
   }
 
-  /** Judges a batch of a stream that is open; its node looks at the token once a second. */
+  /** Judges a batch of a stream that is open; its node sees an expiry within a second. */
   Admission admitBatch(Metadata headers) {
     Stream stream = streams.get(headers);
     Admission opened = stream.opened();
@@ -134,6 +134,9 @@ final class SimulatedAuthentication {
     if (world.planted() == PlantedFault.CALLER_VERSION_REFRESHED && opened.token() != null) {
       String user = caller.user();
       caller = new Caller(user, node.read(view -> AccessReader.user(view, user)).version());
+      if (!caller.equals(opened.caller())) {
+        refusal = null;
+      }
     }
     return judged(opened.token(), caller, refusal, Math.max(knownIndex, opened.knownIndex()));
   }
