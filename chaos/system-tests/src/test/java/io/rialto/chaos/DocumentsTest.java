@@ -126,7 +126,12 @@ class DocumentsTest {
     List<Path> found = new ArrayList<>();
     List<Path> places;
     try (Stream<Path> modules = Files.walk(ROOT, 2)) {
-      places = modules.filter(module -> Files.exists(module.resolve("pom.xml"))).toList();
+      // The lint compiles a copy of the checkout there, and deletes it meanwhile.
+      places =
+          modules
+              .filter(module -> !module.startsWith(ROOT.resolve("target")))
+              .filter(module -> Files.exists(module.resolve("pom.xml")))
+              .toList();
     }
     for (Path place : places) {
       if (Files.isDirectory(place.resolve(folder))) {

@@ -24,7 +24,8 @@ class ScenarioTest {
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "EVERYTHING")
   void aScenariosRowNamesItsFaults(Scenario scenario) throws IOException {
-    String faults = rows().get(scenario.ordinal())[3];
+    String faults =
+        rows().stream().filter(row -> row[1].equals(name(scenario))).findAny().orElseThrow()[3];
 
     assertThat(scenario.kinds())
         .allSatisfy(kind -> assertThat(faults).contains("`" + kind.word() + "`"));
