@@ -415,7 +415,10 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
       return new Health(List.of(), List.of(closing ? "stopping" : "starting"));
     }
     try {
-      return EngineHealth.look(division().getInfo(), host);
+      Health health = EngineHealth.look(division().getInfo(), host);
+      return health.ready() && !catchUp.isDone()
+          ? health.andNotReady("has not caught up with the leader since its start")
+          : health;
     } catch (IOException e) {
       return new Health(List.of("the engine does not answer: " + e.getMessage()), List.of());
     }

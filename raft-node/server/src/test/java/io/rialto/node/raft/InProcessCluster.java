@@ -45,6 +45,7 @@ public final class InProcessCluster implements AutoCloseable {
   private final Map<String, CountDownLatch> held = new ConcurrentHashMap<>();
   private final Map<String, Member> newcomers = new ConcurrentHashMap<>();
   private volatile String corrupted = "";
+  private volatile long heldFrom;
   private final Collection<String> halts = new ConcurrentLinkedQueue<>();
 
   public InProcessCluster(Path directory, RaftSettings settings) throws IOException {
@@ -123,13 +124,20 @@ public final class InProcessCluster implements AutoCloseable {
     held.put(id, new CountDownLatch(1));
   }
 
+  /** The same from this log index on. */
+  public void holdFrom(String id, long index) {
+    heldFrom = index;
+    hold(id);
+  }
+
   public void release(String id) {
+    heldFrom = 0;
     held.remove(id).countDown();
   }
 
   private Entry onItsWay(String id, Entry entry) {
     CountDownLatch released = held.get(id);
-    if (released != null) {
+    if (released != null && entry.index() >= heldFrom) {
       try {
         released.await();
       } catch (InterruptedException e) {

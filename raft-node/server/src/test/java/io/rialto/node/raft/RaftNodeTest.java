@@ -376,13 +376,16 @@ class RaftNodeTest {
       String id = cluster.follower();
       assertThat(cluster.node(id).logShowsOpen().join()).as("it started empty").isFalse();
       cluster.stop(id);
+      long replayed = cluster.add("alice", "replayed").index();
       long missed = cluster.add("alice", "missed").index();
-      cluster.hold(id);
+      cluster.holdFrom(id, missed);
       try {
         cluster.start(id);
         RaftNode node = cluster.node(id);
         await().atMost(InProcessCluster.PATIENCE).until(() -> node.lastLogIndex() >= missed);
+        node.whenApplied(replayed).get(InProcessCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS);
         assertThat(node.hasCaughtUp()).isFalse();
+        assertThat(node.ready()).as("it applies entries, and is still behind").isFalse();
         assertThat(node.logShowsOpen().join()).isTrue();
 
         LogEntry.Builder closing = LogEntry.newBuilder().setFormatVersion(2).setServer("n1");
@@ -394,7 +397,7 @@ class RaftNodeTest {
       } finally {
         cluster.release(id);
       }
-      await().atMost(InProcessCluster.PATIENCE).until(cluster.node(id)::hasCaughtUp);
+      await().atMost(InProcessCluster.PATIENCE).until(cluster.node(id)::ready);
     }
   }
 
