@@ -2,6 +2,7 @@ package io.rialto.admin.cluster;
 
 import io.rialto.proto.cluster.NodeStatus;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -50,8 +51,35 @@ public final class MemberWait {
     try (NodeStatuses statuses = new NodeStatuses(cluster.file())) {
       await("a leader", nodes, () -> statuses.readyLeader().isPresent());
       progress.accept(statuses.readyLeader().orElse("a node") + " leads and answers");
-      await("all nodes to take part", nodes, statuses::allReady);
+      try {
+        await("all nodes to take part", nodes, statuses::allReady);
+      } catch (ClusterException failure) {
+        boolean allRun = nodes.stream().allMatch(cluster::isRunning);
+        throw allRun
+            ? new ClusterException(failure.getMessage() + unready(statuses.all()), failure)
+            : failure;
+      }
     }
+  }
+
+  /** The status and the log's end of each node that is not ready. */
+  private String unready(Map<String, NodeStatus> statuses) throws ClusterException {
+    StringBuilder text = new StringBuilder();
+    for (String node : cluster.nodes()) {
+      NodeStatus status = statuses.get(node);
+      if (status == null || !status.getReady()) {
+        text.append('\n').append(node).append(' ').append(describe(status));
+        text.append("; its log ends with:").append(LogTail.of(cluster.log(node)));
+      }
+    }
+    return text.toString();
+  }
+
+  private static String describe(NodeStatus status) {
+    return status == null
+        ? "does not answer"
+        : "is not ready (term %d, commit index %d, applied index %d)"
+            .formatted(status.getTerm(), status.getCommitLogIndex(), status.getAppliedLogIndex());
   }
 
   void awaitReady(String node) throws ClusterException, InterruptedException {

@@ -23,6 +23,7 @@ import io.rialto.node.raft.election.Succession;
 import io.rialto.node.raft.jars.TakeoverGate;
 import io.rialto.node.raft.membership.Configuration;
 import io.rialto.node.raft.membership.MemberChanges;
+import io.rialto.node.raft.ratis.CommitIndexGuard;
 import io.rialto.node.raft.ratis.EntriesAtOnce;
 import io.rialto.node.raft.ratis.EntriesInTurn;
 import io.rialto.node.raft.ratis.EntryMessage;
@@ -159,7 +160,8 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
         new PeerServiceOnly(
-            new EntriesAtOnce(new EntriesInTurn(earlyElection.lines()), this::isFollower)));
+            new EntriesAtOnce(
+                new EntriesInTurn(new CommitIndexGuard(earlyElection.lines())), this::isFollower)));
     server =
         RaftServer.newBuilder()
             .setServerId(self)

@@ -17,6 +17,8 @@
  *   <li>{@code WakeUp} keeps a signal that arrives before the sender waits: {@code WakeUpTest}.
  *   <li>{@code EntriesInTurn} serializes append requests, so that a follower acknowledges only what
  *       it holds: {@code TwoLeadersTest}.
+ *   <li>{@code CommitIndexGuard} keeps a follower from committing a deposed leader's first entry:
+ *       {@code TwoLeadersTest}.
  *   <li>{@code EntriesAtOnce} saves a follower one thread switch for each request: {@code
  *       EntriesAtOnceTest}.
  *   <li>{@code LeaderLines} notices that the leader's connections have ended: {@code

@@ -85,6 +85,24 @@ class TwoLeadersTest {
     }
   }
 
+  /** The first leader of a new cluster is deposed before its first entry reaches a quorum. */
+  @Test
+  void aHeartbeatWithoutAPreviousEntryCommitsNothing() throws Exception {
+    int port = FreePorts.next();
+    try (RaftServer follower = follower(port);
+        Leader deposed = new Leader("n2", port);
+        Leader successor = new Leader("n3", port)) {
+      follower.start();
+      deposed.sendEntry(100).get(PATIENCE_SECONDS, SECONDS);
+
+      successor.sendHeartbeat(101, 5).get(PATIENCE_SECONDS, SECONDS);
+
+      assertThat(successor.sendEntry(101).get(PATIENCE_SECONDS, SECONDS).getResult())
+          .isEqualTo(AppendResult.SUCCESS);
+      assertThat(termOfFirstEntry(follower)).isEqualTo(101);
+    }
+  }
+
   private RaftServer follower(int port) throws IOException {
     Member self =
         new Member(
@@ -94,7 +112,7 @@ class TwoLeadersTest {
             new Member.Address("127.0.0.1", 1));
     Parameters parameters = new Parameters();
     GrpcConfigKeys.Server.setServicesCustomizer(
-        parameters, new EntriesInTurn((builder, types) -> builder));
+        parameters, new EntriesInTurn(new CommitIndexGuard((builder, types) -> builder)));
     return RaftServer.newBuilder()
         .setServerId(RaftPeerId.valueOf(FOLLOWER))
         .setGroup(RaftGroup.valueOf(GROUP, peer(FOLLOWER, port), peer("n2", 2), peer("n3", 3)))
@@ -135,17 +153,9 @@ class TwoLeadersTest {
 
     /** Sends the first entry of the log, as of this term. */
     CompletableFuture<AppendEntriesReplyProto> sendEntry(long term) {
-      CompletableFuture<AppendEntriesReplyProto> reply = new CompletableFuture<>();
-      awaited.put(term, reply);
-      stream.onNext(
+      return send(
+          term,
           AppendEntriesRequestProto.newBuilder()
-              .setServerRequest(
-                  RaftRpcRequestProto.newBuilder()
-                      .setRequestorId(RaftPeerId.valueOf(id).toByteString())
-                      .setReplyId(RaftPeerId.valueOf(FOLLOWER).toByteString())
-                      .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(GROUP.toByteString()))
-                      .setCallId(term))
-              .setLeaderTerm(term)
               .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
               .addEntries(
                   LogEntryProto.newBuilder()
@@ -154,7 +164,27 @@ class TwoLeadersTest {
                       .setStateMachineLogEntry(
                           StateMachineLogEntryProto.newBuilder()
                               .setClientId(ClientId.randomId().toByteString())
-                              .setLogData(ByteString.copyFromUtf8(id))))
+                              .setLogData(ByteString.copyFromUtf8(id)))));
+    }
+
+    /** As Ratis sends it while entries are in flight, or to a follower with an empty log. */
+    CompletableFuture<AppendEntriesReplyProto> sendHeartbeat(long term, long commitIndex) {
+      return send(term, AppendEntriesRequestProto.newBuilder().setLeaderCommit(commitIndex));
+    }
+
+    private CompletableFuture<AppendEntriesReplyProto> send(
+        long term, AppendEntriesRequestProto.Builder request) {
+      CompletableFuture<AppendEntriesReplyProto> reply = new CompletableFuture<>();
+      awaited.put(term, reply);
+      stream.onNext(
+          request
+              .setServerRequest(
+                  RaftRpcRequestProto.newBuilder()
+                      .setRequestorId(RaftPeerId.valueOf(id).toByteString())
+                      .setReplyId(RaftPeerId.valueOf(FOLLOWER).toByteString())
+                      .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(GROUP.toByteString()))
+                      .setCallId(term))
+              .setLeaderTerm(term)
               .build());
       return reply;
     }
