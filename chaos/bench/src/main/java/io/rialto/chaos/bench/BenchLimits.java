@@ -58,6 +58,9 @@ final class BenchLimits {
   /** How long a load runs on nodes that are warm before it is measured. */
   static final Duration STRETCH_WARM_UP = Duration.ofSeconds(5);
 
+  /** How long one batch size and concurrency is tried on etcd. */
+  static final Duration ETCD_TRIAL = Duration.ofSeconds(4);
+
   /** How often a node is looked at; the error of a figure. */
   static final Duration LOOK_EVERY = Duration.ofMillis(25);
 

@@ -44,7 +44,7 @@ public final class BenchRun {
       Measurement<T> measurement)
       throws IOException, InterruptedException {
     return onCluster(
-        new Setting(BenchLimits.NODES, plan.heapMegabytes(), nodeOptions, false, plan.keep()),
+        new Setting(BenchLimits.NODES, plan.heapMegabytes(), nodeOptions, false, plan.keep(), 0),
         programs,
         screen,
         cluster -> {
@@ -67,9 +67,26 @@ public final class BenchRun {
    * @param nodeOptions further ones of the nodes' program
    * @param secure whether ports speak no plain text
    * @param keep whether the cluster's folder stays
+   * @param delayScale multiplies the simulated quote server's delays
    */
   record Setting(
-      int nodes, int heapMegabytes, List<String> nodeOptions, boolean secure, boolean keep) {}
+      int nodes,
+      int heapMegabytes,
+      List<String> nodeOptions,
+      boolean secure,
+      boolean keep,
+      double delayScale) {
+
+    static Setting of(LoadPlan plan, boolean secure) {
+      return new Setting(
+          plan.nodes(),
+          plan.heapMegabytes(),
+          List.of(),
+          secure,
+          plan.keep(),
+          plan.extras().delayScale());
+    }
+  }
 
   /** Measures on an empty cluster. */
   static <T> T onCluster(
@@ -81,7 +98,7 @@ public final class BenchRun {
                     folder,
                     folder,
                     setting.nodes(),
-                    0,
+                    setting.delayScale(),
                     BenchLimits.SEED,
                     true,
                     new NodeRuntime(setting.heapMegabytes(), false, setting.nodeOptions()))

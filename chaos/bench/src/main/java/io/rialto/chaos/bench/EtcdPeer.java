@@ -1,51 +1,78 @@
 package io.rialto.chaos.bench;
 
-import io.rialto.admin.cluster.Folders;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.admin.cluster.Programs;
 import io.rialto.chaos.cluster.EtcdCluster;
 import io.rialto.chaos.terminal.ProgressScreen;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
-import org.HdrHistogram.Histogram;
 
 /**
- * What etcd does with a load of the same shape: as many nodes, clients, and puts under way or a
- * second, for as long, sent to its leader.
- *
- * @param micros latencies, from the moment when a put was to be sent
- * @param failed puts that were not acknowledged
+ * Measures etcd with the load that Rialto got. The sweep has a cluster of its own, and the
+ * measurement starts with a new cluster and a new load JVM, as Rialto's did.
  */
-public record EtcdPeer(double putsPerSecond, Histogram micros, long failed) {
+public final class EtcdPeer {
 
-  /** Measures it. */
-  public static EtcdPeer of(LoadPlan plan, ProgressScreen screen)
+  /** The hidden option of {@code bench throughput} and {@code latency} that calls {@link #here}. */
+  public static final String OPTION = "--etcd-only";
+
+  private EtcdPeer() {}
+
+  /**
+   * Returns the {@code etcd} object of the results.
+   *
+   * @throws BenchException if a put failed, which makes the run void
+   */
+  public static ObjectNode measure(LoadPlan plan, Programs programs, ProgressScreen screen)
       throws IOException, InterruptedException {
-    Path folder = Files.createTempDirectory("rialto-etcd-");
-    try (EtcdCluster cluster = new EtcdCluster(folder, plan.nodes())) {
+    EtcdSweep sweep;
+    try (EtcdCluster cluster = cluster(plan)) {
+      cluster.start();
+      sweep = EtcdSweep.run(cluster.leader().endpoint(), plan, screen);
+    }
+    EtcdBatching best = sweep.best();
+    List<String> arguments = new ArrayList<>(plan.arguments());
+    arguments.add(OPTION + "=" + best.putsPerRequestMax() + "," + best.requestsInFlight());
+    ObjectNode json = BenchProcess.run(programs, arguments);
+    ArrayNode trials = json.putArray("sweep");
+    for (EtcdSweep.Trial trial : sweep.trials()) {
+      putBatching(trials.addObject(), trial.batching())
+          .put("putsPerSecond", LoadJson.rounded(trial.putsPerSecond()))
+          .put("p50Millis", trial.p50Micros() / 1e3)
+          .put("failed", trial.failed());
+    }
+    return json;
+  }
+
+  /** Measures from this JVM, with the given batching. */
+  public static ObjectNode here(LoadPlan plan, EtcdBatching batching, ProgressScreen screen)
+      throws IOException, InterruptedException {
+    try (EtcdCluster cluster = cluster(plan)) {
       screen.event("the same load on " + plan.nodes() + " nodes of etcd");
       cluster.start();
-      String leader = cluster.leader();
-      int keys = plan.users() / plan.clients();
-      List<LoadTarget> targets =
-          IntStream.range(0, plan.clients())
-              .<LoadTarget>mapToObj(
-                  number -> new EtcdTarget(leader, plan.inFlightPerClient(), keys, number))
-              .toList();
-      try (LoadClients clients = new LoadClients(targets, plan, screen)) {
-        return measure(clients, plan);
-      }
-    } finally {
-      Folders.delete(folder);
+      EtcdSystem system = new EtcdSystem(cluster, plan, batching, screen);
+      LoadPhases phases = LoadPhases.measure(system, plan, screen, (clients, main) -> {});
+      ObjectNode json = JsonNodeFactory.instance.objectNode();
+      json.put("version", cluster.leader().version());
+      json.put("putsPerSecond", LoadJson.rounded(phases.main().answeredPerSecond()));
+      json.put("failed", phases.main().counts().failed());
+      LoadJson.putPhases(putBatching(json, batching), phases);
+      cluster.settings().forEach(json.putArray("flags")::add);
+      return json;
     }
   }
 
-  private static EtcdPeer measure(LoadClients clients, LoadPlan plan) throws InterruptedException {
-    clients.start();
-    clients.warmUp(plan.warmUp().toSeconds());
-    LoadClients.Window window = clients.measure(plan.window().toSeconds());
-    clients.drain();
-    return new EtcdPeer(window.answeredPerSecond(), window.micros(), window.counts().unknown());
+  private static EtcdCluster cluster(LoadPlan plan) throws IOException {
+    return new EtcdCluster(
+        Files.createTempDirectory("rialto-etcd-"), plan.nodes(), EtcdSweep.PUTS_MAX);
+  }
+
+  private static ObjectNode putBatching(ObjectNode json, EtcdBatching batching) {
+    return json.put("putsPerRequestMax", batching.putsPerRequestMax())
+        .put("requestsInFlight", batching.requestsInFlight());
   }
 }

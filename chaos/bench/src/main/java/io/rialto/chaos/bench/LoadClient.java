@@ -3,85 +3,118 @@ package io.rialto.chaos.bench;
 import io.rialto.client.sdk.CommandResult;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 
 /**
- * One client of a load. What it measures is the time from the moment when a command was to be sent,
- * not when it could be: a cluster that keeps the sender waiting does not hide that.
+ * One client of a load. An open loop measures each command from its scheduled time, so a cluster
+ * that blocks the sender cannot hide that (coordinated omission). A closed loop sends the next
+ * request when a reply frees a slot, and measures from then.
  */
 final class LoadClient implements AutoCloseable {
 
-  static final int SIGNIFICANT_DIGITS = 3;
-
-  private static final long PARK_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
-
   private final LoadTarget target;
-
-  /** Between two commands; 0 if each is sent as soon as there is room. */
-  private final double pauseNanos;
-
-  private final Thread sender;
+  private final LongSupplier clockNanos;
   private final AtomicLong submitted = new AtomicLong();
-  private final AtomicLong ended = new AtomicLong();
   private final AtomicLong done = new AtomicLong();
   private final AtomicLong rejected = new AtomicLong();
   private final AtomicLong retry = new AtomicLong();
   private final AtomicLong unknown = new AtomicLong();
-
   private final List<WindowLatencies> latencies = new CopyOnWriteArrayList<>();
+
+  /** Of a closed loop. The thread that raises it from 0 sends until it is 0 again. */
+  private final AtomicInteger freeSlots = new AtomicInteger();
+
   private volatile boolean stopping;
 
-  LoadClient(LoadTarget target, LoadPlan plan, int number) {
+  LoadClient(LoadTarget target, LongSupplier clockNanos) {
     this.target = target;
-    this.pauseNanos =
-        plan.isOpenLoop()
-            ? (double) TimeUnit.SECONDS.toNanos(1) * plan.clients() / plan.commandsPerSecond()
-            : 0;
-    this.sender = new Thread(this::send, "load-client-" + number);
-    sender.setDaemon(true);
+    this.clockNanos = clockNanos;
   }
 
-  void start() {
-    sender.start();
+  /** Fills all slots and returns; replies keep the loop going. */
+  void startClosedLoop() {
+    refill(target.requestsInFlightMax());
   }
 
-  private void send() {
-    long start = System.nanoTime();
-    for (long sent = 0; !stopping; sent++) {
-      long due = pauseNanos == 0 ? System.nanoTime() : start + (long) (sent * pauseNanos);
-      awaitMoment(due);
-      submitted.incrementAndGet();
-      target.send(sent, kind -> ended(kind, due));
+  private void refill(int slots) {
+    if (freeSlots.getAndAdd(slots) > 0) {
+      return;
+    }
+    int count = target.commandsPerRequestMax();
+    while (!stopping) {
+      long sentNanos = clockNanos.getAsLong();
+      target.send(
+          submitted.getAndAdd(count),
+          count,
+          kind -> {
+            recordLatency(sentNanos, clockNanos.getAsLong(), count);
+            counter(kind).addAndGet(count);
+            refill(1);
+          });
+      if (freeSlots.decrementAndGet() == 0) {
+        return;
+      }
     }
   }
 
-  /** What has become due during a pause is sent together: to wake up is dear, and pauses last. */
-  private void awaitMoment(long nanos) {
-    for (long early = nanos - System.nanoTime();
-        early > 0 && !stopping;
-        early = nanos - System.nanoTime()) {
-      LockSupport.parkNanos(Math.max(early, PARK_NANOS_MIN));
+  /** Sends on schedule until it is stopped; blocks. */
+  void runOpenLoop(Arrivals arrivals) {
+    Semaphore slots = new Semaphore(target.requestsInFlightMax());
+    while (awaitDue(arrivals, submitted.get())) {
+      slots.acquireUninterruptibly();
+      int count =
+          arrivals.countDue(
+              submitted.get(), clockNanos.getAsLong(), target.commandsPerRequestMax());
+      long first = submitted.getAndAdd(count);
+      target.send(
+          first,
+          count,
+          kind -> {
+            long nowNanos = clockNanos.getAsLong();
+            for (long number = first; number < first + count; number++) {
+              recordLatency(arrivals.dueNanos(number), nowNanos, 1);
+            }
+            counter(kind).addAndGet(count);
+            slots.release();
+          });
     }
   }
 
-  private void ended(CommandResult.Kind kind, long dueNanos) {
-    switch (kind) {
-      case DONE -> done.incrementAndGet();
-      case REJECTED -> rejected.incrementAndGet();
-      case RETRY -> retry.incrementAndGet();
-      case UNKNOWN -> unknown.incrementAndGet();
+  /** Returns false if the client was stopped first. */
+  private boolean awaitDue(Arrivals arrivals, long number) {
+    while (!stopping) {
+      long earlyNanos = arrivals.dueNanos(number) - clockNanos.getAsLong();
+      if (earlyNanos <= 0) {
+        return true;
+      }
+      LockSupport.parkNanos(arrivals.parkNanos(earlyNanos));
     }
+    return false;
+  }
+
+  private void recordLatency(long fromNanos, long nowNanos, int count) {
     for (WindowLatencies each : latencies) {
-      each.answered(dueNanos);
+      each.answered(fromNanos, nowNanos, count);
     }
-    ended.incrementAndGet();
   }
 
-  /** From now on latencies count. */
+  private AtomicLong counter(CommandResult.Kind kind) {
+    return switch (kind) {
+      case DONE -> done;
+      case REJECTED -> rejected;
+      case RETRY -> retry;
+      case UNKNOWN -> unknown;
+    };
+  }
+
+  /** Records the latencies of the commands that are due from now on. */
   WindowLatencies beginWindow() {
-    WindowLatencies begun = new WindowLatencies();
+    WindowLatencies begun = new WindowLatencies(clockNanos.getAsLong());
     latencies.add(begun);
     return begun;
   }
@@ -90,23 +123,20 @@ final class LoadClient implements AutoCloseable {
     return new LoadCounts(done.get(), rejected.get(), retry.get(), unknown.get());
   }
 
-  /** Sends no more. */
-  void stopSending() throws InterruptedException {
+  void stopSending() {
     stopping = true;
-    sender.join();
   }
 
-  /** Waits for the last answer. */
+  /** Waits for the last reply. */
   void awaitAll() throws InterruptedException {
-    while (ended.get() < submitted.get()) {
+    while (counts().ended() < submitted.get()) {
       TimeUnit.NANOSECONDS.sleep(BenchLimits.LOOK_EVERY.toNanos());
     }
   }
 
   @Override
   public void close() {
-    stopping = true;
-    sender.interrupt();
+    stopSending();
     target.close();
   }
 }

@@ -1,6 +1,7 @@
 package io.rialto.chaos.bench;
 
 import io.rialto.chaos.terminal.ProgressScreen;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -9,21 +10,34 @@ import org.HdrHistogram.Histogram;
 /** All clients of a load. Used by one thread, once. */
 final class LoadClients implements AutoCloseable {
 
-  private final List<LoadClient> clients = new ArrayList<>();
+  private final List<LoadClient> clients;
+  private final List<Thread> senders = new ArrayList<>();
+  private final LoadPlan plan;
   private final ProgressScreen screen;
 
-  /**
-   * @param targets one for each client, which closes it
-   */
+  /** Takes one target for each client, and closes them. */
   LoadClients(List<LoadTarget> targets, LoadPlan plan, ProgressScreen screen) {
+    this.clients =
+        targets.stream().map(target -> new LoadClient(target, System::nanoTime)).toList();
+    this.plan = plan;
     this.screen = screen;
-    for (LoadTarget target : targets) {
-      clients.add(new LoadClient(target, plan, clients.size() + 1));
-    }
   }
 
   void start() {
-    clients.forEach(LoadClient::start);
+    // Otherwise the first collection under load would copy all prebuilt commands.
+    System.gc();
+    long startNanos = System.nanoTime();
+    for (int number = 0; number < clients.size(); number++) {
+      LoadClient client = clients.get(number);
+      Arrivals arrivals =
+          new Arrivals(startNanos, plan.commandsPerSecond(), clients.size(), number);
+      Runnable loop =
+          plan.isOpenLoop() ? () -> client.runOpenLoop(arrivals) : client::startClosedLoop;
+      Thread sender = new Thread(loop, "load-client-" + (number + 1));
+      sender.setDaemon(true);
+      sender.start();
+      senders.add(sender);
+    }
   }
 
   /**
@@ -63,26 +77,50 @@ final class LoadClients implements AutoCloseable {
    * @param perSecond how many were answered in each of its seconds
    */
   record Window(
-      long nanos, LoadCounts counts, List<Long> perSecond, List<WindowLatencies> latencies) {
+      long nanos,
+      LoadCounts counts,
+      List<Long> perSecond,
+      List<WindowLatencies> latencies,
+      Usage usage) {
 
     /** Latencies, once the load is drained. */
     Histogram micros() {
       return WindowLatencies.micros(latencies);
     }
 
+    double rateOf(long count) {
+      return count * 1e9 / nanos;
+    }
+
     double answeredPerSecond() {
-      return counts.answered() * 1e9 / nanos;
+      return rateOf(counts.answered());
+    }
+
+    double commandsPerEntry() {
+      return (double) counts.answered() / Math.max(1, usage.entries());
     }
   }
 
-  /** Measures a stretch: latencies are kept of what is to be sent in it. */
-  Window measure(long seconds) throws InterruptedException {
+  /** Measures a window without the cluster's usage. */
+  Window measure(long seconds) throws IOException, InterruptedException {
+    return measure(seconds, () -> Usage.NONE);
+  }
+
+  /**
+   * Measures a window; its latencies are those of the commands that are due in it. Both ends read
+   * the meter, the counts and the clock in the same order, so all three cover the same duration.
+   */
+  Window measure(long seconds, Usage.Meter meter) throws IOException, InterruptedException {
+    Usage usedBefore = meter.read();
     LoadCounts before = counts();
-    long from = System.nanoTime();
+    long fromNanos = System.nanoTime();
     List<WindowLatencies> latencies = clients.stream().map(LoadClient::beginWindow).toList();
     List<Long> perSecond = watch("measuring", seconds);
-    latencies.forEach(WindowLatencies::end);
-    return new Window(System.nanoTime() - from, counts().minus(before), perSecond, latencies);
+    latencies.forEach(each -> each.end(System.nanoTime()));
+    Usage used = meter.read();
+    LoadCounts after = counts();
+    long nanos = System.nanoTime() - fromNanos;
+    return new Window(nanos, after.minus(before), perSecond, latencies, used.since(usedBefore));
   }
 
   LoadCounts counts() {
@@ -91,10 +129,10 @@ final class LoadClients implements AutoCloseable {
 
   /** Sends no more, waits for the last answer. */
   void drain() throws InterruptedException {
-    for (LoadClient client : clients) {
-      client.stopSending();
+    clients.forEach(LoadClient::stopSending);
+    for (Thread sender : senders) {
+      sender.join();
     }
-
     for (LoadClient client : clients) {
       client.awaitAll();
     }

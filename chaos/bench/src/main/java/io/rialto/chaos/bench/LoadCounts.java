@@ -22,4 +22,12 @@ record LoadCounts(long done, long rejected, long retry, long unknown) {
   long answered() {
     return done + rejected;
   }
+
+  long failed() {
+    return retry + unknown;
+  }
+
+  long ended() {
+    return answered() + failed();
+  }
 }

@@ -1,6 +1,8 @@
 package io.rialto.chaos.bench;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -32,7 +34,8 @@ public record LoadPlan(
     Duration window,
     Optional<Upheaval> then,
     long seed,
-    boolean keep) {
+    boolean keep,
+    LoadExtras extras) {
 
   private static final int NODES_MAX = 9;
   private static final int CLIENTS_MAX = 256;
@@ -48,6 +51,12 @@ public record LoadPlan(
     require("--rate", commandsPerSecond, 0, COMMANDS_PER_SECOND_MAX);
     require("--warmup", warmUp.toSeconds(), 0, SECONDS_MAX);
     require("--seconds", window.toSeconds(), 1, SECONDS_MAX);
+    require("--fresh", extras.freshSeconds(), 0, warmUp.toSeconds());
+    require("--serial", extras.serialSeconds(), 0, SECONDS_MAX);
+    require("--idle", extras.idleSeconds(), 0, SECONDS_MAX);
+    for (int rate : extras.furtherRates()) {
+      require("--further-rates", rate, 1, COMMANDS_PER_SECOND_MAX);
+    }
   }
 
   private static void require(String option, long value, long min, long max) {
@@ -64,5 +73,52 @@ public record LoadPlan(
 
   int inFlightPerClient() {
     return inFlight / clients;
+  }
+
+  LoadPlan atRate(int rate) {
+    return with(clients, inFlight, rate, window);
+  }
+
+  /** One command at a time. */
+  LoadPlan serial() {
+    return with(1, 1, 0, Duration.ofSeconds(extras.serialSeconds()));
+  }
+
+  private LoadPlan with(int newClients, int newInFlight, int rate, Duration newWindow) {
+    return new LoadPlan(
+        nodes,
+        heapMegabytes,
+        users,
+        symbols,
+        newClients,
+        newInFlight,
+        rate,
+        warmUp,
+        newWindow,
+        then,
+        seed,
+        keep,
+        extras);
+  }
+
+  /** The words after {@code bench} for the part of this plan that applies to etcd. */
+  List<String> arguments() {
+    List<String> words =
+        new ArrayList<>(
+            isOpenLoop()
+                ? List.of("latency", "--rate=" + commandsPerSecond)
+                : List.of("throughput"));
+    words.add("--nodes=" + nodes);
+    words.add("--users=" + users);
+    words.add("--clients=" + clients);
+    words.add("--in-flight=" + inFlight);
+    words.add("--warmup=" + warmUp.toSeconds());
+    words.add("--seconds=" + window.toSeconds());
+    words.add("--fresh=" + extras.freshSeconds());
+    words.add("--later=" + extras.laterSeconds());
+    words.add("--serial=" + extras.serialSeconds());
+    words.add("--idle=" + extras.idleSeconds());
+    extras.furtherRates().forEach(rate -> words.add("--further-rates=" + rate));
+    return words;
   }
 }

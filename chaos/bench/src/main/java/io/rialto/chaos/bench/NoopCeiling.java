@@ -24,14 +24,14 @@ import java.util.List;
 public record NoopCeiling(
     double commandsPerSecond, double entriesPerSecond, int commandsPerEntry, int entryBytes) {
 
-  /** Enough to keep every step busy. */
+  /** An upper bound: the load keeps no more in flight than a node does. */
   private static final int ENTRIES_IN_FLIGHT = 16;
 
   /** Measures it, for as long as the load was measured, with as many commands an entry. */
   public static NoopCeiling of(LoadOutcome load, Programs programs, ProgressScreen screen)
       throws IOException, InterruptedException {
     LoadPlan plan = load.plan();
-    int commands = (int) Math.max(1, Math.round(load.commandsPerEntry()));
+    int commands = (int) Math.max(1, Math.round(load.window().commandsPerEntry()));
     byte[] bytes = entry(new CommandRounds(plan).of(0), commands).toByteArray();
     Path folder = Files.createTempDirectory("rialto-noop-");
     try {

@@ -1,68 +1,89 @@
 package io.rialto.chaos.bench;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What the threads of a process have used of the processors, from Linux's {@code /proc}; empty on
- * other systems. Threads that have ended are not in it.
+ * The CPU time of a process and its threads, from Linux's {@code /proc}; zero on other systems.
  *
- * @param ticks by thread, and which name it has
+ * @param process includes the threads that have ended
+ * @param threads the live ones, by thread id
  */
-record ProcessorTimes(Map<Integer, Thread> ticks) {
+record ProcessorTimes(Stat process, Map<Long, Stat> threads) {
 
-  /** A hundredth of a second, on every Linux that Java runs on. */
-  private static final long MICROS_PER_TICK = 10_000;
+  static final String ENDED_THREADS = "(ended threads)";
+  static final ProcessorTimes NONE = new ProcessorTimes(Stat.NONE, Map.of());
 
-  /** Of {@code stat}, counted from the field after the name. */
-  private static final int USER_TICKS = 11;
+  /** One {@code stat} file. Linux truncates the name to 15 characters. */
+  record Stat(String name, long userMicros, long systemMicros) {
+    static final Stat NONE = new Stat("", 0, 0);
 
-  private static final int SYSTEM_TICKS = 12;
+    /** A hundredth of a second, on every Linux that Java runs on. */
+    private static final long MICROS_PER_TICK = 10_000;
 
-  record Thread(String name, long ticks) {}
+    /** Counted from the field after the name. */
+    private static final int USER_TICKS = 11;
+
+    private static final int SYSTEM_TICKS = 12;
+
+    static Stat parse(String line) {
+      int nameEnd = line.lastIndexOf(')');
+      String[] fields = line.substring(nameEnd + 2).split(" ", -1);
+      return new Stat(
+          line.substring(line.indexOf('(') + 1, nameEnd),
+          Long.parseLong(fields[USER_TICKS]) * MICROS_PER_TICK,
+          Long.parseLong(fields[SYSTEM_TICKS]) * MICROS_PER_TICK);
+    }
+
+    long micros() {
+      return userMicros + systemMicros;
+    }
+
+    Stat since(Stat earlier) {
+      return new Stat(name, userMicros - earlier.userMicros, systemMicros - earlier.systemMicros);
+    }
+  }
 
   static ProcessorTimes of(long processId) {
-    Map<Integer, Thread> threads = new HashMap<>();
-    Path tasks = Path.of("/proc", Long.toString(processId), "task");
-    if (Files.isDirectory(tasks)) {
-      try (Stream<Path> each = Files.list(tasks)) {
-        each.forEach(task -> add(task, threads));
-      } catch (IOException ended) {
-        return new ProcessorTimes(Map.of());
+    Path folder = Path.of("/proc", Long.toString(processId));
+    Map<Long, Stat> threads = new HashMap<>();
+    try (Stream<Path> tasks = Files.list(folder.resolve("task"))) {
+      for (Path task : tasks.toList()) {
+        read(task).ifPresent(stat -> threads.put(Long.valueOf(task.toFile().getName()), stat));
       }
+    } catch (IOException | UncheckedIOException ended) {
+      return NONE;
     }
-    return new ProcessorTimes(Map.copyOf(threads));
+    return read(folder).map(process -> new ProcessorTimes(process, threads)).orElse(NONE);
   }
 
-  private static void add(Path task, Map<Integer, Thread> threads) {
+  private static Optional<Stat> read(Path folder) {
     try {
-      String stat = Files.readString(task.resolve("stat"));
-      String name = stat.substring(stat.indexOf('(') + 1, stat.lastIndexOf(')'));
-      String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-      long ticks = Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[SYSTEM_TICKS]);
-      threads.put(Integer.valueOf(task.getFileName().toString()), new Thread(name, ticks));
+      return Optional.of(Stat.parse(Files.readString(folder.resolve("stat"))));
     } catch (IOException ended) {
-      // A thread that is no more.
+      return Optional.empty();
     }
   }
 
-  /** What was used since an earlier look, in µs, by threads' names without their numbers. */
-  Map<String, Long> microsSince(ProcessorTimes earlier) {
-    Map<String, Long> micros = new HashMap<>();
-    ticks.forEach(
-        (id, thread) -> {
-          Thread before = earlier.ticks.get(id);
-          long used = thread.ticks - (before == null ? 0 : before.ticks);
-          micros.merge(withoutNumbers(thread.name), used * MICROS_PER_TICK, Long::sum);
-        });
-    return micros;
+  ProcessorTimes since(ProcessorTimes earlier) {
+    Map<Long, Stat> used = new HashMap<>();
+    threads.forEach(
+        (id, stat) -> used.put(id, stat.since(earlier.threads.getOrDefault(id, Stat.NONE))));
+    return new ProcessorTimes(process.since(earlier.process), used);
   }
 
-  private static String withoutNumbers(String name) {
-    return name.replaceAll("[-#]?\\d+$", "").strip();
+  /** In µs, with the threads of one pool added up. */
+  Map<String, Long> microsByThread(ThreadNames names) {
+    Map<String, Long> micros = new HashMap<>();
+    threads.forEach((id, stat) -> micros.merge(names.of(id, stat.name), stat.micros(), Long::sum));
+    long live = threads.values().stream().mapToLong(Stat::micros).sum();
+    micros.put(ENDED_THREADS, Math.max(0, process.micros() - live));
+    return micros;
   }
 }

@@ -34,10 +34,7 @@ public record RefusalsBench(LoadPlan plan, int refusedPerSecond, int rounds) {
   public RefusalsOutcome run(Programs programs, ProgressScreen screen)
       throws IOException, InterruptedException {
     return BenchRun.onCluster(
-        new BenchRun.Setting(plan.nodes(), plan.heapMegabytes(), List.of(), true, plan.keep()),
-        programs,
-        screen,
-        cluster -> measure(cluster, screen));
+        BenchRun.Setting.of(plan, true), programs, screen, cluster -> measure(cluster, screen));
   }
 
   private RefusalsOutcome measure(ProcessCluster cluster, ProgressScreen screen)
@@ -51,8 +48,7 @@ public record RefusalsBench(LoadPlan plan, int refusedPerSecond, int rounds) {
             .setUser(honest.name())
             .setAmountCents(1)
             .build();
-    LoadTarget trader =
-        new RialtoTarget(root.withToken(honest.logIn(root)), plan.inFlight(), List.of(add));
+    LoadTarget trader = new RialtoTarget(root.withToken(honest.logIn(root)), plan, List.of(add));
     String leader = cluster.file().node(new MeasuredCluster(cluster).leader()).endpoint();
     List<WindowLatencies> alone = new ArrayList<>();
     List<WindowLatencies> beside = new ArrayList<>();

@@ -27,10 +27,10 @@ public record RefusalsOutcome(
   /** For programs. */
   public ObjectNode json() {
     ObjectNode json = JsonNodeFactory.instance.objectNode().put("bench", "refusals");
-    LoadText.putLatencies(json.putObject("alone"), alone);
-    LoadText.putLatencies(json.putObject("besideRefusals"), beside);
+    LoadJson.putLatencies(json.putObject("alone"), alone);
+    LoadJson.putLatencies(json.putObject("besideRefusals"), beside);
     return json.put("refusedPerSecond", Math.round(refusedPerSecond))
-        .put("p99Ratio", LoadText.rounded(p99Ratio()))
+        .put("p99Ratio", LoadJson.rounded(p99Ratio()))
         .put("served", served);
   }
 

@@ -5,16 +5,21 @@ import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.trading.Command;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Consumer;
 
-/** Commands, again and again in the same order, by a session of their own. */
+/** Sends a list of commands repeatedly, through a session or as unary calls. */
 final class RialtoTarget implements LoadTarget {
 
   private final RialtoClient client;
   private final List<Command> commands;
+  private final int inFlightMax;
+  private final boolean unary;
 
-  RialtoTarget(ClientOptions reached, int inFlightMax, List<Command> commands) {
+  RialtoTarget(ClientOptions reached, LoadPlan plan, List<Command> commands) {
     this.commands = commands;
+    this.inFlightMax = plan.inFlightPerClient();
+    this.unary = plan.extras().unary();
     this.client =
         RialtoClient.connect(
             reached
@@ -23,9 +28,14 @@ final class RialtoTarget implements LoadTarget {
   }
 
   @Override
-  public void send(long number, Consumer<CommandResult.Kind> ended) {
-    client
-        .submit(commands.get((int) (number % commands.size())))
+  public int requestsInFlightMax() {
+    return inFlightMax;
+  }
+
+  @Override
+  public void send(long first, int count, Consumer<CommandResult.Kind> ended) {
+    Command command = commands.get((int) (first % commands.size()));
+    (unary ? client.request(UUID.randomUUID().toString(), command) : client.submit(command))
         .thenAccept(result -> ended.accept(result.kind()));
   }
 

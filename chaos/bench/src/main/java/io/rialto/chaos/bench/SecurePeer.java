@@ -6,7 +6,6 @@ import io.rialto.admin.cluster.Programs;
 import io.rialto.chaos.terminal.ProgressScreen;
 import io.rialto.client.sdk.ClientOptions;
 import java.io.IOException;
-import java.util.List;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -30,7 +29,7 @@ public record SecurePeer(Stretch quiet, Stretch besieged, double logInsPerSecond
   public static SecurePeer of(LoadPlan plan, Programs programs, ProgressScreen screen)
       throws IOException, InterruptedException {
     return BenchRun.onCluster(
-        new BenchRun.Setting(plan.nodes(), plan.heapMegabytes(), List.of(), true, plan.keep()),
+        BenchRun.Setting.of(plan, true),
         programs,
         screen,
         cluster -> measure(cluster, plan, screen));
@@ -51,8 +50,8 @@ public record SecurePeer(Stretch quiet, Stretch besieged, double logInsPerSecond
 
   private static Stretch stretch(
       ClientOptions reached, LoadPlan plan, long warmUpSeconds, ProgressScreen screen)
-      throws InterruptedException {
-    try (LoadClients clients = new LoadClients(LoadBench.targets(reached, plan), plan, screen)) {
+      throws IOException, InterruptedException {
+    try (LoadClients clients = new LoadClients(RialtoSystem.targets(reached, plan), plan, screen)) {
       clients.start();
       clients.warmUp(warmUpSeconds);
       LoadClients.Window window = clients.measure(plan.window().toSeconds());

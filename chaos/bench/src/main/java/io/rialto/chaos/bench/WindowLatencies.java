@@ -1,34 +1,70 @@
 package io.rialto.chaos.bench;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
-/**
- * One client's latencies of what was due from now until this ends. Written by that client's result
- * thread only.
- */
+/** One client's latencies of the commands that were due in a window. Thread-safe. */
 final class WindowLatencies {
-  private final long fromNanos = System.nanoTime();
-  private final Histogram micros = new Histogram(LoadClient.SIGNIFICANT_DIGITS);
+  private static final int DIGITS = 3;
+
+  /** Fewer, so that a run of a day fits in memory. */
+  private static final int MINUTE_DIGITS = 2;
+
+  private final long fromNanos;
+  private final Histogram micros = new Histogram(DIGITS);
+  private final List<Histogram> minutes = new ArrayList<>();
   private volatile long lengthNanos = Long.MAX_VALUE;
 
-  void answered(long dueNanos) {
+  WindowLatencies(long fromNanos) {
+    this.fromNanos = fromNanos;
+  }
+
+  void answered(long dueNanos, long nowNanos, int count) {
     long within = dueNanos - fromNanos;
     if (within >= 0 && within < lengthNanos) {
-      micros.recordValue(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - dueNanos));
+      add(
+          (int) TimeUnit.NANOSECONDS.toMinutes(within),
+          TimeUnit.NANOSECONDS.toMicros(nowNanos - dueNanos),
+          count);
     }
   }
 
-  /** What is to be sent from now on no longer counts; what is under way does. */
-  void end() {
-    lengthNanos = System.nanoTime() - fromNanos;
+  private synchronized void add(int minute, long latencyMicros, int count) {
+    while (minutes.size() <= minute) {
+      minutes.add(new Histogram(MINUTE_DIGITS));
+    }
+    minutes.get(minute).recordValueWithCount(latencyMicros, count);
+    micros.recordValueWithCount(latencyMicros, count);
   }
 
-  /** Of several together, in µs; once the last answer is in. */
+  /** Commands that are due later are left out; those in flight still count. */
+  void end(long nowNanos) {
+    lengthNanos = nowNanos - fromNanos;
+  }
+
+  /** Of several clients together, in µs; complete after the last reply. */
   static Histogram micros(List<WindowLatencies> latencies) {
-    Histogram all = new Histogram(LoadClient.SIGNIFICANT_DIGITS);
-    latencies.forEach(each -> all.add(each.micros));
+    Histogram all = new Histogram(DIGITS);
+    latencies.forEach(each -> each.addTo(all));
     return all;
+  }
+
+  /** The same for the commands that were due in one minute of the window, from 0. */
+  static Histogram micros(List<WindowLatencies> latencies, int minute) {
+    Histogram all = new Histogram(MINUTE_DIGITS);
+    latencies.forEach(each -> each.addTo(all, minute));
+    return all;
+  }
+
+  private synchronized void addTo(Histogram all) {
+    all.add(micros);
+  }
+
+  private synchronized void addTo(Histogram all, int minute) {
+    if (minute < minutes.size()) {
+      all.add(minutes.get(minute));
+    }
   }
 }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  *
  * @param residentBytes memory that it occupies now, pages shared with others among them
  */
-record ProcessUse(long processorMicros, long residentBytes) {
+public record ProcessUse(long processorMicros, long residentBytes) {
 
   /** A hundredth of a second, on every Linux that Java runs on. */
   private static final long MICROS_PER_TICK = 10_000;
@@ -27,7 +27,7 @@ record ProcessUse(long processorMicros, long residentBytes) {
   private static final long BYTES_PER_KILOBYTE = 1_024;
 
   /** Empty on other systems, and if the process has ended. */
-  static Optional<ProcessUse> of(long processId) {
+  public static Optional<ProcessUse> of(long processId) {
     Path folder = Path.of("/proc", Long.toString(processId));
     try {
       return of(

@@ -1,64 +1,126 @@
 package io.rialto.chaos.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.within;
 
-import io.rialto.client.sdk.CommandResult;
-import java.time.Duration;
+import io.rialto.client.sdk.CommandResult.Kind;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.Queue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 
+/** The clock is simulated, and everything runs on the test's thread. */
 class LoadClientTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
-  private static final int RATE = 1_000;
-  private static final long NANOS_BETWEEN_COMMANDS = 1_000_000_000L / RATE;
+  private static final long MILLI = 1_000_000;
 
-  /** Keeps its sender waiting until it is opened, then answers at once. */
-  private static final class StalledTarget implements LoadTarget {
-    private final CompletableFuture<Void> opened = new CompletableFuture<>();
+  private final AtomicLong nanos = new AtomicLong();
+  private final List<Integer> requestSizes = new ArrayList<>();
 
-    @Override
-    public void send(long number, Consumer<CommandResult.Kind> ended) {
-      opened.join();
-      ended.accept(CommandResult.Kind.DONE);
-    }
+  private LoadClient client(int inFlightMax, int commandsMax, Consumer<Consumer<Kind>> server) {
+    LoadTarget target =
+        new LoadTarget() {
+          @Override
+          public int requestsInFlightMax() {
+            return inFlightMax;
+          }
 
-    @Override
-    public void close() {
-      opened.complete(null);
-    }
+          @Override
+          public int commandsPerRequestMax() {
+            return commandsMax;
+          }
+
+          @Override
+          public void send(long first, int count, Consumer<Kind> ended) {
+            requestSizes.add(count);
+            server.accept(ended);
+          }
+
+          @Override
+          public void close() {}
+        };
+    return new LoadClient(target, nanos::get);
   }
 
   @Test
-  void anOpenLoopCountsAllThatWasDueInAWindowHoweverLateItIsSent() {
-    Duration second = Duration.ofSeconds(1);
-    LoadPlan plan =
-        new LoadPlan(3, 256, 1, 1, 1, 1, RATE, second, second, Optional.empty(), 1, false);
-    StalledTarget target = new StalledTarget();
-    try (LoadClient client = new LoadClient(target, plan, 1)) {
-      long started = System.nanoTime();
-      client.start();
-      await().atMost(PATIENCE).until(() -> target.opened.getNumberOfDependents() > 0);
+  void aClosedLoopDoesNotCountTheWaitForASlot() {
+    Queue<Consumer<Kind>> inFlight = new ArrayDeque<>();
+    LoadClient client = client(1, 128, inFlight::add);
+    WindowLatencies window = client.beginWindow();
 
-      long beforeBegin = System.nanoTime();
-      WindowLatencies window = client.beginWindow();
-      long afterBegin = System.nanoTime();
-      await().atMost(PATIENCE).until(() -> dueSince(afterBegin) >= 200);
-      long least = dueSince(afterBegin) - 1;
-      window.end();
-      long most = dueSince(beforeBegin) + 1;
-
-      long all = dueSince(started) + 1;
-      target.opened.complete(null);
-      await().atMost(PATIENCE).until(() -> client.counts().answered() > all);
-      assertThat(WindowLatencies.micros(List.of(window)).getTotalCount()).isBetween(least, most);
+    client.startClosedLoop();
+    for (int reply = 0; reply < 3; reply++) {
+      assertThat(inFlight).hasSize(1);
+      nanos.addAndGet(2 * MILLI);
+      inFlight.remove().accept(Kind.DONE);
     }
+
+    Histogram micros = WindowLatencies.micros(List.of(window));
+    assertThat(micros.getTotalCount()).isEqualTo(3 * 128);
+    assertThat(micros.getMaxValue()).isEqualTo(2_000);
+    assertThat(client.counts()).isEqualTo(new LoadCounts(3 * 128, 0, 0, 0));
   }
 
-  private static long dueSince(long nanos) {
-    return (System.nanoTime() - nanos) / NANOS_BETWEEN_COMMANDS;
+  @Test
+  void aClosedLoopSurvivesRequestsThatFailAtOnce() {
+    Queue<LoadClient> self = new ArrayDeque<>();
+    self.add(
+        client(
+            4,
+            1,
+            ended -> {
+              if (requestSizes.size() == 100_000) {
+                self.element().stopSending();
+              }
+              ended.accept(Kind.UNKNOWN);
+            }));
+
+    self.element().startClosedLoop();
+
+    assertThat(self.element().counts().failed()).isEqualTo(100_000);
+  }
+
+  @Test
+  void anOpenLoopCountsAStallForEveryCommandThatWasDueAndSendsThemTogether() {
+    Queue<LoadClient> self = new ArrayDeque<>();
+    self.add(
+        client(
+            1,
+            128,
+            ended -> {
+              if (requestSizes.size() == 1) {
+                nanos.set(10 * MILLI);
+              } else {
+                self.element().stopSending();
+              }
+              ended.accept(Kind.DONE);
+            }));
+    WindowLatencies window = self.element().beginWindow();
+
+    self.element().runOpenLoop(new Arrivals(0, 1_000, 1, 0));
+
+    assertThat(requestSizes).containsExactly(1, 10);
+    Histogram micros = WindowLatencies.micros(List.of(window));
+    assertThat(micros.getTotalCount()).isEqualTo(11);
+    assertThat(micros.getMean()).isCloseTo(5_000, within(10.0));
+  }
+
+  @Test
+  void aWindowHoldsWhatWasDueInItByMinuteHoweverLateTheReply() {
+    long minute = 60_000 * MILLI;
+    WindowLatencies window = new WindowLatencies(minute);
+    window.end(3 * minute);
+
+    window.answered(minute - 1, minute, 1);
+    window.answered(minute, 4 * minute, 2);
+    window.answered(2 * minute, 2 * minute + MILLI, 4);
+    window.answered(3 * minute, 3 * minute, 8);
+
+    assertThat(WindowLatencies.micros(List.of(window)).getTotalCount()).isEqualTo(6);
+    assertThat(WindowLatencies.micros(List.of(window), 0).getTotalCount()).isEqualTo(2);
+    assertThat(WindowLatencies.micros(List.of(window), 1).getTotalCount()).isEqualTo(4);
   }
 }

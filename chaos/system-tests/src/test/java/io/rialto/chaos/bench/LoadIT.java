@@ -8,6 +8,7 @@ import io.rialto.chaos.BuiltPrograms;
 import io.rialto.chaos.RecordedEvents;
 import io.rialto.chaos.cluster.EtcdCluster;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,10 @@ class LoadIT {
   }
 
   private static LoadPlan plan(int commandsPerSecond, Optional<Upheaval> then) {
+    return plan(commandsPerSecond, then, LoadExtras.NONE);
+  }
+
+  private static LoadPlan plan(int commandsPerSecond, Optional<Upheaval> then, LoadExtras extras) {
     return new LoadPlan(
         3,
         256,
@@ -39,20 +44,21 @@ class LoadIT {
         Duration.ofSeconds(3),
         then,
         1,
-        false);
+        false,
+        extras);
   }
 
   @Test
   void aClosedLoopIsMeasuredAndComparedWithTheEngineAlone() throws Exception {
     RecordedEvents screen = new RecordedEvents();
 
-    LoadOutcome outcome =
-        new LoadBench(plan(0, Optional.empty()), BuiltPrograms.find(), screen).againAfter(1).run();
+    LoadPlan plan = plan(0, Optional.empty(), new LoadExtras(false, 0, 1, 1, List.of(), 0, 1));
+    LoadOutcome outcome = new LoadBench(plan, BuiltPrograms.find(), screen).run();
     NoopCeiling ceiling = NoopCeiling.of(outcome, BuiltPrograms.find(), screen);
 
     assertThat(outcome.holds()).isTrue();
-    assertThat(outcome.perSecond()).hasSize(3);
-    ObjectNode json = LoadText.json("throughput", outcome);
+    assertThat(outcome.window().perSecond()).hasSize(3);
+    ObjectNode json = LoadJson.of("throughput", outcome);
     assertThat(json.get("commandsPerSecond").asDouble()).isPositive();
     assertThat(json.get("p50Millis").asDouble())
         .isPositive()
@@ -64,40 +70,66 @@ class LoadIT {
     assertThat(json.get("cpuMicrosPerCommandByPart").fieldNames())
         .toIterable()
         .containsExactlyInAnyOrder("client", "followers", "leader", "quotes");
+    assertThat(json.at("/cpuMicrosPerCommandByThread/leader").fieldNames())
+        .toIterable()
+        .contains("StateMachineUpdater");
+    assertThat(json.at("/fresh/seconds").asInt()).isEqualTo(1);
+    assertThat(json.at("/idle/residentMegabytes")).hasSize(3);
     assertThat(ceiling.commandsPerSecond()).isPositive();
   }
 
   @ParameterizedTest
   @EnumSource
   void anOpenLoopGoesOnWhileColdNodesAreMeasured(Upheaval upheaval) throws Exception {
-    LoadOutcome outcome =
-        new LoadBench(plan(RATE, Optional.of(upheaval)), BuiltPrograms.find(), new RecordedEvents())
-            .run();
+    // One of the two clusters also covers unary calls.
+    LoadExtras extras = new LoadExtras(upheaval == Upheaval.FAILOVER, 0, 0, 0, List.of(), 0, 0);
+    LoadPlan plan = plan(RATE, Optional.of(upheaval), extras);
+    LoadOutcome outcome = new LoadBench(plan, BuiltPrograms.find(), new RecordedEvents()).run();
 
     assertThat(outcome.holds()).isTrue();
-    assertThat(outcome.counts().unknown()).isZero();
-    assertThat(outcome.micros().getTotalCount()).isBetween(1L, dueWithin(outcome.windowNanos()));
+    assertThat(outcome.window().counts().unknown()).isZero();
+    assertThat(outcome.window().micros().getTotalCount())
+        .isBetween(1L, dueWithin(outcome.window().nanos()));
     ColdStart cold = outcome.coldStart().orElseThrow();
     assertThat(cold.outageMillis()).isPositive();
     assertThat(cold.perSecond()).hasSize(10);
     assertThat(cold.window().micros().getTotalCount())
         .isBetween(1L, dueWithin(cold.window().nanos()));
-    ObjectNode json = LoadText.json("latency", outcome);
+    ObjectNode json = LoadJson.of("latency", outcome);
     assertThat(json.get("coldStart").get("after").asText()).isEqualTo(upheaval.toString());
     assertThat(json.get("coldStart").get("commandsPerSecond").asDouble()).isPositive();
-    assertThat(LoadText.text(outcome)).contains("after a " + upheaval);
+    assertThat(LoadText.of(json)).contains("after a " + upheaval);
   }
 
   @Test
-  void etcdIsMeasuredWithALoadOfTheSameShape() throws Exception {
+  void etcdIsMeasuredWithTransactionsAndSinglePutsFromANewJvm() throws Exception {
     Optional<String> lacking = EtcdCluster.lacking();
     assumeTrue(lacking.isEmpty(), () -> lacking.orElse(""));
 
-    EtcdPeer etcd = EtcdPeer.of(plan(RATE, Optional.empty()), new RecordedEvents());
+    LoadPlan plan =
+        new LoadPlan(
+            3,
+            256,
+            100,
+            10,
+            CLIENTS,
+            1_024,
+            0,
+            Duration.ZERO,
+            Duration.ofSeconds(1),
+            Optional.empty(),
+            1,
+            false,
+            new LoadExtras(false, 0, 0, 0, List.of(), 1, 0));
+    ObjectNode etcd = EtcdPeer.measure(plan, BuiltPrograms.find(), new RecordedEvents());
 
-    assertThat(etcd.failed()).isZero();
-    assertThat(etcd.putsPerSecond()).isPositive();
-    assertThat(etcd.micros().getTotalCount()).isPositive();
+    assertThat(etcd.get("version").asText()).startsWith("3.");
+    assertThat(etcd.get("sweep")).hasSize(2);
+    assertThat(etcd.get("failed").asLong()).isZero();
+    assertThat(etcd.get("putsPerRequestMax").asInt()).isEqualTo(128);
+    assertThat(etcd.get("putsPerSecond").asDouble()).isPositive();
+    assertThat(etcd.at("/cpuMicrosPerCommandByPart/followers").asDouble()).isPositive();
+    assertThat(etcd.at("/serial/p50Millis").asDouble()).isPositive();
   }
 
   @Test

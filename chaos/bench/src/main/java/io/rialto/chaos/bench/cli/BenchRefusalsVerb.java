@@ -1,6 +1,7 @@
 package io.rialto.chaos.bench.cli;
 
 import io.rialto.admin.cluster.NodeRuntime;
+import io.rialto.chaos.bench.LoadExtras;
 import io.rialto.chaos.bench.LoadPlan;
 import io.rialto.chaos.bench.RefusalsBench;
 import io.rialto.chaos.bench.RefusalsOutcome;
@@ -102,6 +103,7 @@ final class BenchRefusalsVerb implements Callable<Integer> {
         Duration.ofSeconds(seconds),
         Optional.empty(),
         /* seed= */ 1,
-        /* keep= */ false);
+        /* keep= */ false,
+        LoadExtras.NONE);
   }
 }

@@ -3,8 +3,12 @@ package io.rialto.chaos.bench.cli;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.NodeRuntime;
+import io.rialto.admin.cluster.Programs;
+import io.rialto.chaos.bench.EtcdBatching;
 import io.rialto.chaos.bench.EtcdPeer;
 import io.rialto.chaos.bench.LoadBench;
+import io.rialto.chaos.bench.LoadExtras;
+import io.rialto.chaos.bench.LoadJson;
 import io.rialto.chaos.bench.LoadOutcome;
 import io.rialto.chaos.bench.LoadPlan;
 import io.rialto.chaos.bench.LoadText;
@@ -12,7 +16,11 @@ import io.rialto.chaos.bench.NoopCeiling;
 import io.rialto.chaos.bench.SecurePeer;
 import io.rialto.chaos.bench.Upheaval;
 import io.rialto.chaos.cluster.EtcdCluster;
+import io.rialto.chaos.terminal.ProgressScreen;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,7 +34,7 @@ import picocli.CommandLine.Spec;
       "0:measured; the replicas are identical",
       "1:measured, but the replicas differ",
       "2:invalid options",
-      "3:the run could not be completed; there are no results"
+      "3:the run could not be completed, or a put to etcd failed; there are no results"
     })
 final class LoadOptions {
 
@@ -54,6 +62,47 @@ final class LoadOptions {
       paramLabel = "N",
       description = "Measure again N seconds later, when the nodes have warmed up further.")
   private int laterSeconds;
+
+  @Option(
+      names = "--fresh",
+      paramLabel = "N",
+      description = "Also measure the first N seconds of the warm-up.")
+  private int freshSeconds;
+
+  @Option(
+      names = "--further-rates",
+      paramLabel = "N",
+      split = ",",
+      description = "Then measure each of these rates on the same cluster, for --seconds each.")
+  private List<Integer> furtherRates = new ArrayList<>();
+
+  @Option(
+      names = "--serial",
+      paramLabel = "N",
+      description = "Then measure one command at a time for N seconds.")
+  private int serialSeconds;
+
+  @Option(
+      names = "--idle",
+      paramLabel = "N",
+      description = "Finally measure the nodes' CPU time and memory for N seconds without load.")
+  private int idleSeconds;
+
+  @Option(
+      names = "--unary",
+      description =
+          "Send each command as a unary Execute call with a request ID, as the CLI does, instead"
+              + " of through a session.")
+  private boolean unary;
+
+  @Option(
+      names = "--delay-scale",
+      paramLabel = "FACTOR",
+      defaultValue = "0",
+      description =
+          "Factor for the simulated quote server's delays; 1 is the legacy server's (default:"
+              + " ${DEFAULT-VALUE}).")
+  private double delayScale;
 
   @Option(
       names = "--in-flight",
@@ -125,10 +174,15 @@ final class LoadOptions {
       description =
           "Also measure a baseline in the same run: ${COMPLETION-CANDIDATES}. noop-ratis:"
               + " Ratis alone, with entries of the same size and a no-op state machine. etcd: the"
-              + " same number of etcd nodes, with unbatched 100-byte puts. secure: the same"
+              + " same number of etcd nodes, with 100-byte puts at the batch size and"
+              + " concurrency that a short sweep finds best. secure: the same"
               + " cluster with TLS and authentication, then again with 20 additional logins per"
               + " second.")
   private LoadPeer peer;
+
+  /** Puts per request and requests in flight, from the JVM that ran the sweep. */
+  @Option(names = EtcdPeer.OPTION, split = ",", hidden = true)
+  private List<Integer> etcdOnly = new ArrayList<>();
 
   @Option(names = "--keep", description = "Keep the cluster directory (data and logs).")
   private boolean keep;
@@ -146,41 +200,52 @@ final class LoadOptions {
         .carryThrough(
             name,
             next,
-            (programs, screen) -> {
-              LoadPlan plan =
-                  new LoadPlan(
-                      nodes,
-                      heapMegabytes,
-                      users,
-                      symbols,
-                      clients,
-                      inFlight,
-                      commandsPerSecond,
-                      Duration.ofSeconds(warmUpSeconds),
-                      Duration.ofSeconds(seconds),
-                      Optional.ofNullable(then),
-                      seed,
-                      keep);
-              requirePeer();
-              LoadOutcome outcome =
-                  new LoadBench(plan, programs, screen).againAfter(laterSeconds).run();
-              ObjectNode figures = LoadText.json(name, outcome);
-              String text = LoadText.text(outcome);
-              if (peer == LoadPeer.NOOP_RATIS) {
-                NoopCeiling ceiling = NoopCeiling.of(outcome, programs, screen);
-                LoadText.putCeiling(figures, outcome, ceiling);
-                text += LoadText.text(outcome, ceiling);
-              } else if (peer == LoadPeer.ETCD) {
-                EtcdPeer etcd = EtcdPeer.of(plan, screen);
-                LoadText.putEtcd(figures, etcd);
-                text += LoadText.text(etcd);
-              } else if (peer == LoadPeer.SECURE) {
-                SecurePeer secure = SecurePeer.of(plan, programs, screen);
-                LoadText.putSecure(figures, outcome, secure);
-                text += LoadText.text(outcome, secure);
-              }
-              return new BenchConsole.Figures(figures, text, outcome.holds());
-            });
+            (programs, screen) -> measure(name, plan(commandsPerSecond), programs, screen));
+  }
+
+  private LoadPlan plan(int commandsPerSecond) {
+    return new LoadPlan(
+        nodes,
+        heapMegabytes,
+        users,
+        symbols,
+        clients,
+        inFlight,
+        commandsPerSecond,
+        Duration.ofSeconds(warmUpSeconds),
+        Duration.ofSeconds(seconds),
+        Optional.ofNullable(then),
+        seed,
+        keep,
+        new LoadExtras(
+            unary,
+            delayScale,
+            freshSeconds,
+            laterSeconds,
+            furtherRates,
+            serialSeconds,
+            idleSeconds));
+  }
+
+  private BenchConsole.Figures measure(
+      String name, LoadPlan plan, Programs programs, ProgressScreen screen)
+      throws IOException, InterruptedException {
+    if (etcdOnly.size() == 2) {
+      EtcdBatching batching = new EtcdBatching(etcdOnly.get(0), etcdOnly.get(1));
+      ObjectNode etcd = EtcdPeer.here(plan, batching, screen);
+      return new BenchConsole.Figures(etcd, etcd + "\n", true);
+    }
+    requirePeer();
+    LoadOutcome outcome = new LoadBench(plan, programs, screen).run();
+    ObjectNode figures = LoadJson.of(name, outcome);
+    if (peer == LoadPeer.NOOP_RATIS) {
+      LoadJson.putCeiling(figures, outcome, NoopCeiling.of(outcome, programs, screen));
+    } else if (peer == LoadPeer.ETCD) {
+      figures.set("etcd", EtcdPeer.measure(plan, programs, screen));
+    } else if (peer == LoadPeer.SECURE) {
+      LoadJson.putSecure(figures, outcome, SecurePeer.of(plan, programs, screen));
+    }
+    return new BenchConsole.Figures(figures, LoadText.of(figures), outcome.holds());
   }
 
   /** Before anything is measured. */

@@ -1,5 +1,6 @@
 package io.rialto.node.raft.noop;
 
+import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,11 +33,11 @@ public final class NoopLoad {
    * Runs it.
    *
    * @param arguments all members as a node takes them; a file that holds an entry's bytes; how many
-   *     entries are under way; the seconds of warm-up and of the window
+   *     entries are in flight, up to a node's own limit; the seconds of warm-up and of the window
    */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Message entry = Message.valueOf(ByteString.copyFrom(Files.readAllBytes(Path.of(arguments[1]))));
-    int inFlight = Integer.parseInt(arguments[2]);
+    int inFlight = Math.min(Integer.parseInt(arguments[2]), Limits.ENTRIES_IN_FLIGHT_MAX);
     AtomicLong replicated = new AtomicLong();
     RaftClient client = client(arguments[0]);
     new Thread(() -> send(client, entry, inFlight, replicated), "noop-load").start();

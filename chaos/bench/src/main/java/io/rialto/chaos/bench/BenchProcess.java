@@ -1,0 +1,47 @@
+package io.rialto.chaos.bench;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.admin.cluster.Programs;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Runs a benchmark in a new JVM with this one's flags, so that no run inherits compiled code. */
+public final class BenchProcess {
+
+  private BenchProcess() {}
+
+  /**
+   * Returns its JSON results. Its progress goes to standard error.
+   *
+   * @param arguments the words after {@code bench}
+   * @throws BenchException if its exit code is not 0
+   */
+  public static ObjectNode run(Programs programs, List<String> arguments)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    command.addAll(List.of("-jar", programs.installation().jar("rialto").toString(), "bench"));
+    command.addAll(arguments);
+    command.add("--json");
+    Process process =
+        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    // SIGTERM lets it stop its cluster and delete the data.
+    Thread stop = new Thread(process::destroy, "stop-bench");
+    Runtime.getRuntime().addShutdownHook(stop);
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (process.waitFor() != 0) {
+      throw new BenchException(
+          ("bench " + String.join(" ", arguments) + " ended with exit code " + process.exitValue())
+              + (output.isBlank() ? "" : ": " + output.strip()));
+    }
+    // JVM flags may print lines of their own.
+    String json = output.lines().filter(line -> line.startsWith("{\"")).findFirst().orElse("");
+    return new ObjectMapper().readValue(json, ObjectNode.class);
+  }
+}

@@ -1,0 +1,30 @@
+package io.rialto.chaos.bench;
+
+import java.util.List;
+
+/**
+ * The optional settings and phases of a load. A phase of 0 seconds is left out.
+ *
+ * @param unary whether commands are sent as unary {@code Execute} calls, without sessions
+ * @param delayScale multiplies the simulated quote server's delays
+ * @param freshSeconds the start of the warm-up that is measured too
+ * @param laterSeconds between the main window and a second one
+ * @param furtherRates in commands per second; each gets a window after the main load
+ * @param serialSeconds of a closed loop with one command in flight, after those
+ * @param idleSeconds without any load, at the end
+ */
+public record LoadExtras(
+    boolean unary,
+    double delayScale,
+    int freshSeconds,
+    int laterSeconds,
+    List<Integer> furtherRates,
+    int serialSeconds,
+    int idleSeconds) {
+
+  public static final LoadExtras NONE = new LoadExtras(false, 0, 0, 0, List.of(), 0, 0);
+
+  public LoadExtras {
+    furtherRates = List.copyOf(furtherRates);
+  }
+}

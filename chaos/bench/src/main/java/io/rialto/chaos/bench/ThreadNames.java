@@ -1,0 +1,56 @@
+package io.rialto.chaos.bench;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * The full names of Java threads, from thread dumps. In {@code /proc}, Ratis' log writer, senders
+ * and apply thread all have the same truncated name.
+ *
+ * @param names by Linux thread id
+ */
+record ThreadNames(Map<Long, String> names) {
+
+  /** The id is hexadecimal in JDK 17 and decimal in later ones. */
+  private static final Pattern THREAD = Pattern.compile("(?m)^\"(.*)\" .* nid=(\\w+) ");
+
+  private static final Pattern NODE_AND_NUMBERS =
+      Pattern.compile("^n\\d+(@group-\\w+)?(->n\\d+)?-|[-#\\d]+$");
+
+  /** Pauses each JVM briefly, so call it outside a window. Finds no names without {@code jcmd}. */
+  static ThreadNames dump(Collection<Long> processIds) throws IOException, InterruptedException {
+    Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
+    StringBuilder dumps = new StringBuilder();
+    if (Files.isExecutable(jcmd)) {
+      for (long id : processIds) {
+        Process process =
+            new ProcessBuilder(jcmd.toString(), Long.toString(id), "Thread.print")
+                .redirectErrorStream(true)
+                .start();
+        dumps.append(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+        process.waitFor();
+      }
+    }
+    return parse(dumps.toString());
+  }
+
+  static ThreadNames parse(String dump) {
+    Map<Long, String> names = new HashMap<>();
+    THREAD
+        .matcher(dump)
+        .results()
+        .forEach(thread -> names.put(Long.decode(thread.group(2)), thread.group(1)));
+    return new ThreadNames(names);
+  }
+
+  /** The name without node ids and numbers. */
+  String of(long threadId, String truncated) {
+    return NODE_AND_NUMBERS.matcher(names.getOrDefault(threadId, truncated)).replaceAll("").strip();
+  }
+}
