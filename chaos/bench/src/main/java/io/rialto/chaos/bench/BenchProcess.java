@@ -26,6 +26,7 @@ public final class BenchProcess {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    command.add("-Drialto.root=" + programs.installation().root());
     command.addAll(List.of("-jar", programs.installation().jar("rialto").toString(), "bench"));
     command.addAll(arguments);
     command.add("--json");
