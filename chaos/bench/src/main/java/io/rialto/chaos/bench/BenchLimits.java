@@ -70,8 +70,11 @@ final class BenchLimits {
   /** One command of the sustained load in so many goes to the witness. */
   static final int WITNESS_EVERY = 20;
 
-  /** How many commands of a load are made beforehand, or two a user if those are more. */
+  /** The fewest commands that are prebuilt for a load. */
   static final int ROUND_COMMANDS = 200_000;
+
+  /** The most, unless that is fewer than two per user. */
+  static final int ROUND_COMMANDS_MAX = 2_000_000;
 
   private BenchLimits() {}
 }

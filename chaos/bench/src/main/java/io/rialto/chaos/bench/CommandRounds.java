@@ -23,7 +23,9 @@ final class CommandRounds {
     for (int client = 0; client < plan.clients(); client++) {
       commands.add(new ArrayList<>());
     }
-    long count = Math.max(BenchLimits.ROUND_COMMANDS, (long) plan.users() * 2);
+    // With few commands per user, their opening deposits would dominate the mix.
+    long wanted = Math.min(20L * plan.users(), BenchLimits.ROUND_COMMANDS_MAX);
+    long count = Math.max(Math.max(BenchLimits.ROUND_COMMANDS, wanted), 2L * plan.users());
     GeneratorOptions options =
         new GeneratorOptions(plan.users(), count, plan.seed(), plan.symbols());
     Map<String, Integer> clientOfUser = new HashMap<>();

@@ -67,8 +67,13 @@ public final class EtcdPeer {
   }
 
   private static EtcdCluster cluster(LoadPlan plan) throws IOException {
+    // Entries stay in memory until a snapshot, so large ones need snapshots sooner. 10,000 is the
+    // default from etcd 3.6 on.
+    int snapshotEntries = plan.isOpenLoop() ? 10_000 : 1_000;
     return new EtcdCluster(
-        Files.createTempDirectory("rialto-etcd-"), plan.nodes(), EtcdSweep.PUTS_MAX);
+        Files.createTempDirectory("rialto-etcd-"),
+        plan.nodes(),
+        List.of("--max-txn-ops=" + EtcdSweep.PUTS_MAX, "--snapshot-count=" + snapshotEntries));
   }
 
   private static ObjectNode putBatching(ObjectNode json, EtcdBatching batching) {

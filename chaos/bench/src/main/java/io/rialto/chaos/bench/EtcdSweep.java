@@ -18,6 +18,7 @@ record EtcdSweep(EtcdBatching best, List<Trial> trials) {
   /** etcd's default for {@code --max-txn-ops}. */
   private static final int USUAL_PUTS = 128;
 
+  /** etcd keeps at least 5,000 log entries in memory: larger ones would take gigabytes a node. */
   static final int PUTS_MAX = 1_024;
 
   record Trial(EtcdBatching batching, double putsPerSecond, long p50Micros, long failed) {}
@@ -51,7 +52,10 @@ record EtcdSweep(EtcdBatching best, List<Trial> trials) {
     }
     List<EtcdBatching> candidates = new ArrayList<>();
     for (int puts : List.of(USUAL_PUTS, PUTS_MAX / 2, PUTS_MAX)) {
-      for (int requests = 4; requests <= 128 && puts * requests <= plan.inFlight(); requests *= 2) {
+      int fewest = puts == USUAL_PUTS ? 4 : 2;
+      for (int requests = fewest;
+          requests <= 128 && puts * requests <= plan.inFlight();
+          requests *= 2) {
         candidates.add(new EtcdBatching(puts, requests));
       }
     }

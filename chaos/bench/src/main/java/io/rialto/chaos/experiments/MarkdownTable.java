@@ -3,7 +3,7 @@ package io.rialto.chaos.experiments;
 import java.util.List;
 
 /** A table for people: words stand on the left of their column, figures on the right. */
-final class MarkdownTable {
+public final class MarkdownTable {
 
   private final StringBuilder text = new StringBuilder();
   private final int columns;
@@ -11,7 +11,7 @@ final class MarkdownTable {
   /**
    * @param words how many columns on the left hold words; the others hold figures
    */
-  MarkdownTable(int words, String... heads) {
+  public MarkdownTable(int words, String... heads) {
     columns = heads.length;
     line(List.of(heads));
     text.append('|');
@@ -21,7 +21,7 @@ final class MarkdownTable {
     text.append('\n');
   }
 
-  MarkdownTable row(String... cells) {
+  public MarkdownTable row(String... cells) {
     if (cells.length != columns) {
       throw new IllegalArgumentException(cells.length + " cells in " + columns + " columns");
     }
@@ -36,7 +36,7 @@ final class MarkdownTable {
   }
 
   /** The table, its last line ended. */
-  String text() {
+  public String text() {
     return text.toString();
   }
 }

@@ -44,8 +44,6 @@ public final class EtcdCluster implements AutoCloseable {
           "--quota-backend-bytes=" + (8L << 30),
           // The WAL makes a put durable, and each backend commit stalls the apply loop.
           "--backend-batch-interval=1s",
-          // The default from 3.6 on. Entries stay in memory until a snapshot.
-          "--snapshot-count=10000",
           // Saturated cores must not cause an election.
           "--election-timeout=3000");
 
@@ -83,16 +81,16 @@ public final class EtcdCluster implements AutoCloseable {
    * Starts nothing yet.
    *
    * @param directory is deleted on {@link #close}, or when this process is told to end
-   * @param transactionPutsMax the most puts in one transaction
+   * @param flags further ones that suit the load
    */
-  public EtcdCluster(Path directory, int nodes, int transactionPutsMax) throws IOException {
+  public EtcdCluster(Path directory, int nodes, List<String> flags) throws IOException {
     this.directory = directory;
     List<String> endpoints = Ports.free(2 * nodes).stream().map(Programs::loopback).toList();
     this.clientEndpoints = endpoints.subList(0, nodes);
     this.peerEndpoints = endpoints.subList(nodes, 2 * nodes);
     this.channels = clientEndpoints.stream().map(EtcdCluster::connect).toList();
     this.guardian = Guardian.start(directory.resolve("guardian.log"));
-    settings.add("--max-txn-ops=" + transactionPutsMax);
+    settings.addAll(flags);
   }
 
   /** A channel whose replies arrive on its network thread, without a hand-off. */

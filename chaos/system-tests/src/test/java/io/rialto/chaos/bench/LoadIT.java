@@ -124,9 +124,9 @@ class LoadIT {
     ObjectNode etcd = EtcdPeer.measure(plan, BuiltPrograms.find(), new RecordedEvents());
 
     assertThat(etcd.get("version").asText()).startsWith("3.");
-    assertThat(etcd.get("sweep")).hasSize(2);
+    assertThat(etcd.get("sweep")).hasSize(3);
     assertThat(etcd.get("failed").asLong()).isZero();
-    assertThat(etcd.get("putsPerRequestMax").asInt()).isEqualTo(128);
+    assertThat(etcd.get("putsPerRequestMax").asInt()).isIn(128, 512);
     assertThat(etcd.get("putsPerSecond").asDouble()).isPositive();
     assertThat(etcd.at("/cpuMicrosPerCommandByPart/followers").asDouble()).isPositive();
     assertThat(etcd.at("/serial/p50Millis").asDouble()).isPositive();

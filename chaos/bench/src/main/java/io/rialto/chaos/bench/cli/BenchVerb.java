@@ -17,7 +17,8 @@ import picocli.CommandLine.Spec;
       BenchRestartVerb.class,
       BenchSnapshotVerb.class,
       BenchQuotesVerb.class,
-      BenchRefusalsVerb.class
+      BenchRefusalsVerb.class,
+      BenchFiguresVerb.class
     })
 public final class BenchVerb implements Runnable {
 
@@ -27,7 +28,7 @@ public final class BenchVerb implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "missing subcommand: throughput, latency, failover, restart, snapshot, quotes or"
-            + " refusals");
+        "missing subcommand: throughput, latency, failover, restart, snapshot, quotes,"
+            + " refusals or figures");
   }
 }

@@ -1,0 +1,59 @@
+package io.rialto.chaos.experiments.figures;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** A set of figures that is measured on its own, in under an hour with the default settings. */
+public enum FigurePart {
+  THROUGHPUT("Throughput"),
+  LATENCY("Latency"),
+  RATES("Latency by rate"),
+  UNARY("Unary calls"),
+  USERS("Cost by number of users"),
+  FAILOVER("Failover"),
+  RESTART("Restart");
+
+  private static final int MINUTE = 60;
+  private static final int SERIAL_SECONDS = 20;
+
+  private final String title;
+
+  FigurePart(String title) {
+    this.title = title;
+  }
+
+  String title() {
+    return title;
+  }
+
+  /** The words after {@code rialto bench} for each run. A run with etcd is one pair. */
+  List<String> commands(FigureSettings settings) {
+    int seconds = settings.seconds().orElse(this == UNARY ? 15 * MINUTE : 2 * MINUTE);
+    String window = " --warmup " + settings.warmUpSeconds() + " --seconds " + seconds;
+    String pair = " --compare etcd --fresh " + Math.min(MINUTE, settings.warmUpSeconds()) + window;
+    String tail =
+        " --serial " + Math.min(SERIAL_SECONDS, seconds) + " --idle " + Math.min(MINUTE, seconds);
+    return switch (this) {
+      case THROUGHPUT -> Collections.nCopies(settings.pairs(), "throughput" + pair);
+      case LATENCY -> Collections.nCopies(settings.pairs(), "latency --rate 500" + pair + tail);
+      case RATES ->
+          List.of(
+              "latency --rate 10000 --further-rates 100,500,1000,2000,5000,20000 --compare etcd"
+                  + window);
+      case UNARY -> List.of("latency --rate 1000 --unary" + window);
+      case USERS ->
+          Stream.of(1_000, 10_000, 100_000)
+              .map(users -> "throughput --users " + users + window)
+              .toList();
+      case FAILOVER -> List.of("failover --kills " + settings.kills());
+      case RESTART -> List.of("restart --accounts " + settings.accounts());
+    };
+  }
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,113 @@
+package io.rialto.chaos.experiments.figures;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The page {@code performance.md} and the folder {@code figures} beside it. Only the text between a
+ * part's markers is ever replaced.
+ */
+public record FiguresPage(Path docs) {
+
+  private static final String FOLDER = "figures";
+  private static final String END = "<!-- end of figures -->";
+
+  /** Runs one benchmark. */
+  public interface Benchmark {
+    /** Takes the words after {@code rialto bench}, and returns the JSON output. */
+    ObjectNode run(List<String> arguments) throws IOException, InterruptedException;
+  }
+
+  public Path file() {
+    return docs.resolve("performance.md");
+  }
+
+  /**
+   * Replaces a part's results for this JDK. Saves and renders after each run, so that an
+   * interruption loses only the run in progress.
+   */
+  public void measure(
+      FigurePart part, FigureSettings settings, Provenance provenance, Benchmark benchmark)
+      throws IOException, InterruptedException {
+    List<PartResults.Run> runs = new ArrayList<>();
+    for (String command : part.commands(settings)) {
+      ObjectNode results = benchmark.run(List.of(command.split(" ", -1)));
+      dropPerSecond(results);
+      runs.add(new PartResults.Run(command, results));
+      new PartResults(provenance, runs).write(docs.resolve(FOLDER), part);
+      render();
+    }
+  }
+
+  /** These series would be most of the file. */
+  private static void dropPerSecond(JsonNode node) {
+    if (node instanceof ObjectNode object) {
+      object.remove("perSecond");
+    }
+    node.forEach(FiguresPage::dropPerSecond);
+  }
+
+  /** Rewrites the tables and charts from the stored results. A part without any stays empty. */
+  public void render() throws IOException {
+    StringBuilder page = new StringBuilder(Files.readString(file()));
+    for (FigurePart part : FigurePart.values()) {
+      String begin = "<!-- figures: " + part + " -->\n";
+      int from = page.indexOf(begin);
+      int to = page.indexOf("<!-- ", from + begin.length());
+      if (from < 0 || to < 0 || page.indexOf(END, to) != to) {
+        throw new IOException(file() + " lacks " + begin.strip() + " followed by " + END);
+      }
+      StringBuilder sections = new StringBuilder();
+      for (PartResults results : PartResults.read(docs.resolve(FOLDER), part)) {
+        sections.append(section(part, results));
+      }
+      page.replace(from + begin.length(), to, sections.toString());
+    }
+    Files.writeString(file(), page);
+  }
+
+  /** Writes the chart, and returns the Markdown. */
+  private String section(FigurePart part, PartResults results) throws IOException {
+    FigureSection section = FigureSection.of(part, results.results());
+    String text =
+        "## "
+            + part.title()
+            + " on JDK "
+            + results.provenance().jdkMajor()
+            + "\n"
+            + section.markdown()
+            + "\n";
+    if (section.chart().isPresent()) {
+      String chart = FOLDER + "/" + results.fileName(part) + ".svg";
+      Files.writeString(docs.resolve(chart), section.chart().get().svg());
+      text += "![" + part.title() + "](" + chart + ")\n\n";
+    }
+    return text + source(part, results) + "\n";
+  }
+
+  private static String source(FigurePart part, PartResults results) {
+    Provenance of = results.provenance();
+    List<String> commands =
+        results.runs().stream().map(PartResults.Run::command).distinct().toList();
+    String etcd = results.results().get(0).at("/etcd/version").asText();
+    StringBuilder text = new StringBuilder();
+    text.append("Measured on " + of.date() + " with " + of.build() + ", ");
+    text.append(of.trained() ? "trained" : "not trained").append(", JDK " + of.jdk());
+    text.append(etcd.isEmpty() ? "" : " and etcd " + etcd);
+    text.append(",\non " + of.cores() + " cores (" + of.cpu() + ").\n");
+    text.append("[Raw results](" + FOLDER + "/" + results.fileName(part) + ".json) of ");
+    int runs = results.runs().size();
+    text.append(
+        runs > commands.size()
+            ? runs + " runs, shown as median (range), of:\n"
+            : "a single run of:\n");
+    text.append("```\n");
+    commands.forEach(command -> text.append("./rialto bench " + command + "\n"));
+    return text.append("```\n").toString();
+  }
+}

@@ -1,0 +1,151 @@
+package io.rialto.chaos.experiments.figures;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.chaos.bench.LoadOutcomes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Queue;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FiguresPageTest {
+  private static final Path DOCS = Path.of("../../docs");
+  private static final FigureSettings SETTINGS =
+      new FigureSettings(3, 300, OptionalInt.empty(), 50, 1_000);
+  private static final String EMPTY =
+      Stream.of(FigurePart.values())
+          .map(part -> "<!-- figures: " + part + " -->\n<!-- end of figures -->\n")
+          .collect(Collectors.joining("Written by hand.\n"));
+
+  @TempDir private Path docs;
+  private FiguresPage page;
+
+  @BeforeEach
+  void writeAnEmptyPage() throws IOException {
+    page = new FiguresPage(docs);
+    Files.writeString(page.file(), EMPTY);
+  }
+
+  /** A run after the given ones fails. */
+  private String measure(FigurePart part, int jdk, ObjectNode... runs) throws Exception {
+    Queue<ObjectNode> left = new ArrayDeque<>(List.of(runs));
+    page.measure(
+        part,
+        SETTINGS,
+        new Provenance("rialto 1 (abc1234)", jdk, jdk + ".0.1", "Some CPU", 2, false, "2026-01-02"),
+        arguments -> {
+          if (left.isEmpty()) {
+            throw new IOException("void");
+          }
+          return left.remove();
+        });
+    return Files.readString(page.file());
+  }
+
+  private static ObjectNode pair(double commandsPerSecond) {
+    ObjectNode etcd =
+        LoadOutcomes.json()
+            .put("version", "3.4.23")
+            .put("putsPerRequestMax", 128)
+            .put("requestsInFlight", 32);
+    return LoadOutcomes.json().put("commandsPerSecond", commandsPerSecond).set("etcd", etcd);
+  }
+
+  @Test
+  void pairsAreShownAsMedianAndRangeWithTheirSource() throws Exception {
+    String text = measure(FigurePart.LATENCY, 25, pair(900), pair(400), pair(500));
+
+    assertThat(text)
+        .contains(
+            "## Latency on JDK 25",
+            "| requests/s | 500 (400 to 900) | 1,000 | 1,000 | 1,000 |",
+            "| rejected by a rule/s | 300 |",
+            "| idle: RSS per node, MB | 205 (200 to 210) |",
+            "2026-01-02 with rialto 1 (abc1234), not trained, JDK 25.0.1 and etcd 3.4.23",
+            "2 cores (Some CPU)",
+            "3 runs",
+            "--fresh 60 --warmup 300 --seconds 120 --serial 20 --idle 60");
+    assertThat(docs.resolve("figures/latency-jdk25.json"))
+        .content()
+        .doesNotContain("\"perSecond\"");
+  }
+
+  @Test
+  void aFailedRunKeepsTheRunsBeforeIt() throws Exception {
+    assertThatThrownBy(() -> measure(FigurePart.THROUGHPUT, 25, pair(400), pair(500)))
+        .hasMessage("void");
+
+    assertThat(page.file()).content().contains("450 (400 to 500)", "2 runs");
+  }
+
+  @Test
+  void eachJdkHasItsOwnResultsAndWithoutResultsNothingIsShown() throws Exception {
+    measure(FigurePart.UNARY, 25, LoadOutcomes.json());
+    String text = measure(FigurePart.UNARY, 17, LoadOutcomes.json());
+
+    assertThat(text)
+        .containsSubsequence("on JDK 25", "unary-jdk25.svg", "on JDK 17")
+        .doesNotContain("## Latency");
+    assertThat(docs.resolve("figures/unary-jdk17.svg")).content().contains("minute 2");
+
+    Files.delete(docs.resolve("figures/unary-jdk17.json"));
+    Files.delete(docs.resolve("figures/unary-jdk25.json"));
+    page.render();
+    assertThat(page.file()).hasContent(EMPTY);
+  }
+
+  @Test
+  void aRateThatASystemDoesNotReachHasNoLatency() throws Exception {
+    ObjectNode run = pair(1_000).put("rate", 1_000);
+    ((ObjectNode) run.at("/rates/0")).put("commandsPerSecond", 2_000);
+
+    assertThat(measure(FigurePart.RATES, 25, run))
+        .containsSubsequence(
+            "| 1,000 | 0.10 | 0.10 | 0.20 | 0.20 |",
+            "| 2,000 | 0.10 | cannot keep up | 0.20 | cannot keep up |");
+  }
+
+  @Test
+  void aMissingMarkerLeavesThePageAsItIs() throws IOException {
+    String broken = EMPTY.replaceFirst("<!-- end of figures -->", "");
+    Files.writeString(page.file(), broken);
+
+    assertThatThrownBy(page::render).hasMessageContaining("lacks <!-- figures: throughput -->");
+    assertThat(page.file()).hasContent(broken);
+  }
+
+  @Test
+  void aMissingFieldIsNeverShownAsZero() {
+    List<JsonNode> runs = List.of(JsonNodeFactory.instance.objectNode());
+
+    assertThatThrownBy(() -> Medians.of(runs, "/p50Millis"))
+        .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void thePublishedPageMatchesItsStoredResults() throws IOException {
+    String published = Files.readString(DOCS.resolve("performance.md"));
+    Files.writeString(page.file(), published);
+    for (FigurePart part : FigurePart.values()) {
+      for (PartResults results : PartResults.read(DOCS.resolve("figures"), part)) {
+        results.write(docs.resolve("figures"), part);
+      }
+    }
+
+    page.render();
+
+    assertThat(page.file()).as("after ./rialto bench figures --render").hasContent(published);
+  }
+}
