@@ -189,7 +189,11 @@ public record TlsFolder(Path path) {
       return Files.newInputStream(file(name));
     } catch (NoSuchFileException e) {
       throw new IOException(
-          file(name) + " is not there; ./rialto certs " + path + " makes certificates", e);
+          file(name)
+              + " is not there; ./rialto certs "
+              + path
+              + " makes certificates. With your own CA, see docs/operating/certificates.md",
+          e);
     } catch (AccessDeniedException e) {
       throw new IOException(
           file(name) + " cannot be read by this user: have its owner changed (chown)", e);

@@ -217,7 +217,11 @@ public final class ConsoleServer implements AutoCloseable {
       server.start();
     } catch (IOException taken) {
       close();
-      throw taken;
+      throw new IOException(
+          taken.getMessage()
+              + (taken.getCause() == null ? "" : ": " + taken.getCause().getMessage())
+              + "; choose another --port",
+          taken);
     } catch (Exception failure) {
       close();
       throw new IOException("the console's server did not start", failure);

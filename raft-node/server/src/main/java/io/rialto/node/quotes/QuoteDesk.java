@@ -82,6 +82,7 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
 
     long deadlineNanos;
     int tries;
+    boolean wasRefused;
     String lastFault = "no quote proxy has answered";
 
     Flight(QuoteAsk ask) {
@@ -287,7 +288,10 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
     Optional<String> fault = check.fault(quote, flight.ask, flight.waitedMillis());
     if (fault.isPresent()) {
       refused.increment();
-      LOG.warn("refused a quote for {}: {}", flight.ask.symbol(), fault.get());
+      if (!flight.wasRefused) {
+        LOG.warn("refused a quote for {}: {}", flight.ask.symbol(), fault.get());
+      }
+      flight.wasRefused = true;
       tryNext(flight, "a quote was refused: " + fault.get());
       return;
     }

@@ -25,7 +25,9 @@ abstract class MemberVerb implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "NODE",
-      description = "A node (such as 1 or n1), leader, follower, quote-proxy or quote-simulator.")
+      description =
+          "A node (such as 1 or n1), leader or follower. kill, restart, pause and resume also take"
+              + " quote-proxy and quote-simulator.")
   private String member;
 
   @Mixin private ClusterChoice choice;
