@@ -20,19 +20,23 @@ final class Pace {
   /** The latest entries, with which readings are compared. */
   private static final int MARKS_MAX = 4_096;
 
-  private record Progress(long appliedIndex, long readNanos) {}
+  /**
+   * @param leaderOperations how many the leader had applied at that moment; against the present
+   *     count, a follower would seem behind by all that was applied since
+   */
+  private record Progress(long appliedIndex, long leaderOperations, long readNanos) {}
 
   private final Map<String, Progress> followers = new ConcurrentHashMap<>();
 
   /** How many operations had been applied after an entry, by its log index. */
   private final TreeMap<Long, Long> marks = new TreeMap<>();
 
-  private long operations;
+  private volatile long operations;
   private boolean isPruned;
 
   /** A follower has said how far it has applied the log. Any thread. */
   void read(String node, long appliedIndex, long nowNanos) {
-    followers.put(node, new Progress(appliedIndex, nowNanos));
+    followers.put(node, new Progress(appliedIndex, operations, nowNanos));
   }
 
   /** This node leads anew. The sequencer's thread, as all that follows. */
@@ -45,8 +49,9 @@ final class Pace {
 
   /** An entry of so many operations has been applied here. */
   void applied(long index, int count) {
-    operations += count;
-    marks.put(index, operations);
+    long total = operations + count;
+    operations = total;
+    marks.put(index, total);
     if (marks.size() > MARKS_MAX) {
       marks.pollFirstEntry();
       isPruned = true;
@@ -82,8 +87,8 @@ final class Pace {
     Map.Entry<Long, Long> mark = marks.floorEntry(follower.appliedIndex);
     if (mark == null) {
       // Before the term's first entry: all of the term is still to do, and maybe more.
-      return isPruned ? 0 : operations;
+      return isPruned ? 0 : follower.leaderOperations;
     }
-    return operations - mark.getValue();
+    return follower.leaderOperations - mark.getValue();
   }
 }

@@ -28,11 +28,12 @@ class PaceTest {
   @Test
   void theFurtherTheSlowestIsBehindTheLongerTheLeaderWaits() {
     apply(1);
-    pace.read("n2", index, NOW);
-    pace.read("n3", index, NOW);
+    long first = index;
     apply(3);
+    pace.read("n2", first, NOW);
     long little = pace.holdNanos(NOW);
     apply(3);
+    pace.read("n3", first, NOW);
     long more = pace.holdNanos(NOW);
     assertThat(little).isPositive().isLessThan(more);
     pace.read("n2", index, NOW);
@@ -43,17 +44,13 @@ class PaceTest {
 
   @Test
   void oneSlowNodeDoesNotStopTheOthers() {
-    apply(1);
-    pace.read("n2", index, NOW);
-    apply(1_000);
+    readBehindBy(1_000);
     assertThat(pace.holdNanos(NOW)).isEqualTo(HOLD_NANOS_MAX);
   }
 
   @Test
   void whoDoesNotAnswerIsNotWaitedFor() {
-    apply(1);
-    pace.read("n2", index, NOW);
-    apply(100);
+    readBehindBy(100);
     long late = NOW + TimeUnit.MILLISECONDS.toNanos(Limits.PACE_READING_MILLIS_MAX) + 1;
     assertThat(pace.holdNanos(late - 1)).isEqualTo(HOLD_NANOS_MAX);
     assertThat(pace.holdNanos(late)).isZero();
@@ -71,19 +68,33 @@ class PaceTest {
 
   @Test
   void whoHasTheWholeTermBeforeItIsWaitedFor() {
-    pace.read("n2", index - 50, NOW);
+    long beforeTheTerm = index - 50;
     apply(100);
+    pace.read("n2", beforeTheTerm, NOW);
     assertThat(pace.holdNanos(NOW)).isEqualTo(HOLD_NANOS_MAX);
   }
 
   @Test
   void aNewTermBeginsAnew() {
-    apply(1);
-    pace.read("n2", index, NOW);
-    apply(100);
+    readBehindBy(100);
     pace.elected();
     assertThat(pace.holdNanos(NOW)).isZero();
     assertThat(pace.operations()).isZero();
+  }
+
+  /** Else the interval between readings would cap the throughput of any hardware. */
+  @Test
+  void whatIsAppliedAfterAReadingDoesNotCountAsLag() {
+    readBehindBy(0);
+    apply(100);
+    assertThat(pace.holdNanos(NOW)).isZero();
+  }
+
+  private void readBehindBy(int entries) {
+    apply(1);
+    long applied = index;
+    apply(entries);
+    pace.read("n2", applied, NOW);
   }
 
   private void apply(int entries) {
