@@ -240,7 +240,7 @@ public final class NodeMain implements Callable<Integer> {
         () -> node.health().andNotReady(waits.get()).andNotReady(guard.refusal());
     ingress.gate(guard::refusal);
     ingress.health().setStatus("", ServingStatus.NOT_SERVING);
-    PlaintextAlarm plaintext = new PlaintextAlarm(transport.isPrivate(), node::view);
+    PlaintextAlarm plaintext = new PlaintextAlarm(transport.isPrivate(), node::briefView);
     serveHealth(
         health, NodeMetrics.of(node, ingress, transport, directory, health).with(plaintext));
     CountDownLatch stopped = stopOnSignal(bootstrap, membership, node, ingress);

@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Changes;
+import io.rialto.node.machine.chassis.MergedScan;
 import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.machine.chassis.Table;
 import org.apache.ratis.grpc.GrpcFactory;
@@ -82,7 +83,11 @@ class ArrowsTest {
                 .and(
                     not(
                         belongToAnyOf(
-                            Table.class, StateReader.class, Changes.class, AppliedMark.class))))
+                            Table.class,
+                            StateReader.class,
+                            MergedScan.class,
+                            Changes.class,
+                            AppliedMark.class))))
         .check(node);
   }
 

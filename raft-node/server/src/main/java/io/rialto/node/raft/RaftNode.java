@@ -362,6 +362,11 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
   }
 
   @Override
+  public StateView briefView() {
+    return host.briefView();
+  }
+
+  @Override
   public CompletableFuture<Void> whenApplied(long index) {
     return host.applied().whenReached(index);
   }

@@ -50,6 +50,14 @@ public interface ReplicatedMachine {
   /** A consistent view of the state after the newest applied entry; to be closed. Any thread. */
   StateView view();
 
+  /**
+   * The same for a few rows, on a thread that must not wait for a write to the store. The next
+   * entry waits until this thread has closed it, so nothing that blocks may be done meanwhile.
+   */
+  default StateView briefView() {
+    return view();
+  }
+
   /** Completes (on the apply thread) when this node has applied the log index. */
   CompletableFuture<Void> whenApplied(long index);
 

@@ -26,7 +26,7 @@ final class PriceNeed {
    * @param logTimeMillis at which it would be done: what is due by then counts as ended
    */
   boolean isWorthFetching(Waiting waiting, long logTimeMillis) {
-    try (StateView view = machine.view()) {
+    try (StateView view = machine.briefView()) {
       return !isAnswered(view, waiting) && mayBeDone(view, waiting.command(), logTimeMillis);
     }
   }

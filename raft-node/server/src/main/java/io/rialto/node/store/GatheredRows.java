@@ -2,6 +2,9 @@ package io.rialto.node.store;
 
 import io.rialto.node.machine.chassis.Changes;
 import io.rialto.node.machine.chassis.Table;
+import java.util.Arrays;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
  * All rows that have not reached the database: those that entries go on changing, and those that
@@ -35,6 +38,16 @@ final class GatheredRows {
     return leaving != null && leaving.contains(table, key)
         ? new Found(leaving.value(table, key))
         : null;
+  }
+
+  /** The table's rows of a range that are among these, deleted ones with a null value. */
+  synchronized NavigableMap<byte[], byte[]> range(Table table, byte[] from, byte[] to) {
+    NavigableMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
+    if (leaving != null) {
+      leaving.copyRange(table, from, to, rows);
+    }
+    changing.copyRange(table, from, to, rows);
+    return rows;
   }
 
   /**

@@ -6,6 +6,8 @@ import io.rialto.node.machine.chassis.Table;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
@@ -101,6 +103,9 @@ public final class StateStore implements AutoCloseable {
 
   private final GatheredRows gathered = new GatheredRows();
   private final long unwrittenBytesMax;
+
+  /** Brief views hold the read lock, so that no entry's changes come in meanwhile. */
+  private final ReadWriteLock briefViews = new ReentrantReadWriteLock();
 
   /** Held by who writes what was gathered; guards the batch. */
   private final Object writing = new Object();
@@ -203,7 +208,13 @@ public final class StateStore implements AutoCloseable {
    * them, beside this thread; too many are written here.
    */
   public void write(Changes changes) {
-    long bytes = gathered.add(changes);
+    long bytes;
+    briefViews.writeLock().lock();
+    try {
+      bytes = gathered.add(changes);
+    } finally {
+      briefViews.writeLock().unlock();
+    }
     if (bytes >= unwrittenBytesMax) {
       writeOut();
     }
@@ -254,11 +265,11 @@ public final class StateStore implements AutoCloseable {
   /** Reads what entries have changed so far; only by the thread that brings them. */
   public StateReader reader() {
     StateReader written = new RowReader(database, this::family, latest, failed);
+    StateReader newest = new LayeredReader(gathered, written);
     return new StateReader() {
       @Override
       public byte[] get(Table table, byte[] key) {
-        GatheredRows.Found found = gathered.find(table, key);
-        return found == null ? written.get(table, key) : found.value();
+        return newest.get(table, key);
       }
 
       @Override
@@ -280,6 +291,21 @@ public final class StateStore implements AutoCloseable {
           options.close();
           database.releaseSnapshot(snapshot);
           snapshot.close();
+          release();
+        });
+  }
+
+  /**
+   * The rows as they are now, for a few reads by a thread that must not wait for a write to the
+   * database, as {@link #view} may. The next entry waits until the same thread has closed it.
+   */
+  public StoreView briefView() {
+    hold();
+    briefViews.readLock().lock();
+    return new StoreView(
+        new LayeredReader(gathered, new RowReader(database, this::family, latest, failed)),
+        () -> {
+          briefViews.readLock().unlock();
           release();
         });
   }

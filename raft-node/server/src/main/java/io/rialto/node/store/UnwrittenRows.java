@@ -4,6 +4,7 @@ import io.rialto.node.machine.chassis.Changes;
 import io.rialto.node.machine.chassis.Table;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +27,15 @@ final class UnwrittenRows {
    * In the order in which they first came, an entry's after the other and each entry's sorted: it
    * does not take long to sort what is mostly sorted.
    */
-  private final Map<RowKey, byte[]> values = new LinkedHashMap<>();
+  private final Map<Table, Map<RowKey, byte[]>> tables = new EnumMap<>(Table.class);
 
   private long bytes;
+
+  UnwrittenRows() {
+    for (Table table : Table.values()) {
+      tables.put(table, new LinkedHashMap<>());
+    }
+  }
 
   /** Where a row stands; the array is not changed any more. */
   private static final class RowKey implements Comparable<RowKey> {
@@ -76,6 +83,7 @@ final class UnwrittenRows {
   private void add(Table table, byte[] key, byte[] value) {
     RowKey row = new RowKey(table, key);
     byte[] newest = value == null ? DELETED : value;
+    Map<RowKey, byte[]> values = tables.get(table);
     byte[] before = values.put(row, newest);
     bytes +=
         before == null ? ROW_BYTES + key.length + newest.length : newest.length - before.length;
@@ -89,13 +97,29 @@ final class UnwrittenRows {
 
   /** Whether this row is among them: {@link #value} tells what it is now. */
   boolean contains(Table table, byte[] key) {
-    return values.containsKey(new RowKey(table, key));
+    return tables.get(table).containsKey(new RowKey(table, key));
   }
 
   /** The row's newest value, null if it is deleted. */
   byte[] value(Table table, byte[] key) {
-    byte[] value = values.get(new RowKey(table, key));
+    byte[] value = tables.get(table).get(new RowKey(table, key));
     return value == DELETED ? null : value;
+  }
+
+  /**
+   * Puts the table's rows of a range into a map, deleted ones with a null value. It takes a pass
+   * over all of the table's rows here.
+   *
+   * @param to exclusive; null for the table's end
+   */
+  void copyRange(Table table, byte[] from, byte[] to, Map<byte[], byte[]> into) {
+    for (Map.Entry<RowKey, byte[]> row : tables.get(table).entrySet()) {
+      byte[] key = row.getKey().key;
+      if (Arrays.compareUnsigned(key, from) >= 0
+          && (to == null || Arrays.compareUnsigned(key, to) < 0)) {
+        into.put(key, row.getValue() == DELETED ? null : row.getValue());
+      }
+    }
   }
 
   /** About what they take. */
@@ -104,14 +128,15 @@ final class UnwrittenRows {
   }
 
   boolean isEmpty() {
-    return values.isEmpty();
+    return bytes == 0;
   }
 
   /**
    * Visits each row in the database's order, which takes sorted rows more quickly; null deletes.
    */
   void forEach(Changes.RowWriter writer) {
-    List<Map.Entry<RowKey, byte[]>> sorted = new ArrayList<>(values.entrySet());
+    List<Map.Entry<RowKey, byte[]>> sorted = new ArrayList<>();
+    tables.values().forEach(values -> sorted.addAll(values.entrySet()));
     sorted.sort(Map.Entry.comparingByKey());
     for (Map.Entry<RowKey, byte[]> row : sorted) {
       RowKey key = row.getKey();
@@ -120,7 +145,7 @@ final class UnwrittenRows {
   }
 
   void clear() {
-    values.clear();
+    tables.values().forEach(Map::clear);
     bytes = 0;
   }
 }

@@ -61,6 +61,52 @@ class StateStoreTest {
     }
   }
 
+  @Test
+  void aBriefViewReadsWhatAViewReadsAndWritesNothing() {
+    Random random = new Random(1);
+    try (StateStore store = open("db");
+        StateStore reference = open("reference")) {
+      for (int entry = 0; entry < 500; entry++) {
+        String key = "k" + random.nextInt(30);
+        Changes changes =
+            rows(
+                random.nextInt(3) == 0
+                    ? delete(Table.HOLDINGS, key)
+                    : put(Table.HOLDINGS, key, "v" + entry),
+                put(Table.ACCOUNTS, key, "other table"));
+        store.write(changes);
+        reference.write(changes);
+        if (random.nextInt(20) == 0) {
+          store.view().close();
+        }
+        long memtableBytes = store.figures().memtableBytes();
+        String to = random.nextBoolean() ? null : key + "5";
+        try (StoreView brief = store.briefView();
+            StoreView view = reference.view()) {
+          assertThat(get(brief, Table.HOLDINGS, key)).isEqualTo(get(view, Table.HOLDINGS, key));
+          assertThat(scan(brief, key, to)).isEqualTo(scan(view, key, to));
+        }
+        assertThat(store.figures().memtableBytes()).isEqualTo(memtableBytes);
+      }
+    }
+  }
+
+  @Test
+  void theNextEntryWaitsForABriefView() throws Exception {
+    try (StateStore store = open("db")) {
+      store.write(rows(put(Table.HOLDINGS, "a", "1")));
+      Thread applying = new Thread(() -> store.write(rows(put(Table.HOLDINGS, "a", "2"))));
+      try (StoreView view = store.briefView()) {
+        applying.start();
+        await().until(() -> applying.getState() == Thread.State.WAITING);
+
+        assertThat(get(view, Table.HOLDINGS, "a")).isEqualTo("1");
+      }
+      applying.join();
+      assertThat(get(store.reader(), Table.HOLDINGS, "a")).isEqualTo("2");
+    }
+  }
+
   /** However little there is: most states never fill the level behind the first. */
   @Test
   void whatHasBeenMergedIsCompressedInASmallStateToo() {

@@ -39,7 +39,7 @@ public final class AccessReads {
   /** Every cluster begins open, so a node that is still replaying must not say that it is. */
   WhoAmIReply whoAmI() {
     boolean isReplaying = !machine.hasCaughtUp();
-    try (StateView view = machine.view()) {
+    try (StateView view = machine.briefView()) {
       AccessState state = AccessReader.state(view);
       if (isReplaying && !state.isClosed()) {
         return Replies.refused(WhoAmIReply.getDefaultInstance(), Identity.UNKNOWN.refusal())

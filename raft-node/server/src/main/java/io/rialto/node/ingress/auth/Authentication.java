@@ -142,7 +142,7 @@ public final class Authentication {
 
   /** One of another life of the cluster never will be, and can be judged as well. */
   private boolean isApplied(Token token) {
-    try (StateView view = machine.view()) {
+    try (StateView view = machine.briefView()) {
       return ClusterLife.idIn(view) != token.life() || token.logIndex() <= view.applied().index();
     } catch (NotOpenException starting) {
       return true;
@@ -166,7 +166,7 @@ public final class Authentication {
       Metadata headers,
       ServerCallHandler<Q, R> next) {
     Identity identity;
-    try (StateView view = machine.view()) {
+    try (StateView view = machine.briefView()) {
       if (!isStateBelieved && token != null && !includes(view, token)) {
         return refusals.refuse(call, NOT_HEARD_OF);
       }

@@ -64,7 +64,7 @@ public final class CredentialVerifier {
   }
 
   private User userOfCode(String name, String code) {
-    try (StateView view = machine.view()) {
+    try (StateView view = machine.briefView()) {
       User user = AccessReader.user(view, name);
       boolean isRight =
           user != null
@@ -100,7 +100,7 @@ public final class CredentialVerifier {
   }
 
   private User user(String name) {
-    try (StateView view = machine.view()) {
+    try (StateView view = machine.briefView()) {
       return AccessReader.user(view, name);
     }
   }

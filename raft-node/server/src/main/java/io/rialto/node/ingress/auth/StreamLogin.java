@@ -38,7 +38,7 @@ public final class StreamLogin {
     try {
       long changed = machine.standing().accessIndex();
       if (changed != accessIndex || now - lookedNanos >= LOOK_NANOS) {
-        try (StateView view = machine.view()) {
+        try (StateView view = machine.briefView()) {
           identity = identity.in(view);
         }
         accessIndex = changed;

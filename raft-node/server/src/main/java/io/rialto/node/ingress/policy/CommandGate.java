@@ -90,7 +90,7 @@ public final class CommandGate {
   private Refusal unlessAnswered(Identity identity, Refusal denial, Predicate<StateView> hasReply) {
     Refusal refusal = leaders.unlessLeading().orElse(denial);
     if (identity.refusal() == null) {
-      try (StateView view = machine.view()) {
+      try (StateView view = machine.briefView()) {
         if (hasReply.test(view)) {
           return null;
         }

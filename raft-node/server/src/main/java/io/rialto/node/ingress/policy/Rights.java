@@ -42,7 +42,7 @@ public final class Rights {
   }
 
   private Refusal toSignUp() {
-    try (StateView view = machine.view()) {
+    try (StateView view = machine.briefView()) {
       return AccessReader.state(view).allowsSignUp()
           ? null
           : Refusal.denied("only administrators make users here");

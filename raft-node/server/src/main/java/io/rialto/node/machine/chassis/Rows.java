@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -87,39 +85,7 @@ public final class Rows implements StateReader, RowSink {
       reader.scan(table, from, to, visitor);
       return;
     }
-    Merge merge = new Merge(new TreeMap<>(inRange), visitor);
-    reader.scan(table, from, to, merge);
-    merge.visitChangedUpTo(null);
-  }
-
-  /** Is shown the stored rows, and puts the changed ones in between. */
-  private static final class Merge implements RowVisitor {
-    private final NavigableMap<byte[], byte[]> changed;
-    private final RowVisitor visitor;
-    private boolean goesOn = true;
-
-    Merge(NavigableMap<byte[], byte[]> changed, RowVisitor visitor) {
-      this.changed = changed;
-      this.visitor = visitor;
-    }
-
-    @Override
-    public boolean visit(byte[] key, byte[] value) {
-      boolean isChanged = changed.containsKey(key);
-      visitChangedUpTo(key);
-      goesOn = goesOn && (isChanged || visitor.visit(key, value));
-      return goesOn;
-    }
-
-    /** Inclusive; null for all that are left. */
-    void visitChangedUpTo(byte[] last) {
-      while (goesOn
-          && !changed.isEmpty()
-          && (last == null || Arrays.compareUnsigned(changed.firstKey(), last) <= 0)) {
-        Map.Entry<byte[], byte[]> row = changed.pollFirstEntry();
-        goesOn = row.getValue() == null || visitor.visit(row.getKey(), row.getValue());
-      }
-    }
+    MergedScan.scan(new TreeMap<>(inRange), reader, table, from, to, visitor);
   }
 
   @Override

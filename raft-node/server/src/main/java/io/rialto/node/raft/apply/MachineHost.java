@@ -518,9 +518,17 @@ public final class MachineHost extends BaseStateMachine {
   }
 
   public StateView view() {
+    return view(MachineState::view);
+  }
+
+  public StateView briefView() {
+    return view(MachineState::briefView);
+  }
+
+  private StateView view(Function<MachineState, StateView> kind) {
     MachineState open = running();
     try {
-      return open.view();
+      return kind.apply(open);
     } catch (StoreException closed) {
       if (open != state) {
         throw new NotOpenException();

@@ -184,8 +184,21 @@ public final class MachineState implements AutoCloseable {
 
   /** Any thread. */
   public StateView view() {
-    StoreView rows = store.view();
-    return StateView.of(rows, rows::close);
+    return viewOf(store.view());
+  }
+
+  /** See {@link StateStore#briefView}. */
+  StateView briefView() {
+    return viewOf(store.briefView());
+  }
+
+  private static StateView viewOf(StoreView rows) {
+    try {
+      return StateView.of(rows, rows::close);
+    } catch (RuntimeException e) {
+      rows.close();
+      throw e;
+    }
   }
 
   @Override
