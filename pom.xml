@@ -82,7 +82,7 @@
     <testJvm>${quickJvm} -XX:+UseSerialGC</testJvm>
     <!-- For the nodes and other programs that tests start: C1 leaves start-up code alone, the heap and the class data
          archive are not read in advance, and Netty does not load the flight recorder. -->
-    <testProgramJvm>${quickJvm} -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=5000 -XX:-AlwaysPreTouch -XX:-VerifySharedSpaces -Dio.netty.jfr.enabled=false -Dorg.apache.ratis.thirdparty.io.netty.jfr.enabled=false</testProgramJvm>
+    <testProgramJvm>${quickJvm} -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=5000 -XX:-VerifySharedSpaces -Dio.netty.jfr.enabled=false -Dorg.apache.ratis.thirdparty.io.netty.jfr.enabled=false</testProgramJvm>
     <argLine>${testJvm}</argLine>
     <!-- A test that hangs fails, and its output says what each thread was at. -->
     <testPatience>
@@ -213,11 +213,6 @@
         <version>${ratis.version}</version>
       </dependency>
       <!-- Ratis looks its metrics up with a ServiceLoader and does not start without a provider. -->
-      <dependency>
-        <groupId>org.apache.ratis</groupId>
-        <artifactId>ratis-metrics-default</artifactId>
-        <version>${ratis.version}</version>
-      </dependency>
       <!-- gRPC: every public interface, and the one to the quote proxy. -->
       <dependency>
         <groupId>io.grpc</groupId>

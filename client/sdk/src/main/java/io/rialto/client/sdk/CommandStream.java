@@ -30,8 +30,11 @@ final class CommandStream extends ClientCall.Listener<ReplyBatch> {
     void closed(CommandStream stream, Status status);
   }
 
-  /** Reply batches that may be under way to us; each that arrives lets another come. */
+  /** Reply batches that may be under way to us. */
   private static final int REPLIES_REQUESTED = 16;
+
+  /** Each request for more wakes the network thread. */
+  private static final int REQUESTED_TOGETHER = 8;
 
   /** Batches that may be sent one after another while nothing has been answered since. */
   private static final int BATCHES_AHEAD = 4;
@@ -62,6 +65,7 @@ final class CommandStream extends ClientCall.Listener<ReplyBatch> {
   private final Owner owner;
   private final ClientCall<CommandBatch, ReplyBatch> call;
   private int batchesSinceReply;
+  private int unrequested;
   private boolean stood;
   private boolean over;
 
@@ -145,7 +149,11 @@ final class CommandStream extends ClientCall.Listener<ReplyBatch> {
     if (over) {
       return;
     }
-    call.request(1);
+    unrequested++;
+    if (unrequested == REQUESTED_TOGETHER) {
+      call.request(unrequested);
+      unrequested = 0;
+    }
     batchesSinceReply = 0;
     heardNanos = wires.now();
     repliedNanos = heardNanos;

@@ -32,6 +32,7 @@ import io.rialto.node.raft.ratis.LogScan;
 import io.rialto.node.raft.ratis.PeerServiceOnly;
 import io.rialto.node.raft.ratis.SilentPeers;
 import io.rialto.node.raft.ratis.Submissions;
+import io.rialto.node.raft.ratis.ThreadSwitches;
 import io.rialto.node.raft.snapshot.SnapshotFigures;
 import io.rialto.node.raft.snapshot.SnapshotScheduler;
 import io.rialto.node.raft.snapshot.Stragglers;
@@ -209,6 +210,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
 
   public void start() throws IOException {
     server.start();
+    ThreadSwitches.shorten(division());
     catchUp.start(division());
     Configuration.read(division().getRaftConf(), membership);
     new LearnerMode(division(), membership, events).start();

@@ -201,6 +201,8 @@ public record RaftSettings(
     properties.set(RaftServerConfigKeys.Log.CORRUPTION_POLICY_KEY, "WARN_AND_RETURN");
     properties.set(RaftServerConfigKeys.Log.Appender.BUFFER_BYTE_LIMIT_KEY, "1MB");
     properties.set(RaftServerConfigKeys.Log.Appender.BUFFER_ELEMENT_LIMIT_KEY, "1024");
+    // The sequencer batches already; the default keeps two requests a millisecond apart.
+    properties.set(RaftServerConfigKeys.Log.Appender.WAIT_TIME_MIN_KEY, "0ms");
     properties.set(
         RaftServerConfigKeys.Log.Appender.RETRY_POLICY_KEY,
         millis(silence.dividedBy(4)) + ",4," + millis(silence) + "," + Integer.MAX_VALUE);

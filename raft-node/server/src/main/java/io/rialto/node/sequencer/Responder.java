@@ -8,12 +8,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Gives answers to callers, on a thread of its own, so that neither the log nor the sequencer waits
- * for a connection. Answers that are delivered together leave each stream together.
+ * for a connection. Answers that are delivered together leave each stream together. A few answers
+ * cost less than a thread switch, so the caller's thread gives them if none are queued.
  */
 public final class Responder implements AutoCloseable {
 
@@ -26,6 +29,8 @@ public final class Responder implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Responder.class);
 
+  private static final int INLINE_ANSWERS_MAX = 16;
+
   // Unbounded in itself; answers are bounded by the commands accepted.
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(
@@ -36,17 +41,40 @@ public final class Responder implements AutoCloseable {
           });
   private final Set<Outbox> toFlush = new LinkedHashSet<>();
 
+  /** Held while answers run; guards {@link #toFlush}. */
+  private final ReentrantLock running = new ReentrantLock();
+
+  private final AtomicInteger queued = new AtomicInteger();
+
   /** Runs the answers in their order, then flushes the streams they went to. Any thread. */
   public void deliver(List<Runnable> answers) {
+    if (answers.size() <= INLINE_ANSWERS_MAX
+        && queued.get() == 0
+        && !running.isHeldByCurrentThread()
+        && running.tryLock()) {
+      runAndUnlock(answers);
+      return;
+    }
+    queued.incrementAndGet();
     try {
       thread.execute(
           () -> {
-            answers.forEach(Responder::deliverOne);
-            toFlush.forEach(Outbox::flush);
-            toFlush.clear();
+            running.lock();
+            queued.decrementAndGet();
+            runAndUnlock(answers);
           });
     } catch (RejectedExecutionException stopped) {
       LOG.debug("{} answers came after the node had stopped", answers.size());
+    }
+  }
+
+  private void runAndUnlock(List<Runnable> answers) {
+    try {
+      answers.forEach(Responder::deliverOne);
+      toFlush.forEach(outbox -> deliverOne(outbox::flush));
+      toFlush.clear();
+    } finally {
+      running.unlock();
     }
   }
 

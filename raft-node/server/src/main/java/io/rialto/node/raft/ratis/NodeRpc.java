@@ -4,9 +4,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
-import org.apache.ratis.grpc.server.GrpcLogAppender;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
@@ -15,10 +12,6 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
-import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.server.raftlog.RaftLogIOException;
-import org.apache.ratis.statemachine.SnapshotInfo;
-import org.apache.ratis.util.AwaitForSignal;
 
 /**
  * The engine's gRPC transport with five corrections: a leader believes a follower that says where
@@ -82,80 +75,6 @@ public final class NodeRpc implements RpcType {
         follower.setAttemptedToInstallSnapshot();
       }
       return new Sender(server, leader, follower);
-    }
-  }
-
-  private static final class Sender extends GrpcLogAppender {
-
-    private final WakeUp wakeUp = new WakeUp(this);
-    private final boolean wasConfigured = isConfigured();
-
-    /** Whether the follower needs a snapshot that it is not sent yet; of the sender's thread. */
-    private boolean withheld;
-
-    Sender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
-      super(server, leader, follower);
-    }
-
-    /**
-     * A heartbeat that is due is something to send, too. A commit alone is not: a follower learns
-     * of it with the next entry or heartbeat.
-     */
-    @Override
-    public void notifyLogAppender() {
-      if (shouldSendAppendEntries()) {
-        super.notifyLogAppender();
-      }
-    }
-
-    @Override
-    public AwaitForSignal getEventAwaitForSignal() {
-      return wakeUp;
-    }
-
-    @Override
-    public SnapshotInfo shouldInstallSnapshot() {
-      SnapshotInfo snapshot = super.shouldInstallSnapshot();
-      withheld = snapshot != null && isSilent();
-      return withheld ? null : snapshot;
-    }
-
-    private boolean isConfigured() {
-      return getServer()
-              .getRaftConf()
-              .getPeer(getFollowerId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
-          != null;
-    }
-
-    private boolean isSilent() {
-      return getFollower().getLastRpcResponseTime().elapsedTimeMs()
-          > getServer().properties().maxRpcTimeoutMs();
-    }
-
-    /** The entries that a follower in need of a snapshot lacks are not there to be sent. */
-    @Override
-    public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
-        throws RaftLogIOException {
-
-      if (wasConfigured && !isConfigured() && isRunning()) {
-        // A restart ends this sender, and makes no new one for a node that has left.
-        getLeaderState().restart(this);
-        return null;
-      }
-      return super.newAppendEntriesRequest(callId, heartbeat || withheld);
-    }
-
-    /** A heartbeat is all that there is to send, and not more often than it is due. */
-    @Override
-    public long getWaitTimeMs() {
-      return withheld ? getHeartbeatWaitTimeMs() : super.getWaitTimeMs();
-    }
-
-    @Override
-    protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
-      boolean refusedAlready =
-          replyNextIndex == requestFirstIndex && replyNextIndex > RaftLog.LEAST_VALID_LOG_INDEX;
-      return refusedAlready ? replyNextIndex - 1 : replyNextIndex;
     }
   }
 }

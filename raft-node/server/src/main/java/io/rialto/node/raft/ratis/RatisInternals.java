@@ -2,14 +2,24 @@ package io.rialto.node.raft.ratis;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.UnaryOperator;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.RaftLogBase;
+import org.apache.ratis.thirdparty.io.grpc.CallOptions;
+import org.apache.ratis.thirdparty.io.grpc.stub.AbstractStub;
+import org.apache.ratis.util.AwaitForSignal;
 import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.TimeoutExecutor;
 
 /**
- * The switches of the engine (3.3.0) that listeners need and that its interfaces do not offer. With
- * an engine that lacks one, no node leads, so every test of a cluster tells. Any thread.
+ * The fields and methods of Ratis 3.3.0 that its interfaces do not offer. With a version that lacks
+ * one, no node starts, so every test of a cluster tells. Any thread.
  */
 final class RatisInternals {
   private static final Method CATCH_UP = method("FollowerInfoImpl", "catchUp");
@@ -21,7 +31,49 @@ final class RatisInternals {
       method("RoleInfo", "startFollowerState", type("RaftServerImpl"), Object.class);
   private static final Field LIFE_CYCLE = field("RaftServerImpl", "lifeCycle");
 
+  private static final Field SERVER_EXECUTOR = field("RaftServerImpl", "serverExecutor");
+  private static final Method STATE = method("RaftServerImpl", "getState");
+  private static final Method UPDATER = method("ServerState", "getStateMachineUpdater");
+  private static final Field APPLY_SIGNAL = field("StateMachineUpdater", "awaitForSignal");
+  private static final Field LOG_LOCK = field(RaftLogBase.class, "lock");
+  private static final Field TIMEOUTS = field(GrpcLogAppender.class, "scheduler");
+  private static final Field STUB =
+      field(load("org.apache.ratis.grpc.server.GrpcServerProtocolClient"), "asyncStub");
+
+  /** Marks a stub that has {@link InlineReplies}. */
+  private static final CallOptions.Key<Boolean> INTERCEPTED =
+      CallOptions.Key.createWithDefault("rialto-inline-replies", false);
+
   private RatisInternals() {}
+
+  static void replaceServerExecutor(
+      RaftServer.Division server, UnaryOperator<ExecutorService> replacement) {
+    set(SERVER_EXECUTOR, server, replacement.apply((ExecutorService) get(SERVER_EXECUTOR, server)));
+  }
+
+  /** The apply thread notices the new one when its current wait times out. */
+  static void replaceApplySignal(RaftServer.Division server, AwaitForSignal signal) {
+    set(APPLY_SIGNAL, call(UPDATER, call(STATE, server)), signal);
+  }
+
+  static ReentrantReadWriteLock logLock(RaftLog log) {
+    return (ReentrantReadWriteLock) get(LOG_LOCK, log);
+  }
+
+  static void replaceTimeouts(GrpcLogAppender sender, TimeoutExecutor timeouts) {
+    set(TIMEOUTS, sender, timeouts);
+  }
+
+  /** Adds {@link InlineReplies} to the connection to a follower, unless it has them. */
+  static void interceptReplies(Object connection) {
+    AbstractStub<?> stub = (AbstractStub<?>) get(STUB, connection);
+    if (!stub.getCallOptions().getOption(INTERCEPTED)) {
+      set(
+          STUB,
+          connection,
+          stub.withOption(INTERCEPTED, true).withInterceptors(new InlineReplies()));
+    }
+  }
 
   /** Ends a leader's belief that it is still bringing a node up. */
   static void markBroughtUp(FollowerInfo follower) {
@@ -63,16 +115,24 @@ final class RatisInternals {
   }
 
   private static Class<?> type(String name) {
+    return load("org.apache.ratis.server.impl." + name);
+  }
+
+  private static Class<?> load(String name) {
     try {
-      return Class.forName("org.apache.ratis.server.impl." + name);
+      return Class.forName(name);
     } catch (ClassNotFoundException e) {
       throw new IllegalStateException("this engine has no " + name, e);
     }
   }
 
   private static Field field(String owner, String name) {
+    return field(type(owner), name);
+  }
+
+  private static Field field(Class<?> owner, String name) {
     try {
-      Field field = type(owner).getDeclaredField(name);
+      Field field = owner.getDeclaredField(name);
       field.setAccessible(true);
       return field;
     } catch (NoSuchFieldException e) {
@@ -87,6 +147,22 @@ final class RatisInternals {
       return method;
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("this engine has no " + owner + "." + name, e);
+    }
+  }
+
+  private static Object get(Field field, Object target) {
+    try {
+      return field.get(target);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException("Ratis hides " + field, e);
+    }
+  }
+
+  private static void set(Field field, Object target, Object value) {
+    try {
+      field.set(target, value);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException("Ratis hides " + field, e);
     }
   }
 

@@ -14,7 +14,15 @@
  *       sender of a node that has left: {@code ListenerTest}.
  *   <li>{@code LearnerMode}, through the reflection in {@code RatisInternals}, lets a learner vote
  *       without standing for election: {@code ListenerTest}.
- *   <li>{@code WakeUp} keeps a signal that arrives before the sender waits: {@code WakeUpTest}.
+ *   <li>{@code WakeUp} keeps a signal that arrives before a sender or the apply thread waits:
+ *       {@code WakeUpTest}.
+ *   <li>{@code Sender} tells followers the commit index in batches, and soon after the last entry:
+ *       {@code SenderTest}.
+ *   <li>{@code InlineReplies} and {@code ThreadSwitches} save two thread switches for each
+ *       acknowledgement: {@code InlineRepliesTest}, {@code ThreadSwitchesTest}. Check that Ratis
+ *       still takes no other lock on those paths.
+ *   <li>{@code RequestTimeouts} and {@code NoMetrics} replace Ratis' timer threads and metrics:
+ *       {@code RequestTimeoutsTest}.
  *   <li>{@code EntriesInTurn} serializes append requests, so that a follower acknowledges only what
  *       it holds: {@code TwoLeadersTest}.
  *   <li>{@code CommitIndexGuard} keeps a follower from committing a deposed leader's first entry:

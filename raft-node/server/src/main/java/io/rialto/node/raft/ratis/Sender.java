@@ -1,0 +1,143 @@
+package io.rialto.node.raft.ratis;
+
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.util.AwaitForSignal;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replicates the log to one follower: Ratis' appender with the corrections that {@link NodeRpc}
+ * lists, and with less work per entry. The follower learns the commit index only now and then, so
+ * that it applies in batches. Fields belong to the sender's thread.
+ */
+final class Sender extends GrpcLogAppender {
+  private static final Logger LOGGER = LoggerFactory.getLogger(Sender.class);
+
+  /** A follower's state lags the leader's by up to twice this. */
+  private static final long COMMIT_INTERVAL_MILLIS = 25;
+
+  private final WakeUp wakeUp = new WakeUp(this);
+  private final RequestTimeouts timeouts = new RequestTimeouts(System::nanoTime);
+  private final boolean wasConfigured = isConfigured();
+
+  /** Whether the follower needs a snapshot that it is not sent yet. */
+  private boolean withheld;
+
+  private long announcedCommit = RaftLog.INVALID_LOG_INDEX;
+  private long announceAtNanos = System.nanoTime();
+
+  Sender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
+    super(server, leader, follower);
+    RatisInternals.replaceTimeouts(this, timeouts);
+  }
+
+  /**
+   * Ratis calls this, on any thread, for each new entry, reply and commit. Only entries or a
+   * heartbeat to send are worth waking the sender.
+   */
+  @Override
+  public void notifyLogAppender() {
+    if (shouldSendAppendEntries()) {
+      super.notifyLogAppender();
+    }
+  }
+
+  @Override
+  public AwaitForSignal getEventAwaitForSignal() {
+    return wakeUp;
+  }
+
+  @Override
+  public SnapshotInfo shouldInstallSnapshot() {
+    SnapshotInfo snapshot = super.shouldInstallSnapshot();
+    withheld = snapshot != null && isSilent();
+    return withheld ? null : snapshot;
+  }
+
+  private boolean isConfigured() {
+    return getServer()
+            .getRaftConf()
+            .getPeer(getFollowerId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
+        != null;
+  }
+
+  private boolean isSilent() {
+    return getFollower().getLastRpcResponseTime().elapsedTimeMs()
+        > getServer().properties().maxRpcTimeoutMs();
+  }
+
+  /** The entries that a follower in need of a snapshot lacks are not there to be sent. */
+  @Override
+  public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
+      throws RaftLogIOException {
+    if (wasConfigured && !isConfigured() && isRunning()) {
+      // A restart ends this sender, and makes no new one for a node that has left.
+      getLeaderState().restart(this);
+      return null;
+    }
+    long nowNanos = System.nanoTime();
+    boolean isHeartbeat = heartbeat || withheld || isCommitDue(nowNanos);
+    AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, isHeartbeat);
+    if (request == null) {
+      return null;
+    }
+    takeRepliesInline();
+    if (request.getEntriesCount() > 0 && nowNanos - announceAtNanos < 0) {
+      long commit = Math.min(announcedCommit, request.getLeaderCommit());
+      return request.toBuilder().setLeaderCommit(commit).clearCommitInfos().build();
+    }
+    announcedCommit = Math.max(announcedCommit, request.getLeaderCommit());
+    announceAtNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(COMMIT_INTERVAL_MILLIS);
+    return request;
+  }
+
+  /** Whether a heartbeat has to carry the commit index, because no entry follows that could. */
+  private boolean isCommitDue(long nowNanos) {
+    return nowNanos - announceAtNanos >= 0
+        && !hasAppendEntries()
+        && !hasPendingDataRequests()
+        && announcedCommit < Math.min(getRaftLog().getLastCommittedIndex(), lastSentIndex());
+  }
+
+  private long lastSentIndex() {
+    return getFollower().getNextIndex() - 1;
+  }
+
+  /** Ratis opens its streams after it has built a request, on whichever connection is current. */
+  private void takeRepliesInline() {
+    try {
+      RatisInternals.interceptReplies(getServerRpc().getProxies().getProxy(getFollowerId()));
+    } catch (IOException e) {
+      LOGGER.debug("the connection to {} is being replaced", getFollowerId(), e);
+    }
+  }
+
+  @Override
+  public long getWaitTimeMs() {
+    timeouts.runDue();
+    if (withheld) {
+      // A heartbeat is all that there is to send, and not more often than it is due.
+      return getHeartbeatWaitTimeMs();
+    }
+    long millis = super.getWaitTimeMs();
+    boolean owesCommit = announcedCommit < lastSentIndex() && !isSilent();
+    return owesCommit ? Math.min(millis, COMMIT_INTERVAL_MILLIS) : millis;
+  }
+
+  @Override
+  protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
+    boolean refusedAlready =
+        replyNextIndex == requestFirstIndex && replyNextIndex > RaftLog.LEAST_VALID_LOG_INDEX;
+    return refusedAlready ? replyNextIndex - 1 : replyNextIndex;
+  }
+}
