@@ -91,9 +91,6 @@ final class LauncherCheckout {
     }
     checkout.write("distribution/jvm/common.flags", "");
     checkout.write("distribution/jvm/server.flags", "");
-    checkout.write("distribution/jvm/compilers.flags", "-XX:+UnlockDiagnosticVMOptions\n");
-    checkout.write(
-        "distribution/jvm/compilers.json", "[{match: \"none.*\", c2: {Exclude: true}}]\n");
     Files.createFile(root.resolve("LICENSE"));
     checkout.buildDoes();
     checkout.write("jdk/release", "JAVA_VERSION=\"17.0.1\"\n");

@@ -20,9 +20,6 @@ public final class JavaRuntime {
   /** Below the root: what every Java is started with, and what nodes and services are besides. */
   private static final List<String> FLAGS = List.of("jvm/common.flags", "jvm/server.flags");
 
-  /** When which compiler makes what, in a node; there too. */
-  private static final String COMPILERS = "jvm/compilers";
-
   /** The launcher says which Java it chose; without a launcher, the one that runs this. */
   private static final String CHOICE = "RIALTO_JAVA";
 
@@ -35,7 +32,7 @@ public final class JavaRuntime {
   /** Says no where nothing is to begin with what a training has left. */
   private static final String TRAIN = "RIALTO_TRAIN";
 
-  /** Options that take the place of the compiler settings, and come after all others. */
+  /** Options for servers; they come after all others. */
   private static final String OPTIONS = "RIALTO_CLUSTER_JVM_OPTIONS";
 
   /** The launcher's options for the JVM that runs a subcommand. */
@@ -69,7 +66,7 @@ public final class JavaRuntime {
   /** They win, and our own flags that the JVM would find contradictory go. */
   static void addOptions(List<String> command, List<String> wanted) {
     if (wanted.stream().anyMatch(option -> option.matches("-Xm[sx].*|-XX:MaxRAM.*"))) {
-      command.removeIf(flag -> flag.matches("-Xm[snx].*"));
+      command.removeIf(flag -> flag.matches("-Xm[sx].*|-XX:(NewRatio|MaxNewSize)=.*"));
     }
     if (wanted.stream().anyMatch(option -> option.matches("-XX:\\+Use\\w+GC"))) {
       command.remove(ONE_COLLECTOR);
@@ -92,23 +89,10 @@ public final class JavaRuntime {
 
   /** The command line of a node up to and with the jar; to be added to. */
   List<String> nodeCommand(NodeRuntime runtime, Path jar) {
-    List<String> command = command(memory(Optional.of(runtime)), jar);
-    if (!options.isEmpty()) {
-      return command;
-    }
-    command.addAll(
-        command.indexOf("-jar"),
-        List.of(
-            "@" + new Installation(root).file(COMPILERS + ".flags"),
-            "-XX:CompilerDirectivesFile=" + new Installation(root).file(COMPILERS + ".json")));
-    return command;
+    return command(memory(Optional.of(runtime)), jar);
   }
 
-  /**
-   * The command line of another program in a node's jar, with a node's memory. The JVM says on
-   * standard output that it has read a file about compilers, and what such a program says there is
-   * read.
-   */
+  /** The command line of another program in a node's jar, with a node's JVM options. */
   List<String> nodeCommand(NodeRuntime runtime, Path jar, String mainClass) {
     return withMain(command(memory(Optional.of(runtime)), jar), jar, mainClass);
   }
@@ -146,8 +130,10 @@ public final class JavaRuntime {
     List<String> flags = new ArrayList<>();
     if (runtime.isPresent()) {
       int heap = runtime.get().heapMegabytes();
-      flags.add("-Xms" + heap / 2 + "m");
-      flags.add("-Xmn" + heap * 3 / 8 + "m");
+      // The young generation starts small, and grows with the old one under load.
+      flags.add("-Xms" + heap / 4 + "m");
+      flags.add("-XX:NewRatio=1");
+      flags.add("-XX:MaxNewSize=" + heap * 3 / 8 + "m");
       flags.add("-Xmx" + heap + "m");
     } else {
       flags.addAll(List.of("-Xms32m", "-Xmx128m", WITHOUT_OPTIMISER));

@@ -142,7 +142,9 @@ public final class Programs {
 
   /** A node that replicates with a node's settings and does nothing with what it replicates. */
   public List<String> noopNode(NodeRuntime runtime, String id, Path data, String members) {
-    List<String> command = java.nodeCommand(runtime, nodeJar, "io.rialto.node.raft.noop.NoopNode");
+    List<String> command = java.nodeCommand(runtime, nodeJar);
+    command.set(command.indexOf("-jar"), "-cp");
+    command.add("io.rialto.node.raft.noop.NoopNode");
     command.addAll(List.of(id, data.toString(), members));
     return command;
   }
@@ -167,9 +169,7 @@ public final class Programs {
   /** It replays the log as a node does, so it may need a node's heap. */
   private List<String> offline(String mainClass, List<String> arguments) {
     List<String> command = java.nodeCommand(NodeRuntime.lasting(), nodeJar, mainClass);
-    command.addAll(
-        command.indexOf("-cp"),
-        List.of("--enable-native-access=ALL-UNNAMED", "-XX:-AlwaysPreTouch"));
+    command.add(command.indexOf("-cp"), "--enable-native-access=ALL-UNNAMED");
     JavaRuntime.addVerbOptions(command);
     command.addAll(arguments);
     return command;

@@ -9,16 +9,8 @@ import org.junit.jupiter.api.Test;
 class JavaRuntimeTest {
 
   @Test
-  void aNodeRunsWithTheShippedCompilerSettings() {
-    assertThat(nodeCommand(List.of()))
-        .anyMatch(word -> word.endsWith("compilers.flags"))
-        .anyMatch(word -> word.endsWith("compilers.json"));
-  }
-
-  @Test
-  void givenOptionsReplaceTheCompilerSettingsAndComeLast() {
+  void givenOptionsComeLast() {
     assertThat(nodeCommand(List.of("-XX:TieredStopAtLevel=1")))
-        .noneMatch(word -> word.contains("compilers."))
         .anyMatch(word -> word.endsWith("server.flags"))
         .endsWith("-XX:TieredStopAtLevel=1", "-jar", "node.jar");
   }
@@ -38,6 +30,6 @@ class JavaRuntimeTest {
 
     assertThat(command)
         .endsWith("-Xmx128m", "-XX:+UseG1GC", "-cp", "node.jar", "Main")
-        .doesNotContain("-Xms256m", "-Xmx512m", "-XX:+UseSerialGC");
+        .doesNotContain("-Xms128m", "-XX:NewRatio=1", "-Xmx512m", "-XX:+UseSerialGC");
   }
 }
