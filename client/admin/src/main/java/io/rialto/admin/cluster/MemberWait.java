@@ -78,8 +78,7 @@ public final class MemberWait {
   private static String describe(NodeStatus status) {
     return status == null
         ? "does not answer"
-        : "is not ready (term %d, commit index %d, applied index %d)"
-            .formatted(status.getTerm(), status.getCommitLogIndex(), status.getAppliedLogIndex());
+        : "is not ready in term " + status.getTerm() + ", at index " + status.getAppliedLogIndex();
   }
 
   void awaitReady(String node) throws ClusterException, InterruptedException {
