@@ -8,6 +8,8 @@ COPY distribution/target/programs/lib/ /opt/rialto/programs/lib/
 COPY distribution/target/programs/*.jar /opt/rialto/programs/
 COPY distribution/docker/ /opt/rialto/bin/
 COPY distribution/jvm/ /opt/rialto/jvm/
+COPY distribution/scripts/archives.sh /opt/rialto/scripts/
+RUN /opt/rialto/bin/make-archives
 
 # A number, so that an orchestrator can see that it is not root. Programs are root's: they are not for writing.
 RUN mkdir /data && chown 10001:10001 /data

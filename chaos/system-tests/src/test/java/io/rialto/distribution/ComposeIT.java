@@ -111,6 +111,15 @@ class ComposeIT {
     soon().untilAsserted(() -> assertThat(get(console + "/")).contains("<title>Rialto"));
   }
 
+  @Test
+  void theProgramsStartFromTheImagesClassDataArchives() throws IOException, InterruptedException {
+    for (String program : List.of("n1", "quote-proxy", "console")) {
+      assertThat(compose("exec -T " + program + " cat /proc/1/maps"))
+          .as(program)
+          .contains("/opt/rialto/archives/");
+    }
+  }
+
   private static String named(String file, String pattern) throws IOException {
     return Pattern.compile(pattern)
         .matcher(Files.readString(root.resolve(file)))

@@ -48,12 +48,15 @@ class DebianPackageIT {
   @Test
   void itsServicesServeAndStopAndItsRemovalLeavesTheData()
       throws IOException, InterruptedException {
+    assertThat(debian.ok(ROOT, "systemd-analyze verify /usr/lib/systemd/system/rialto-*.service"))
+        .doesNotContain("rialto");
     Map<String, Process> services = new LinkedHashMap<>();
     for (String service : new String[] {"quote-proxy", "node", "console"}) {
       services.put(service, start(service));
     }
     await().atMost(PATIENCE).until(this::answers);
     await().atMost(PATIENCE).until(() -> serves(7300) && serves(7400));
+    assertThat(debian.ok(SERVICE, "cat /proc/$(cat /tmp/node.pid)/maps")).contains("raft-node.jsa");
 
     for (Map.Entry<String, Process> service : services.entrySet()) {
       debian.ok(ROOT, "kill $(cat /tmp/" + service.getKey() + ".pid)");
@@ -63,16 +66,10 @@ class DebianPackageIT {
 
     assertThat(debian.ok(ROOT, "dpkg --purge rialto"))
         .contains("the data in /var/lib/rialto stays");
-    assertThat(debian.ok(ROOT, "ls /var/lib/rialto")).contains("node", "quote-proxy");
+    assertThat(debian.ok(ROOT, "ls -A /var/lib/rialto")).contains("node", "quote-proxy").doesNotContain(".cache");
     assertThat(debian.run(ROOT, "ls /etc/rialto /usr/lib/rialto /usr/bin/rialto").words())
         .doesNotContain("conf", "programs")
         .contains("cannot access '/usr/bin/rialto'");
-  }
-
-  @Test
-  void systemdUnderstandsItsUnits() throws IOException, InterruptedException {
-    assertThat(debian.ok(ROOT, "systemd-analyze verify /usr/lib/systemd/system/rialto-*.service"))
-        .doesNotContain("rialto");
   }
 
   private Process start(String service) throws IOException, InterruptedException {

@@ -115,7 +115,8 @@ final class ContainerImage {
             root.resolve(DOCKERFILE),
             installation.programs(),
             installation.file("docker"),
-            installation.file("jvm"))
+            installation.file("jvm"),
+            installation.file("scripts/archives.sh"))
         .forEach(part -> context.put(root.relativize(part).toString(), part));
     return context;
   }
