@@ -55,7 +55,16 @@ final class UnwrittenRows {
         head = head << Byte.SIZE | (at < key.length ? key[at] & 0xFF : 0);
       }
       this.head = head;
-      this.hash = Arrays.hashCode(key) * 31 + table.id();
+      this.hash = hash(key);
+    }
+
+    /** Keys end in counters, on which the usual multiplier of 31 collides eight times over. */
+    private static int hash(byte[] key) {
+      int hash = 0;
+      for (byte each : key) {
+        hash = (hash + each) * 0x9E3779B1;
+      }
+      return hash;
     }
 
     @Override
