@@ -29,7 +29,7 @@ record EtcdSweep(EtcdBatching best, List<Trial> trials) {
     if (candidates.size() == 1) {
       return new EtcdSweep(candidates.get(0), List.of());
     }
-    screen.event("trying " + candidates.size() + " batch sizes and concurrencies on etcd");
+    screen.event("trying " + candidates.size() + " batch settings on etcd, after a warm-up");
     // A discarded trial warms both sides, or the first candidate would lose.
     trial(leader, plan, candidates.get(0), screen);
     List<Trial> trials = new ArrayList<>();

@@ -83,6 +83,12 @@ final class LoadClient implements AutoCloseable {
             slots.release();
           });
     }
+    long nowNanos = clockNanos.getAsLong();
+    for (long number = submitted.get(); arrivals.dueNanos(number) - nowNanos <= 0; number++) {
+      for (WindowLatencies each : latencies) {
+        each.neverSent(arrivals.dueNanos(number), nowNanos);
+      }
+    }
   }
 
   /** Returns false if the client was stopped first. */

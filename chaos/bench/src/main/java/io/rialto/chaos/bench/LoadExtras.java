@@ -25,6 +25,9 @@ public record LoadExtras(
   public static final LoadExtras NONE = new LoadExtras(false, 0, 0, 0, List.of(), 0, 0);
 
   public LoadExtras {
+    if (!Double.isFinite(delayScale) || delayScale < 0) {
+      throw new IllegalArgumentException("--delay-scale must be 0 or more, not " + delayScale);
+    }
     furtherRates = List.copyOf(furtherRates);
   }
 }

@@ -67,6 +67,7 @@ public final class LoadJson {
     json.put("rejected", counts.rejected());
     json.put("sentBack", counts.retry());
     json.put("unknown", counts.unknown());
+    json.put("unsent", window.latencies().stream().mapToLong(WindowLatencies::unsent).sum());
     window.perSecond().forEach(json.putArray("perSecond")::add);
     ArrayNode minutes = json.putArray("perMinute");
     for (int minute = 0; TimeUnit.MINUTES.toSeconds(minute) < window.perSecond().size(); minute++) {

@@ -96,6 +96,7 @@ public final class LoadText {
 
   private void phases(JsonNode json, String unit) {
     row("latency", json, LATENCIES);
+    overload(json);
     JsonNode minutes = json.path("perMinute");
     for (int minute = 0; minutes.size() > 1 && minute < minutes.size(); minute++) {
       row(
@@ -117,9 +118,19 @@ public final class LoadText {
     json.path("cpuMicrosPerCommandByPart").fieldNames().forEachRemaining(part -> cpu(json, part));
     for (String phase : List.of("fresh", "later", "serial")) {
       row(phase, json.path(phase), BRIEF);
+      overload(json.path(phase));
     }
-    json.path("rates").forEach(window -> row(filled("at {rate:0}", window), window, BRIEF));
+    for (JsonNode window : json.path("rates")) {
+      row(filled("at {rate:0}", window), window, BRIEF);
+      overload(window);
+    }
     row("idle", json.path("idle"), "{cpuPercent:1} % of a core; RSS {residentMegabytes} MB");
+  }
+
+  private void overload(JsonNode window) {
+    if (window.path("unsent").asLong() > 0) {
+      row("  overload", window, "{unsent:0} were due but never sent: latencies are lower bounds");
+    }
   }
 
   private void cpu(JsonNode json, String part) {

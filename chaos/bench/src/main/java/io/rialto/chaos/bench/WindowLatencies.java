@@ -3,6 +3,7 @@ package io.rialto.chaos.bench;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.Histogram;
 
 /** One client's latencies of the commands that were due in a window. Thread-safe. */
@@ -15,6 +16,7 @@ final class WindowLatencies {
   private final long fromNanos;
   private final Histogram micros = new Histogram(DIGITS);
   private final List<Histogram> minutes = new ArrayList<>();
+  private final LongAdder unsent = new LongAdder();
   private volatile long lengthNanos = Long.MAX_VALUE;
 
   WindowLatencies(long fromNanos) {
@@ -22,13 +24,29 @@ final class WindowLatencies {
   }
 
   void answered(long dueNanos, long nowNanos, int count) {
-    long within = dueNanos - fromNanos;
-    if (within >= 0 && within < lengthNanos) {
+    if (contains(dueNanos)) {
       add(
-          (int) TimeUnit.NANOSECONDS.toMinutes(within),
+          (int) TimeUnit.NANOSECONDS.toMinutes(dueNanos - fromNanos),
           TimeUnit.NANOSECONDS.toMicros(nowNanos - dueNanos),
           count);
     }
+  }
+
+  /** The load has stopped before this command was sent: its wait so far is a lower bound. */
+  void neverSent(long dueNanos, long nowNanos) {
+    if (contains(dueNanos)) {
+      unsent.increment();
+      answered(dueNanos, nowNanos, 1);
+    }
+  }
+
+  long unsent() {
+    return unsent.sum();
+  }
+
+  private boolean contains(long dueNanos) {
+    long within = dueNanos - fromNanos;
+    return within >= 0 && within < lengthNanos;
   }
 
   private synchronized void add(int minute, long latencyMicros, int count) {

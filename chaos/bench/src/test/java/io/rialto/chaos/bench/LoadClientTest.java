@@ -109,6 +109,28 @@ class LoadClientTest {
   }
 
   @Test
+  void anOverloadedOpenLoopCountsTheWaitOfWhatItNeverSent() {
+    Queue<LoadClient> self = new ArrayDeque<>();
+    self.add(
+        client(
+            1,
+            1,
+            ended -> {
+              nanos.set(100 * MILLI);
+              self.element().stopSending();
+              ended.accept(Kind.DONE);
+            }));
+    nanos.set(10 * MILLI);
+    WindowLatencies window = self.element().beginWindow();
+    window.end(20 * MILLI);
+
+    self.element().runOpenLoop(new Arrivals(0, 1_000, 1, 0));
+
+    assertThat(window.unsent()).isEqualTo(10);
+    assertThat(WindowLatencies.micros(List.of(window)).getMean()).isCloseTo(85_500, within(100.0));
+  }
+
+  @Test
   void aWindowHoldsWhatWasDueInItByMinuteHoweverLateTheReply() {
     long minute = 60_000 * MILLI;
     WindowLatencies window = new WindowLatencies(minute);

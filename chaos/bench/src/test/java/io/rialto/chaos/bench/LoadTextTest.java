@@ -20,7 +20,13 @@ class LoadTextTest {
             "at 2,000",
             "2.5 % of a core; RSS [200, 210] MB",
             "after a failover")
-        .doesNotContain("etcd", "secure", "no-op");
+        .doesNotContain("etcd", "secure", "no-op", "overload");
+  }
+
+  @Test
+  void anOverloadIsNamed() {
+    assertThat(LoadText.of(LoadOutcomes.json().put("unsent", 1_234)))
+        .contains("1,234 were due but never sent");
   }
 
   @Test
