@@ -3,6 +3,7 @@ package io.rialto.chaos.bench.cli;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.rialto.admin.cluster.Programs;
 import io.rialto.chaos.bench.BenchProcess;
+import io.rialto.chaos.cluster.EtcdCluster;
 import io.rialto.chaos.experiments.figures.FigurePart;
 import io.rialto.chaos.experiments.figures.FigureSettings;
 import io.rialto.chaos.experiments.figures.FiguresPage;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -34,7 +36,7 @@ import picocli.CommandLine.Spec;
     exitCodeList = {
       "0:the page is up to date",
       "2:invalid options",
-      "3:a run failed or was void; the runs before it are saved"
+      "3:a run failed or was void; the page keeps that part's earlier figures"
     })
 final class BenchFiguresVerb implements Callable<Integer> {
 
@@ -108,7 +110,14 @@ final class BenchFiguresVerb implements Callable<Integer> {
     // This also finds a missing page or marker before an hour is spent.
     page.render();
     if (!renderOnly) {
-      for (FigurePart part : parts.isEmpty() ? List.of(FigurePart.values()) : parts) {
+      List<FigurePart> chosen = parts.isEmpty() ? List.of(FigurePart.values()) : parts;
+      if (chosen.stream().anyMatch(FigurePart::needsEtcd)) {
+        Optional<String> lacking = EtcdCluster.lacking();
+        if (lacking.isPresent()) {
+          throw new IOException(lacking.get());
+        }
+      }
+      for (FigurePart part : chosen) {
         String build = String.join(" ", spec.root().version());
         page.measure(
             part,

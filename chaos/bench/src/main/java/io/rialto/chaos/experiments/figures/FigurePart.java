@@ -28,6 +28,10 @@ public enum FigurePart {
     return title;
   }
 
+  public boolean needsEtcd() {
+    return this == THROUGHPUT || this == LATENCY || this == RATES;
+  }
+
   /** The words after {@code rialto bench} for each run. A run with etcd is one pair. */
   List<String> commands(FigureSettings settings) {
     int seconds = settings.seconds().orElse(this == UNARY ? 15 * MINUTE : 2 * MINUTE);

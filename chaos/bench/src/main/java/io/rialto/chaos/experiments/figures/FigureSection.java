@@ -114,7 +114,8 @@ record FigureSection(String markdown, Optional<BarChart> chart) {
       table.row(cells.toArray(String[]::new));
     }
     return new FigureSection(
-        table.text(),
+        table.text()
+            + "\nA system that answers under 95 % of a rate cannot keep up, and has no bar in the chart.\n",
         Optional.of(BarChart.byDecades("Latency by requests/s", "ms", rates, series)));
   }
 

@@ -2,9 +2,11 @@ package io.rialto.chaos.experiments.figures;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.client.cli.OutputFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,20 +30,44 @@ public record FiguresPage(Path docs) {
   }
 
   /**
-   * Replaces a part's results for this JDK. Saves and renders after each run, so that an
-   * interruption loses only the run in progress.
+   * Replaces a part's results for this JDK once all its runs are done. Until then they are kept in
+   * a file of their own, from which an interrupted part resumes.
    */
   public void measure(
       FigurePart part, FigureSettings settings, Provenance provenance, Benchmark benchmark)
       throws IOException, InterruptedException {
-    List<PartResults.Run> runs = new ArrayList<>();
-    for (String command : part.commands(settings)) {
+    String name = PartResults.fileName(part, provenance);
+    Path partial = docs.resolve(FOLDER).resolve(name + ".partial");
+    List<String> commands = part.commands(settings);
+    List<PartResults.Run> runs = resumable(partial, provenance, commands);
+    // This also finds an unwritable folder before the first run.
+    new PartResults(provenance, runs).write(partial);
+    for (String command : commands.subList(runs.size(), commands.size())) {
       ObjectNode results = benchmark.run(List.of(command.split(" ", -1)));
       dropPerSecond(results);
       runs.add(new PartResults.Run(command, results));
-      new PartResults(provenance, runs).write(docs.resolve(FOLDER), part);
-      render();
+      new PartResults(provenance, runs).write(partial);
     }
+    Files.move(partial, partial.resolveSibling(name + ".json"), StandardCopyOption.ATOMIC_MOVE);
+    render();
+  }
+
+  /** The saved runs with which these commands begin. */
+  private static List<PartResults.Run> resumable(
+      Path partial, Provenance provenance, List<String> commands) throws IOException {
+    List<PartResults.Run> runs = new ArrayList<>();
+    if (Files.exists(partial)) {
+      PartResults saved = PartResults.read(partial);
+      for (PartResults.Run run : saved.runs()) {
+        if (!provenance.isComparableTo(saved.provenance())
+            || runs.size() == commands.size()
+            || !run.command().equals(commands.get(runs.size()))) {
+          break;
+        }
+        runs.add(run);
+      }
+    }
+    return runs;
   }
 
   /** These series would be most of the file. */
@@ -54,7 +80,11 @@ public record FiguresPage(Path docs) {
 
   /** Rewrites the tables and charts from the stored results. A part without any stays empty. */
   public void render() throws IOException {
-    StringBuilder page = new StringBuilder(Files.readString(file()));
+    String old = Files.readString(file());
+    if (old.contains("[Raw results](") && !Files.isDirectory(docs.resolve(FOLDER))) {
+      throw new IOException(docs.resolve(FOLDER) + " is missing, but the page shows its results");
+    }
+    StringBuilder page = new StringBuilder(old.replace("\r\n", "\n"));
     for (FigurePart part : FigurePart.values()) {
       String begin = "<!-- figures: " + part + " -->\n";
       int from = page.indexOf(begin);
@@ -68,7 +98,7 @@ public record FiguresPage(Path docs) {
       }
       page.replace(from + begin.length(), to, sections.toString());
     }
-    Files.writeString(file(), page);
+    OutputFile.write(file(), page.toString().replace("\n", old.contains("\r\n") ? "\r\n" : "\n"));
   }
 
   /** Writes the chart, and returns the Markdown. */
@@ -82,9 +112,13 @@ public record FiguresPage(Path docs) {
             + "\n"
             + section.markdown()
             + "\n";
+    // The table of rates says so in its cells.
+    if (part != FigurePart.RATES && results.hasUnsent()) {
+      text += "**Overloaded:** some requests were never sent, so latencies are lower bounds.\n\n";
+    }
     if (section.chart().isPresent()) {
       String chart = FOLDER + "/" + results.fileName(part) + ".svg";
-      Files.writeString(docs.resolve(chart), section.chart().get().svg());
+      OutputFile.write(docs.resolve(chart), section.chart().get().svg());
       text += "![" + part.title() + "](" + chart + ")\n\n";
     }
     return text + source(part, results) + "\n";
@@ -105,7 +139,7 @@ public record FiguresPage(Path docs) {
     text.append(
         runs > commands.size()
             ? runs + " runs, shown as median (range), of:\n"
-            : "a single run of:\n");
+            : runs > 1 ? "one run each of:\n" : "a single run of:\n");
     text.append("```\n");
     commands.forEach(command -> text.append("./rialto bench " + command + "\n"));
     return text.append("```\n").toString();

@@ -1,20 +1,24 @@
 package io.rialto.chaos.experiments.figures;
 
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rialto.client.cli.OutputFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The raw results of one part on one major version of the JDK, as stored in one file. */
 record PartResults(Provenance provenance, List<Run> runs) {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON =
+      new ObjectMapper().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
 
   /**
    * One finished benchmark.
@@ -28,17 +32,37 @@ record PartResults(Provenance provenance, List<Run> runs) {
     return runs.stream().map(Run::results).toList();
   }
 
-  /** Of this part's files, without the extension. */
-  String fileName(FigurePart part) {
+  /** Whether any window of any run ended with requests that were due but not sent. */
+  boolean hasUnsent() {
+    return results().stream()
+        .flatMap(run -> run.findValues("unsent").stream())
+        .anyMatch(count -> count.asLong() > 0);
+  }
+
+  /** Of a part's files, without the extension. */
+  static String fileName(FigurePart part, Provenance provenance) {
     return part + "-jdk" + provenance.jdkMajor();
   }
 
+  String fileName(FigurePart part) {
+    return fileName(part, provenance);
+  }
+
   /** Replaces the file atomically. Each run takes one line. */
-  void write(Path folder, FigurePart part) throws IOException {
-    Path file = Files.createDirectories(folder).resolve(fileName(part) + ".json");
-    Path partial = file.resolveSibling(file.getFileName() + ".tmp");
+  void write(Path file) throws IOException {
     String text = JSON.writeValueAsString(this).replace("{\"command\":", "\n{\"command\":");
-    Files.move(Files.writeString(partial, text + "\n"), file, StandardCopyOption.ATOMIC_MOVE);
+    OutputFile.createFolder(file.getParent());
+    OutputFile.write(file, text + "\n");
+  }
+
+  static PartResults read(Path file) throws IOException {
+    String damaged = file + " is damaged: restore it from Git, or delete it";
+    try {
+      return Optional.ofNullable(JSON.readValue(file.toFile(), PartResults.class))
+          .orElseThrow(() -> new IOException(damaged));
+    } catch (JacksonException e) {
+      throw new IOException(damaged, e);
+    }
   }
 
   /** The newest JDK comes first. */
@@ -48,7 +72,7 @@ record PartResults(Provenance provenance, List<Run> runs) {
       try (Stream<Path> files = Files.list(folder)) {
         for (Path file : files.toList()) {
           if (file.getFileName().toString().matches(part + "-jdk\\d+\\.json")) {
-            all.add(JSON.readValue(file.toFile(), PartResults.class));
+            all.add(read(file));
           }
         }
       }

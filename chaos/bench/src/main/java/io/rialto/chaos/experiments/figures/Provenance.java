@@ -20,6 +20,12 @@ public record Provenance(
   private static final Path CPU_INFO = Path.of("/proc/cpuinfo");
   private static final Pattern MODEL = Pattern.compile("(?m)^model name\\s*: (.+)$");
 
+  /** Whether both name the same committed code in the same environment, on whatever day. */
+  boolean isComparableTo(Provenance other) {
+    return !build.contains("-dirty")
+        && other.equals(new Provenance(build, jdkMajor, jdk, cpu, cores, trained, other.date));
+  }
+
   /** Of this JVM and host, today. */
   public static Provenance here(String build, boolean trained) throws IOException {
     String cpu =

@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FiguresPageTest {
   private static final Path DOCS = Path.of("../../docs");
@@ -31,6 +34,7 @@ class FiguresPageTest {
 
   @TempDir private Path docs;
   private FiguresPage page;
+  private String commit = "abc1234";
 
   @BeforeEach
   void writeAnEmptyPage() throws IOException {
@@ -44,7 +48,8 @@ class FiguresPageTest {
     page.measure(
         part,
         SETTINGS,
-        new Provenance("rialto 1 (abc1234)", jdk, jdk + ".0.1", "Some CPU", 2, false, "2026-01-02"),
+        new Provenance(
+            "rialto 1 (" + commit + ")", jdk, jdk + ".0.1", "Some CPU", 2, false, "2026-01-02"),
         arguments -> {
           if (left.isEmpty()) {
             throw new IOException("void");
@@ -83,11 +88,55 @@ class FiguresPageTest {
   }
 
   @Test
-  void aFailedRunKeepsTheRunsBeforeIt() throws Exception {
+  void anInterruptedPartKeepsTheEarlierFiguresAndResumes() throws Exception {
+    String earlier = measure(FigurePart.THROUGHPUT, 25, pair(1), pair(2), pair(3));
+
     assertThatThrownBy(() -> measure(FigurePart.THROUGHPUT, 25, pair(400), pair(500)))
         .hasMessage("void");
+    page.render();
+    assertThat(page.file()).hasContent(earlier);
 
-    assertThat(page.file()).content().contains("450 (400 to 500)", "2 runs");
+    assertThat(measure(FigurePart.THROUGHPUT, 25, pair(600))).contains("500 (400 to 600)");
+    assertThat(docs.resolve("figures/throughput-jdk25.partial")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"abc1234, def5678", "abc1234-dirty, abc1234-dirty"})
+  void runsOfOtherCodeAreNotResumed(String first, String second) throws Exception {
+    commit = first;
+    assertThatThrownBy(() -> measure(FigurePart.THROUGHPUT, 25, pair(1))).hasMessage("void");
+
+    commit = second;
+    assertThat(measure(FigurePart.THROUGHPUT, 25, pair(400), pair(500), pair(600)))
+        .contains("500 (400 to 600)");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "{}", "null", "{\"provenance\":{\"bui"})
+  void damagedResultsAreNamed(String content) throws Exception {
+    String text = measure(FigurePart.UNARY, 25, LoadOutcomes.json());
+    Files.writeString(docs.resolve("figures/unary-jdk25.json"), content);
+
+    assertThatThrownBy(page::render).hasMessageContaining("unary-jdk25.json is damaged");
+    assertThat(page.file()).hasContent(text);
+  }
+
+  @Test
+  void aMissingFolderLeavesThePageAsItIs() throws Exception {
+    String text = measure(FigurePart.UNARY, 25, LoadOutcomes.json());
+    Files.move(docs.resolve("figures"), docs.resolve("elsewhere"));
+
+    assertThatThrownBy(page::render).hasMessageContaining("figures is missing");
+    assertThat(page.file()).hasContent(text);
+  }
+
+  @Test
+  void anOverloadIsNamedAndWindowsLineEndsStay() throws Exception {
+    Files.writeString(page.file(), EMPTY.replace("\n", "\r\n"));
+
+    assertThat(measure(FigurePart.UNARY, 25, LoadOutcomes.json().put("unsent", 1)))
+        .contains("**Overloaded:**")
+        .doesNotContainPattern("[^\r]\n");
   }
 
   @Test
@@ -140,7 +189,7 @@ class FiguresPageTest {
     Files.writeString(page.file(), published);
     for (FigurePart part : FigurePart.values()) {
       for (PartResults results : PartResults.read(DOCS.resolve("figures"), part)) {
-        results.write(docs.resolve("figures"), part);
+        results.write(docs.resolve("figures/" + results.fileName(part) + ".json"));
       }
     }
 
