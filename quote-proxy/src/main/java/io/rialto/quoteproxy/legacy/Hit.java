@@ -33,6 +33,9 @@ final class Hit {
   private final ByteBuffer reply = ByteBuffer.allocate(Limits.REPLY_BYTES_MAX);
   private AsynchronousSocketChannel channel;
 
+  /** Set before a reply closes the channel, which can happen before {@link #connect} returns. */
+  private volatile boolean replied;
+
   Hit(LegacyRequest request, Endpoint endpoint, long millisMax) {
     this.request = request;
     this.endpoint = endpoint;
@@ -74,7 +77,7 @@ final class Hit {
     } catch (IllegalStateException | RejectedExecutionException e) {
       connected.failed(e, null);
     }
-    if (!channel.isOpen()) {
+    if (!channel.isOpen() && !replied) {
       // Closed with its group, which may call nobody any more.
       connected.failed(new ClosedChannelException(), null);
     }
@@ -135,6 +138,7 @@ final class Hit {
     boolean carriageReturn = lineBytes > 0 && reply.get(lineBytes - 1) == '\r';
     byte[] line = new byte[carriageReturn ? lineBytes - 1 : lineBytes];
     reply.flip().get(line);
+    replied = true;
     closeChannel();
     try {
       quote.complete(ReplyCheck.check(request, line));
