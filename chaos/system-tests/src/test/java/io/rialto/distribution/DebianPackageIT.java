@@ -66,7 +66,9 @@ class DebianPackageIT {
 
     assertThat(debian.ok(ROOT, "dpkg --purge rialto"))
         .contains("the data in /var/lib/rialto stays");
-    assertThat(debian.ok(ROOT, "ls -A /var/lib/rialto")).contains("node", "quote-proxy").doesNotContain(".cache");
+    assertThat(debian.ok(ROOT, "ls -A /var/lib/rialto"))
+        .contains("node", "quote-proxy")
+        .doesNotContain(".cache");
     assertThat(debian.run(ROOT, "ls /etc/rialto /usr/lib/rialto /usr/bin/rialto").words())
         .doesNotContain("conf", "programs")
         .contains("cannot access '/usr/bin/rialto'");
