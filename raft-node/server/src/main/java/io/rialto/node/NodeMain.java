@@ -262,6 +262,8 @@ public final class NodeMain implements Callable<Integer> {
       bootstrap.started(() -> hasDataAndNoLeader(node));
       if (joined.isPresent()) {
         joining.start();
+      } else {
+        node.haltLaterIfRemoved();
       }
     }
     stopped.await();

@@ -36,6 +36,9 @@ class InterruptedRemovalIT {
       assertThat(cluster.nodes()).containsExactly("n1", "n2");
 
       removeInTheLogOnly(cluster, "n2");
+      await().untilAsserted(() -> assertThat(cluster.exitCode("n2")).contains(38));
+      // As if it had been killed before it learned what its log says.
+      Files.delete(folder.resolve("n2/REMOVED"));
       cluster.kill("n1");
       cluster.startNodes();
       assertThat(cluster.nodes()).containsExactly("n1");

@@ -74,6 +74,7 @@ import org.slf4j.LoggerFactory;
 public final class RaftNode implements ReplicatedMachine, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
   private static final long WATCH_MILLIS = 1_000;
+  private static final long REMOVED_WAIT_MILLIS = 10_000;
 
   private final RaftGroup group;
   private final RaftPeerId self;
@@ -221,6 +222,20 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
   }
 
   /**
+   * Halts this node if its log says that it was removed and no leader contacts it soon. Ratis
+   * starts such a node as a newcomer, which would wait for ever. Not for a node that joins.
+   */
+  public void haltLaterIfRemoved() {
+    Runnable check =
+        () -> {
+          if (!closing && leadership().leaderId() == null) {
+            host.ratisShutdown().haltIfRemoved();
+          }
+        };
+    events.schedule(check, REMOVED_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /**
    * Takes a snapshot now, whether one is due or not. Any thread.
    *
    * @return the newest snapshot's log index; fails if none came about
@@ -239,7 +254,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
     try {
       DivisionInfo info = division().getInfo();
       if (!closing && !info.isAlive()) {
-        failStop.halt(ExitCode.ENGINE, "the engine is " + info.getLifeCycleState(), null);
+        host.ratisShutdown().halt("the engine is " + info.getLifeCycleState());
       }
       silentPeers.look(info);
       members.look(System.nanoTime());

@@ -498,6 +498,10 @@ public final class MachineHost extends BaseStateMachine {
     return applying;
   }
 
+  public RatisShutdown ratisShutdown() {
+    return shutdown;
+  }
+
   public SnapshotFigures snapshotFigures() {
     return maker.figures();
   }

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * Halts a node whose Ratis server has stopped by itself. Ratis does that after a failure and after
  * the node's removal alike, so the configuration decides the exit code. Any thread.
  */
-final class RatisShutdown {
+public final class RatisShutdown {
   private static final Logger LOG = LoggerFactory.getLogger(RatisShutdown.class);
 
   private final CheckedSupplier<RaftServer.Division, IOException> division;
@@ -34,14 +34,21 @@ final class RatisShutdown {
     this.failStop = failStop;
   }
 
-  void halt(String how) {
-    if (isRemoved()) {
-      String reason = "this node is no member any more";
-      removed.accept(reason);
-      failStop.halt(ExitCode.REMOVED, reason, null);
-    } else {
+  public void halt(String how) {
+    if (!haltIfRemoved()) {
       failStop.halt(ExitCode.ENGINE, how, null);
     }
+  }
+
+  /** Returns false if the log's latest configuration includes this node. */
+  public boolean haltIfRemoved() {
+    if (!isRemoved()) {
+      return false;
+    }
+    String reason = "this node is no member any more";
+    removed.accept(reason);
+    failStop.halt(ExitCode.REMOVED, reason, null);
+    return true;
   }
 
   private boolean isRemoved() {
