@@ -33,9 +33,14 @@ public final class CommandShape {
 
   private CommandShape() {}
 
-  /** What is wrong with the command, in words for the sender; empty if it may go into the log. */
+  /** What is wrong with the command, in words for the sender; empty if any cluster takes it. */
   public static Optional<String> check(Command command) {
-    return Optional.ofNullable(firstFault(command));
+    return check(command, SymbolRules.COURSE);
+  }
+
+  /** The same for a cluster with these rules for symbols. */
+  public static Optional<String> check(Command command, SymbolRules symbols) {
+    return Optional.ofNullable(firstFault(command, symbols));
   }
 
   /** The command with its symbol in upper case, as everything behind the check sees it. */
@@ -53,7 +58,7 @@ public final class CommandShape {
     return Optional.ofNullable(userFault(user));
   }
 
-  private static String firstFault(Command command) {
+  private static String firstFault(Command command, SymbolRules symbols) {
     if (command.hasCall()) {
       return callFault(command);
     }
@@ -63,7 +68,7 @@ public final class CommandShape {
     }
     String fault = userFault(command, fields.user);
     if (fault == null) {
-      fault = symbolFault(command, fields.symbol);
+      fault = symbolFault(command, fields.symbol, symbols);
     }
     if (fault == null) {
       fault = amountFault(command, fields.amount);
@@ -120,7 +125,7 @@ public final class CommandShape {
     return null;
   }
 
-  private static String symbolFault(Command command, Need need) {
+  private static String symbolFault(Command command, Need need, SymbolRules symbols) {
     String symbol = command.getSymbol();
     if (need == Need.NONE) {
       return symbol.isEmpty() ? null : notTaken(command, "symbol " + Shown.of(symbol));
@@ -128,14 +133,7 @@ public final class CommandShape {
     if (symbol.isEmpty()) {
       return missing(command, "symbol");
     }
-    if (symbol.length() > ShapeLimits.SYMBOL_LENGTH_MAX || !all(symbol, CommandShape::isLetter)) {
-      return "symbol "
-          + Shown.of(symbol)
-          + " is not 1 to "
-          + ShapeLimits.SYMBOL_LENGTH_MAX
-          + " ASCII letters";
-    }
-    return null;
+    return symbols.check(symbol).orElse(null);
   }
 
   private static String amountFault(Command command, Need need) {
@@ -189,10 +187,6 @@ public final class CommandShape {
 
   private static boolean isPrintable(int c) {
     return c >= ' ' && c <= '~';
-  }
-
-  private static boolean isLetter(int c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
   }
 
   private static boolean all(String text, IntPredicate allowed) {

@@ -15,6 +15,9 @@ import java.nio.charset.StandardCharsets;
  * quote.
  */
 public final class QuoteText {
+  /** Begins the cryptokey of a quote from an HTTP source, whose name follows. */
+  public static final String API_PREFIX = "api:";
+
   private static final String VERSION = "rialto-quote-v1";
   private static final char SEPARATOR = ',';
 

@@ -13,6 +13,9 @@ public final class ShapeLimits {
 
   public static final int SYMBOL_LENGTH_MAX = 3;
 
+  /** Under {@link SymbolRules#EXCHANGE}. */
+  public static final int EXCHANGE_SYMBOL_LENGTH_MAX = 20;
+
   public static final int FILENAME_LENGTH_MAX = 255;
 
   /** The greatest transaction number a client may give; the service's own start right above it. */

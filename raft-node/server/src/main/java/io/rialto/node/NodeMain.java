@@ -424,7 +424,8 @@ public final class NodeMain implements Callable<Integer> {
         NodeClock.SYSTEM,
         identity.life(),
         transport,
-        options.recoveryPassword());
+        options.recoveryPassword(),
+        options.symbols());
   }
 
   private static CountDownLatch stopOnSignal(

@@ -127,6 +127,7 @@ public final class Ingress implements AutoCloseable {
             leaders,
             stamps,
             lives,
+            options.symbolsAtBootstrap(),
             options.clock(),
             new SequencerThread(failStop));
     machine.onApplied(new HashReporter(sequencer, leaders, connections)::applied);
@@ -235,6 +236,11 @@ public final class Ingress implements AutoCloseable {
         ? sequencer.upgradeRows()
         : CompletableFuture.failedFuture(
             new RefusedException(Refusal.unavailable(String.join(", ", lacking))));
+  }
+
+  /** Switches the cluster to exchange symbols; fails with {@link RefusedException}. Any thread. */
+  public CompletableFuture<Void> switchToExchangeSymbols() {
+    return sequencer.switchToExchangeSymbols();
   }
 
   /** What has been answered since the start. Any thread. */

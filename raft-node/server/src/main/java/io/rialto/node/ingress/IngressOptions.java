@@ -3,6 +3,7 @@ package io.rialto.node.ingress;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.quotes.QuoteKeys;
+import io.rialto.proto.shape.SymbolRules;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import java.util.Optional;
  *     never was
  * @param transport how this node speaks with others
  * @param recoveryPassword with which root is to come in once this node leads
+ * @param symbolsAtBootstrap the cluster's setting if this node writes its first entry
  */
 public record IngressOptions(
     String nodeId,
@@ -32,7 +34,8 @@ public record IngressOptions(
     NodeClock clock,
     long recoveredFor,
     Transport transport,
-    Optional<String> recoveryPassword) {
+    Optional<String> recoveryPassword,
+    SymbolRules symbolsAtBootstrap) {
 
   /** In plain text. */
   public IngressOptions(
@@ -52,6 +55,7 @@ public record IngressOptions(
         clock,
         recoveredFor,
         Transport.plainText(),
-        Optional.empty());
+        Optional.empty(),
+        SymbolRules.COURSE);
   }
 }

@@ -74,7 +74,13 @@ public record EntryText(Optional<Contract> contract) {
               + Code.abbreviated(entry.getJarPart().getDigest())
               + (entry.getJarPart().getLast() ? " is in force" : " is arriving"));
     }
+    if (entry.getExchangeSymbols()) {
+      parts.add("exchange symbols are accepted");
+    }
     if (all) {
+      entry
+          .getMissingQuotesList()
+          .forEach(q -> parts.add("no quote for " + q.getSymbol() + ": " + q.getReason()));
       if (entry.hasLife()) {
         parts.add("cluster incarnation " + entry.getLife().getId() + " begins");
       }

@@ -271,6 +271,9 @@ public final class Limits {
   /** Characters of a quote's cryptokey, proxy name and key id. */
   public static final int QUOTE_TEXT_LENGTH_MAX = 128;
 
+  /** The longest pause of a symbol's refreshes here; the quote proxy keeps longer ones itself. */
+  public static final int TRIGGER_REFRESH_PAUSE_MILLIS_MAX = 60_000;
+
   /** How often the leader looks for armed triggers whose quote has run out. */
   public static final int TRIGGER_REFRESH_MILLIS = 500;
 
@@ -392,6 +395,9 @@ public final class Limits {
 
   /** When to send again a command that could not get a price. */
   public static final int RETRY_QUOTE_MILLIS = 1_000;
+
+  /** The same at most, however long the quote proxy pauses: an operator may end the pause. */
+  public static final int RETRY_QUOTE_MILLIS_MAX = 5_000;
 
   /** How long a stopping node waits for entries in flight and for its callers to hang up. */
   public static final int STOP_MILLIS_MAX = 5_000;

@@ -2,6 +2,7 @@ package io.rialto.node.ops;
 
 import io.rialto.node.store.StoreOptions;
 import io.rialto.proto.shape.SavedText;
+import io.rialto.proto.shape.SymbolRules;
 import io.rialto.tls.NodeCertificates;
 import io.rialto.tls.TlsFolder;
 import java.io.IOException;
@@ -89,6 +90,16 @@ public final class NodeOptions {
               + " it only if they have never held data of this cluster; the node cannot verify"
               + " that.")
   private Set<String> without = Set.of();
+
+  @Option(
+      names = "--symbols",
+      defaultValue = "course",
+      paramLabel = "RULES",
+      description =
+          "The stock symbols of a new cluster: course (1 to 3 letters) or exchange (tickers such"
+              + " as BRK.B). Give all nodes the same. An existing cluster ignores it; see ./rialto"
+              + " cluster symbols. Default: ${DEFAULT-VALUE}.")
+  private String symbols;
 
   @Option(
       names = "--quote-proxy",
@@ -225,6 +236,7 @@ public final class NodeOptions {
       throw new IllegalArgumentException("--peer-hosts needs --tls");
     }
     NodeCertificates.checkPeerHosts(peerHosts);
+    symbols();
     quoteProxies();
     diskThresholds();
     memtableBytes();
@@ -290,6 +302,11 @@ public final class NodeOptions {
 
   public String clusterId() {
     return clusterId;
+  }
+
+  /** Throws {@link IllegalArgumentException} if there are no such rules. */
+  public SymbolRules symbols() {
+    return named("--symbols", () -> SymbolRules.named(symbols));
   }
 
   public boolean bootstrap() {

@@ -5,7 +5,7 @@ import io.rialto.node.ops.Limits;
 /**
  * A wish for a price.
  *
- * @param symbol 1 to 3 letters A to Z
+ * @param symbol in upper case
  * @param user for whom the legacy source is asked
  * @param number the transaction that needs it, 0 if unnumbered
  * @param logTimeMillis log time now, as the leader knows it

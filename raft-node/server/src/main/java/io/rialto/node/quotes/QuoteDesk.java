@@ -5,8 +5,10 @@ import io.grpc.stub.StreamObserver;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.quotes.QuoteUnavailableException.Reason;
+import io.rialto.proto.quotes.QuoteFailure;
 import io.rialto.proto.quotes.QuoteRequest;
 import io.rialto.proto.quotes.SignedQuote;
+import io.rialto.proto.shape.QuoteFailures;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -83,6 +85,10 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
     long deadlineNanos;
     int tries;
     boolean wasRefused;
+
+    /** The shortest pause that a proxy has asked for in this round; 0 if one asked for none. */
+    long pauseMillis;
+
     String lastFault = "no quote proxy has answered";
 
     Flight(QuoteAsk ask) {
@@ -243,6 +249,7 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
             .setSymbol(flight.ask.symbol())
             .setUser(flight.ask.user())
             .setNumber(flight.ask.number())
+            .setForTrigger(flight.isRefresh)
             .setNotOlderThanMillis(flight.ask.notOlderThanMillis())
             .build();
     long deadlineMillis = Math.min(leftMillis, Limits.QUOTE_CALL_MILLIS_MAX);
@@ -267,7 +274,10 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
 
     @Override
     public void onError(Throwable failure) {
-      onDeskThread(flight, () -> proxyFailed(flight, place, Status.fromThrowable(failure)));
+      onDeskThread(
+          flight,
+          () ->
+              proxyFailed(flight, place, Status.fromThrowable(failure), QuoteFailures.in(failure)));
     }
 
     @Override
@@ -292,7 +302,7 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
         LOG.warn("refused a quote for {}: {}", flight.ask.symbol(), fault.get());
       }
       flight.wasRefused = true;
-      tryNext(flight, "a quote was refused: " + fault.get());
+      tryNext(flight, "a quote was refused: " + fault.get(), 0);
       return;
     }
     received.increment();
@@ -304,17 +314,26 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
     flight.quote.complete(quote);
   }
 
-  private void proxyFailed(Flight flight, int place, Status status) {
+  private void proxyFailed(Flight flight, int place, Status status, QuoteFailure said) {
     failed.increment();
     String description = status.getDescription();
+    if (status.getCode() == Status.Code.NOT_FOUND && QuoteFailures.isFinal(said)) {
+      giveUp(flight, new QuoteUnavailableException(description, Reason.REJECTED, said));
+      return;
+    }
     if (status.getCode() == Status.Code.FAILED_PRECONDITION) {
       clockAlarm.refusedToAsk(
           proxies.get(place).endpoint(), description, flight.ask, flight.waitedMillis());
     }
-    tryNext(flight, status.getCode() + (description == null ? "" : ": " + description));
+    tryNext(
+        flight,
+        status.getCode() + (description == null ? "" : ": " + description),
+        said.getRetryAfterMillis());
   }
 
-  private void tryNext(Flight flight, String fault) {
+  private void tryNext(Flight flight, String fault, long pauseMillis) {
+    boolean beginsRound = flight.tries % proxies.size() == 0;
+    flight.pauseMillis = beginsRound ? pauseMillis : Math.min(pauseMillis, flight.pauseMillis);
     flight.lastFault = fault;
     flight.tries++;
     int rounds = flight.tries / proxies.size();
@@ -322,10 +341,17 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
       call(flight);
       return;
     }
-    long pause =
+    if (flight.pauseMillis > 0 && flight.pauseMillis >= leftMillis(flight)) {
+      QuoteFailure paused =
+          QuoteFailure.newBuilder().setRetryAfterMillis(flight.pauseMillis).build();
+      giveUp(flight, new QuoteUnavailableException(fault, Reason.PAUSED, paused));
+      return;
+    }
+    long backoff =
         Math.min(
             (long) Limits.QUOTE_PAUSE_MILLIS_MIN << Math.min(rounds - 1, 10),
             Limits.QUOTE_PAUSE_MILLIS_MAX);
+    long pause = Math.max(backoff, flight.pauseMillis);
     later(() -> call(flight), Math.max(1, Math.min(pause, leftMillis(flight))));
   }
 
@@ -334,11 +360,17 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
   }
 
   private void giveUp(Flight flight, String why, Reason reason) {
-    land(flight);
     if (reason == Reason.NOT_IN_TIME) {
       LOG.warn("no quote for {}: {}", flight.ask.symbol(), why);
     }
-    flight.quote.completeExceptionally(new QuoteUnavailableException(why, reason));
+    giveUp(flight, new QuoteUnavailableException(why, reason));
+  }
+
+  private void giveUp(Flight flight, QuoteUnavailableException failure) {
+    if (!flight.quote.isDone()) {
+      land(flight);
+      flight.quote.completeExceptionally(failure);
+    }
   }
 
   /** The flight is over: the symbol may be asked for again, and the next one has its turn. */

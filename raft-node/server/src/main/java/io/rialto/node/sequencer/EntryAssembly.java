@@ -1,10 +1,12 @@
 package io.rialto.node.sequencer;
 
 import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.quotes.QuoteAsk;
 import io.rialto.node.quotes.QuoteUnavailableException;
+import io.rialto.node.quotes.QuoteUnavailableException.Reason;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.proto.quotes.SignedQuote;
 import io.rialto.proto.trading.Command;
@@ -50,6 +52,7 @@ final class EntryAssembly {
   private static final int GOLDEN_RATIO = 0x9E3779B9;
 
   private final Surroundings surroundings;
+  private final ReplicatedMachine machine;
   private final PriceNeed priceNeed;
   private final PriceBoard prices = new PriceBoard();
   private final Lanes lanes = new Lanes();
@@ -57,7 +60,11 @@ final class EntryAssembly {
   /** Symbols that are asked for, and whether for triggers alone. */
   private final Map<String, Boolean> asked = new HashMap<>();
 
+  /** Symbols without a price, and until when ({@link Surroundings#nanos}) their refresh pauses. */
+  private final Map<String, Long> pausedRefreshes = new HashMap<>();
+
   EntryAssembly(ReplicatedMachine machine, Surroundings surroundings) {
+    this.machine = machine;
     this.surroundings = surroundings;
     this.priceNeed = new PriceNeed(machine);
   }
@@ -122,6 +129,10 @@ final class EntryAssembly {
       Refusal refusal = Refusal.untimely(head.sentMillis(), logTime);
       endPriceWait(lane);
       surroundings.sendBack(lanes.takeToSendBack(lane), refusal, refusal);
+    } else if (lacksPrice && lane.missingQuote != null) {
+      endPriceWait(lane);
+      entry.addMissingQuote(priced, lane.missingQuote);
+      entry.add(lane, lanes.takeForEntry(lane));
     } else if (lacksPrice && isAskedForCommands(priced)) {
       awaitPrice(lane, head, logTime);
     } else if (lacksPrice && lane.inFlight > 0) {
@@ -165,6 +176,7 @@ final class EntryAssembly {
   /** Leadership is over: all that waits, to be sent back; no price is awaited any more. */
   List<Waiting> takeAll() {
     asked.clear();
+    pausedRefreshes.clear();
     prices.forgetUnapplied();
     return lanes.takeAll();
   }
@@ -173,7 +185,10 @@ final class EntryAssembly {
 
   /** Wants fresh quotes for those armed symbols whose quote ran out some while before log time. */
   void refresh(List<ArmedSymbol> armed, long logTime) {
+    long now = surroundings.nanos();
+    pausedRefreshes.values().removeIf(until -> until - now <= 0);
     armed.stream()
+        .filter(symbol -> !pausedRefreshes.containsKey(symbol.symbol()))
         .filter(symbol -> !prices.valid(symbol.symbol(), logTime - spreadMillis(symbol.symbol())))
         .forEach(s -> ask(new QuoteAsk(s.symbol(), s.user(), s.number(), logTime, true), null));
   }
@@ -224,9 +239,37 @@ final class EntryAssembly {
     asked.remove(ask.symbol());
     if (failure == null) {
       boolean hitForAsker = !quote.getCached() && quote.getUser().equals(ask.user());
+      pausedRefreshes.remove(ask.symbol());
       prices.addFresh(new FreshQuote(quote, hitForAsker ? asker : null));
       return;
     }
+    if (!(failure instanceof QuoteUnavailableException unavailable)) {
+      throw new IllegalStateException("the quote desk failed", failure);
+    }
+    if (ask.forTrigger() && unavailable.pauseMillis() > 0) {
+      pauseRefresh(ask.symbol(), unavailable.pauseMillis());
+    } else if (unavailable.reason() == Reason.REJECTED && hasMissingQuotes()) {
+      List<Lane> rejected = lanes.takeAwaitingPrice(ask.symbol());
+      rejected.forEach(lane -> lane.missingQuote = unavailable.rejection());
+      lanes.wakeFirst(rejected);
+    } else {
+      sendBackOrRetry(ask, unavailable);
+    }
+  }
+
+  /** Commands that joined the refresh ask for themselves: the proxy does more for them. */
+  private void pauseRefresh(String symbol, long millis) {
+    long pauseMillis = Math.min(millis, Limits.TRIGGER_REFRESH_PAUSE_MILLIS_MAX);
+    pausedRefreshes.put(symbol, surroundings.nanos() + TimeUnit.MILLISECONDS.toNanos(pauseMillis));
+    lanes.wakeFirst(lanes.takeAwaitingPrice(symbol));
+  }
+
+  /** Whether entries may say that a symbol has no price. */
+  private boolean hasMissingQuotes() {
+    return machine.standing().rowForm() >= Rows.SIXTH_FORM;
+  }
+
+  private void sendBackOrRetry(QuoteAsk ask, QuoteUnavailableException failure) {
     List<Lane> goOnWaiting = new ArrayList<>();
     for (Lane lane : lanes.takeAwaitingPrice(ask.symbol())) {
       if (mayAskAgain(lane, failure) || mayDoWithout(lane, ask.logTimeMillis())) {
@@ -248,9 +291,9 @@ final class EntryAssembly {
   }
 
   /** A lane that joined a request late gets a request of its own. */
-  private boolean mayAskAgain(Lane lane, Throwable failure) {
+  private boolean mayAskAgain(Lane lane, QuoteUnavailableException failure) {
     long waited = surroundings.nanos() - lane.awaitingPriceSinceNanos;
-    return reason(failure) == QuoteUnavailableException.Reason.NOT_IN_TIME
+    return failure.reason() == Reason.NOT_IN_TIME
         && waited < TimeUnit.MILLISECONDS.toNanos(Limits.QUOTE_DEADLINE_MILLIS * 9L / 10);
   }
 
@@ -263,16 +306,9 @@ final class EntryAssembly {
         || !priceNeed.isWorthFetching(lane.waiting.element(), prices.logTimeAt(logTime));
   }
 
-  private static Refusal noPrice(String symbol, Throwable failure) {
-    return reason(failure) == QuoteUnavailableException.Reason.DESK_FULL
+  private static Refusal noPrice(String symbol, QuoteUnavailableException failure) {
+    return failure.reason() == Reason.DESK_FULL
         ? Refusal.overloaded("no price of " + symbol + ": " + failure.getMessage())
-        : Refusal.quoteUnavailable(symbol, failure.getMessage());
-  }
-
-  private static QuoteUnavailableException.Reason reason(Throwable failure) {
-    if (failure instanceof QuoteUnavailableException unavailable) {
-      return unavailable.reason();
-    }
-    throw new IllegalStateException("the quote desk failed", failure);
+        : Refusal.quoteUnavailable(symbol, failure.getMessage(), failure.pauseMillis());
   }
 }

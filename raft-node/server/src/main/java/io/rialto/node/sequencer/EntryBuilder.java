@@ -1,6 +1,7 @@
 package io.rialto.node.sequencer;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedOutputStream;
 import io.rialto.node.machine.chassis.CodePart;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Rows;
@@ -9,8 +10,10 @@ import io.rialto.proto.log.ClusterLife;
 import io.rialto.proto.log.HashReport;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.log.LoggedQuote;
+import io.rialto.proto.log.MissingQuote;
 import io.rialto.proto.quotes.SignedQuote;
 import io.rialto.proto.shape.ShapeLimits;
+import io.rialto.proto.trading.RejectionDetail;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -52,6 +55,7 @@ final class EntryBuilder {
         && entry.getQuotesCount() == 0
         && entry.getHashReportsCount() == 0
         && !entry.hasLife()
+        && !entry.getExchangeSymbols()
         && entry.getRowForm() == 0
         && entry.getMachineVersion() == 0;
   }
@@ -70,6 +74,18 @@ final class EntryBuilder {
   /** The storage format is this one from the entry on. */
   void raiseFormat(int rowForm) {
     entry.setRowForm(rowForm);
+  }
+
+  /** The cluster accepts exchange symbols from the entry on. */
+  void switchToExchangeSymbols() {
+    entry.setExchangeSymbols(true);
+  }
+
+  /** The entry's commands that need this symbol's price are rejected for this reason. */
+  void addMissingQuote(String symbol, RejectionDetail reason) {
+    MissingQuote missing = MissingQuote.newBuilder().setSymbol(symbol).setReason(reason).build();
+    bytes += CodedOutputStream.computeMessageSize(LogEntry.MISSING_QUOTES_FIELD_NUMBER, missing);
+    entry.addMissingQuotes(missing);
   }
 
   /** A life of the cluster begins with the entry. */

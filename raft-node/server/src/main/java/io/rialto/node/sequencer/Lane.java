@@ -1,5 +1,6 @@
 package io.rialto.node.sequencer;
 
+import io.rialto.proto.trading.RejectionDetail;
 import java.util.ArrayDeque;
 
 /** One user's commands in their order. Owned by the sequencer's thread; moved by {@link Lanes}. */
@@ -29,8 +30,18 @@ final class Lane {
   /** Since when the head lacks a price, whether it waits for it or first for what decides of it. */
   long lackingPriceSinceNanos;
 
+  /** The price source's final answer that it has no price for the head; null without one. */
+  RejectionDetail missingQuote;
+
   Lane(String user) {
     this.user = user;
+  }
+
+  /** The head has left, and what was known of its price with it. */
+  void headLeft() {
+    awaitingPriceSinceNanos = 0;
+    lackingPriceSinceNanos = 0;
+    missingQuote = null;
   }
 
   /** How long all that waits here has been held up together by the price that the head lacks. */

@@ -44,8 +44,7 @@ final class Lanes {
     Waiting head = lane.waiting.remove();
     waiting--;
     lane.inFlight++;
-    lane.awaitingPriceSinceNanos = 0;
-    lane.lackingPriceSinceNanos = 0;
+    lane.headLeft();
     putBack(lane);
     return head;
   }
@@ -65,8 +64,7 @@ final class Lanes {
       }
     }
     waiting -= taken.size();
-    lane.awaitingPriceSinceNanos = 0;
-    lane.lackingPriceSinceNanos = 0;
+    lane.headLeft();
     putBack(lane);
     return taken;
   }
@@ -134,8 +132,7 @@ final class Lanes {
       taken.addAll(lane.waiting);
       lane.waiting.clear();
       lane.state = Lane.State.IDLE;
-      lane.awaitingPriceSinceNanos = 0;
-      lane.lackingPriceSinceNanos = 0;
+      lane.headLeft();
       if (lane.inFlight == 0) {
         all.remove();
       }

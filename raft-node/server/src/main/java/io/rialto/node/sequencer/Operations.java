@@ -8,6 +8,7 @@ import io.rialto.proto.log.OpenSession;
 import io.rialto.proto.log.RequestCommand;
 import io.rialto.proto.log.Resolve;
 import io.rialto.proto.shape.CommandShape;
+import io.rialto.proto.shape.SymbolRules;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.EndSessionRequest;
 import io.rialto.proto.trading.ExecuteRequest;
@@ -96,8 +97,9 @@ public final class Operations {
                 + sequence);
   }
 
+  /** Whether the cluster takes a long symbol is for the {@link SymbolGate} to say. */
   private static Refusal fault(Command command) {
-    return CommandShape.check(command).map(Refusal::invalid).orElse(null);
+    return CommandShape.check(command, SymbolRules.EXCHANGE).map(Refusal::invalid).orElse(null);
   }
 
   /**

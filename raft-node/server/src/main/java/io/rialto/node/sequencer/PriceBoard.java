@@ -18,7 +18,8 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <p>It may miss quotes that came in a snapshot since it last learnt what the state holds; then a
  * quote is fetched once more, and the machine ignores one that is not newer. It never believes in a
- * quote that the machine does not hold. There are at most 18,278 symbols.
+ * quote that the machine does not hold. It forgets quotes that expired over a minute ago, so its
+ * size follows the rate of quotes and not the number of symbols.
  *
  * <p>{@link #applied} is called by the apply thread, all else by the sequencer's.
  */
@@ -28,6 +29,8 @@ final class PriceBoard {
   private final Map<String, Submitted> submitted = new HashMap<>();
   private final Map<String, FreshQuote> fresh = new LinkedHashMap<>();
 
+  private long sweptAtMillis;
+
   private record Submitted(long timeMillis, long entryNumber) {}
 
   /** Sees each applied entry. */
@@ -35,6 +38,12 @@ final class PriceBoard {
     logTimeMillis.accumulateAndGet(result.logTimeMillis(), Math::max);
     for (AcceptedQuote quote : AcceptedQuote.in(result)) {
       appliedTimes.merge(quote.symbol(), quote.timeMillis(), Math::max);
+    }
+    if (result.logTimeMillis() - sweptAtMillis > Limits.QUOTE_AGE_MILLIS_MAX) {
+      sweptAtMillis = result.logTimeMillis();
+      appliedTimes
+          .values()
+          .removeIf(time -> sweptAtMillis - time > 2 * Limits.QUOTE_AGE_MILLIS_MAX);
     }
   }
 

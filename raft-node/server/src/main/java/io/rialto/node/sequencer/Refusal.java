@@ -62,11 +62,16 @@ public record Refusal(
     return new Refusal(ResultCode.UNAVAILABLE, message, Limits.RETRY_DISK_MILLIS, null);
   }
 
-  static Refusal quoteUnavailable(String symbol, String why) {
+  /**
+   * @param pauseMillis for how long the quote proxy has no price; 0 if that is not known
+   */
+  static Refusal quoteUnavailable(String symbol, String why, long pauseMillis) {
     return new Refusal(
         ResultCode.QUOTE_UNAVAILABLE,
         "no price of " + symbol + ": " + why,
-        Limits.RETRY_QUOTE_MILLIS,
+        (int)
+            Math.max(
+                Limits.RETRY_QUOTE_MILLIS, Math.min(pauseMillis, Limits.RETRY_QUOTE_MILLIS_MAX)),
         null);
   }
 

@@ -44,6 +44,8 @@ public final class Replies {
             .setExpiresAtMillis(figures.expiresAtMillis())
             .setQuoteTimeMillis(figures.quoteTimeMillis())
             .setCryptokey(figures.cryptokey())
+            .setSourceTimeMillis(figures.sourceTimeMillis())
+            .setDetailValue(figures.detail().number())
             .setNeeded(figures.needed())
             .setAvailable(figures.available())
             .setRetryAfterMillis(retryAfterMillis(reply.outcome()));

@@ -14,10 +14,12 @@ import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.proto.cluster.ClockReading;
 import io.rialto.proto.log.HashReport;
 import io.rialto.proto.quotes.SignedQuote;
+import io.rialto.proto.shape.SymbolRules;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -54,6 +56,7 @@ public final class Sequencer implements AutoCloseable {
   private final EntryAssembly assembly;
   private final Pace pace = new Pace();
   private final Lives lives;
+  private final SymbolGate symbols;
   private final Map<Long, EntryInFlight> inFlight = new LinkedHashMap<>();
   private List<CompletableFuture<Void>> barriers = new ArrayList<>();
 
@@ -76,6 +79,7 @@ public final class Sequencer implements AutoCloseable {
 
   /**
    * @param responder runs answers in their order, outside the loop
+   * @param symbolsAtBootstrap the cluster's setting if this node writes its first entry
    */
   public Sequencer(
       ReplicatedMachine machine,
@@ -84,6 +88,7 @@ public final class Sequencer implements AutoCloseable {
       Leaders leaders,
       Stamps stamps,
       Lives lives,
+      SymbolRules symbolsAtBootstrap,
       NodeClock clock,
       EventLoop loop) {
     this.machine = machine;
@@ -94,6 +99,7 @@ public final class Sequencer implements AutoCloseable {
     this.clock = clock;
     this.loop = loop;
     this.lives = lives;
+    this.symbols = new SymbolGate(machine, symbolsAtBootstrap);
     this.assembly = new EntryAssembly(machine, new AroundAssembly());
   }
 
@@ -165,6 +171,23 @@ public final class Sequencer implements AutoCloseable {
           }
         });
     return upgraded;
+  }
+
+  /** Switches the cluster to exchange symbols; fails with {@link RefusedException}. Any thread. */
+  public CompletableFuture<Void> switchToExchangeSymbols() {
+    CompletableFuture<Void> applied = new CompletableFuture<>();
+    loop.execute(
+        () ->
+            (takesCommands() ? symbols.requestSwitch() : Optional.of(refusalNow()))
+                .ifPresentOrElse(
+                    refusal -> fail(List.of(applied), refusal), () -> barriers.add(applied)));
+    return applied.thenCompose(
+        barrier ->
+            symbols.isExchange()
+                ? CompletableFuture.completedFuture(null)
+                : CompletableFuture.failedFuture(
+                    new RefusedException(
+                        Refusal.unavailable("the switch was lost with its entry"))));
   }
 
   /**
@@ -274,11 +297,28 @@ public final class Sequencer implements AutoCloseable {
       answers.sendBack(byNeed.get(false), refusal, refusal);
       byNeed.get(true).forEach(assembly::add);
     } else if (takesCommands()) {
-      operations.forEach(assembly::add);
+      operations.forEach(this::admit);
     } else {
       Refusal refusal = refusalNow();
       answers.sendBack(operations, refusal, refusal);
     }
+  }
+
+  private void admit(Waiting operation) {
+    if (!symbols.blocks(operation)) {
+      assembly.add(operation);
+      return;
+    }
+    CompletableFuture<Void> barrier = new CompletableFuture<>();
+    barriers.add(barrier);
+    barrier.whenComplete(
+        (applied, failure) -> {
+          Refusal refusal =
+              failure instanceof RefusedException refused
+                  ? refused.refusal()
+                  : symbols.refusal(operation);
+          answers.sendBack(List.of(operation), refusal, refusal);
+        });
   }
 
   private boolean takesCommands() {
@@ -315,6 +355,7 @@ public final class Sequencer implements AutoCloseable {
   }
 
   private void lookAtLife() {
+    symbols.elected();
     lives.elected(
         machine.standing(),
         machine.withMachine(Chassis::newerMark),
@@ -364,6 +405,7 @@ public final class Sequencer implements AutoCloseable {
     long stamp = stamps.millis();
     EntryBuilder entry = new EntryBuilder(leaders.nodeId(), stamp);
     lives.mark(entry);
+    symbols.mark(entry);
     hashReports.forEach(entry::add);
     hashReports.clear();
     if (!entry.carriesJar()) {

@@ -5,9 +5,11 @@ import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.ops.Transport;
+import io.rialto.proto.quotes.QuoteFailure;
 import io.rialto.proto.quotes.QuoteRequest;
 import io.rialto.proto.quotes.QuotesGrpc;
 import io.rialto.proto.quotes.SignedQuote;
+import io.rialto.proto.shape.QuoteFailures;
 import io.rialto.proto.shape.QuoteText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,6 +40,7 @@ public final class ScriptedQuoteProxy extends QuotesGrpc.QuotesImplBase implemen
   private final Map<String, List<Runnable>> held = new ConcurrentHashMap<>();
   private final List<QuoteRequest> requests = new CopyOnWriteArrayList<>();
   private volatile Status failure;
+  private volatile QuoteFailure told = QuoteFailure.getDefaultInstance();
   private volatile boolean silent;
   private volatile long timeShiftMillis;
   private volatile UnaryOperator<SignedQuote> beforeSigning = UnaryOperator.identity();
@@ -139,6 +142,11 @@ public final class ScriptedQuoteProxy extends QuotesGrpc.QuotesImplBase implemen
 
   /** Fails every request from now on; null: answers again. */
   public void fail(Status status) {
+    fail(status, QuoteFailure.getDefaultInstance());
+  }
+
+  public void fail(Status status, QuoteFailure inTrailer) {
+    told = inTrailer;
     failure = status;
   }
 
@@ -172,7 +180,7 @@ public final class ScriptedQuoteProxy extends QuotesGrpc.QuotesImplBase implemen
       return;
     }
     if (failure != null) {
-      out.onError(failure.asRuntimeException());
+      out.onError(failure.asRuntimeException(QuoteFailures.trailers(told)));
       return;
     }
     // Atomically, or a release between the look and the addition would miss this request.

@@ -25,6 +25,7 @@ import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.StatusRequest;
 import io.rialto.proto.log.LogEntry;
+import io.rialto.proto.shape.SymbolRules;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.Reply;
@@ -123,7 +124,8 @@ public final class ServingCluster implements AutoCloseable {
             NodeClock.SYSTEM,
             0,
             transport,
-            Optional.empty());
+            Optional.empty(),
+            SymbolRules.COURSE);
     ClusterService status =
         new ClusterService(node, membership, bootstrap, () -> null, new HostReader(directory));
     MembershipService joins =

@@ -6,7 +6,10 @@ import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Reply;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.trading.CommandKind;
+import io.rialto.node.machine.trading.Detail;
 import io.rialto.node.machine.trading.Figures;
+import io.rialto.proto.quotes.QuoteFailure;
+import io.rialto.proto.shape.QuoteFailures;
 import io.rialto.proto.trading.Leader;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummaryReply;
@@ -21,6 +24,14 @@ class RepliesTest {
   void everyOutcomeHasACodeOfTheSameName(Outcome outcome) {
     assertThat(Replies.code(outcome).name()).isEqualTo(outcome.name());
     assertThat(Replies.code(outcome).getNumber()).isEqualTo(outcome.number());
+  }
+
+  @ParameterizedTest
+  @EnumSource(value = Detail.class, names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+  void everyDetailHasOneOfTheSameNameThatTheProxyMeansAlike(Detail detail) {
+    QuoteFailure told = QuoteFailure.newBuilder().setReasonValue(detail.number()).build();
+    assertThat(told.getReason().name()).isEqualTo(detail.name());
+    assertThat(QuoteFailures.isFinal(told)).isEqualTo(detail.explainsMissingQuote());
   }
 
   @ParameterizedTest

@@ -22,6 +22,7 @@ import io.rialto.node.sequencer.Sequencer;
 import io.rialto.node.sequencer.Stamps;
 import io.rialto.proto.cluster.ClockReading;
 import io.rialto.proto.log.LogEntry;
+import io.rialto.proto.shape.SymbolRules;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -160,6 +161,7 @@ final class SimulatedNode implements ReplicatedMachine, RaftMember.Host, NodeClo
             leaders,
             new Stamps(this, clocks::verdict, this::stepDown),
             new Lives(new SplittableRandom(world.chance().between(0, Long.MAX_VALUE - 1)), 0),
+            SymbolRules.COURSE,
             this,
             loop);
     sequencer.start();

@@ -7,6 +7,7 @@ import io.grpc.stub.StreamObserver;
 import io.rialto.metrics.Build;
 import io.rialto.node.bootstrap.Bootstrap;
 import io.rialto.node.host.HostReader;
+import io.rialto.node.ingress.Failures;
 import io.rialto.node.ingress.Ingress;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Chassis;
@@ -23,6 +24,7 @@ import io.rialto.node.raft.election.Succession;
 import io.rialto.node.raft.membership.Removal;
 import io.rialto.node.raft.snapshot.SnapshotFigures;
 import io.rialto.node.sequencer.AnswerFigures;
+import io.rialto.node.sequencer.Refusal;
 import io.rialto.proto.cluster.BackupPart;
 import io.rialto.proto.cluster.BackupRequest;
 import io.rialto.proto.cluster.BackupTakenReply;
@@ -34,14 +36,19 @@ import io.rialto.proto.cluster.RemoveMemberReply;
 import io.rialto.proto.cluster.RemoveMemberRequest;
 import io.rialto.proto.cluster.Role;
 import io.rialto.proto.cluster.ServiceFigures;
+import io.rialto.proto.cluster.SetSymbolsReply;
+import io.rialto.proto.cluster.SetSymbolsRequest;
 import io.rialto.proto.cluster.StatusRequest;
 import io.rialto.proto.cluster.SuccessionFigures;
+import io.rialto.proto.cluster.Symbols;
 import io.rialto.proto.cluster.TakeSnapshotReply;
 import io.rialto.proto.cluster.TakeSnapshotRequest;
 import io.rialto.proto.cluster.TransferLeadershipReply;
 import io.rialto.proto.cluster.TransferLeadershipRequest;
 import io.rialto.proto.cluster.UpgradeRowsReply;
 import io.rialto.proto.cluster.UpgradeRowsRequest;
+import io.rialto.proto.shape.QuoteText;
+import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -65,6 +72,8 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
   private volatile Supplier<QuoteDesk.Figures> quotes = () -> QuoteDesk.Figures.NONE;
   private volatile Supplier<List<String>> unheard = List::of;
   private volatile Supplier<CompletableFuture<Long>> upgrade =
+      () -> CompletableFuture.failedFuture(new IllegalStateException("the node is starting"));
+  private volatile Supplier<CompletableFuture<Void>> symbolSwitch =
       () -> CompletableFuture.failedFuture(new IllegalStateException("the node is starting"));
 
   /**
@@ -90,6 +99,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
     quotes = ingress::quotes;
     unheard = ingress::unheardMembers;
     upgrade = ingress::upgradeRows;
+    symbolSwitch = ingress::switchToExchangeSymbols;
   }
 
   @Override
@@ -156,6 +166,29 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
                     null);
               } else {
                 fail(replies, Status.FAILED_PRECONDITION, failure.getMessage(), failure);
+              }
+            });
+  }
+
+  @Override
+  public void setSymbols(SetSymbolsRequest request, StreamObserver<SetSymbolsReply> replies) {
+    if (request.getSymbols() != Symbols.EXCHANGE) {
+      fail(
+          replies,
+          Status.FAILED_PRECONDITION,
+          "a cluster can only switch to exchange symbols",
+          null);
+      return;
+    }
+    symbolSwitch
+        .get()
+        .whenComplete(
+            (done, failure) -> {
+              Refusal refusal = failure == null ? null : Failures.refusal(failure);
+              if (refusal != null && refusal.code() == ResultCode.INVALID_ARGUMENT) {
+                fail(replies, Status.FAILED_PRECONDITION, refusal.message(), null);
+              } else {
+                answer(replies, SetSymbolsReply.getDefaultInstance(), failure);
               }
             });
   }
@@ -270,6 +303,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
             .setRowForm(standing.rowForm())
             .setNewestRowForm(Chassis.NEWEST_FORM)
             .setClusterLife(standing.clusterLife())
+            .setSymbols(standing.hasExchangeSymbols() ? Symbols.EXCHANGE : Symbols.COURSE)
             .setBlank(node.isBlank())
             .setSnapshots(figures(node.snapshotFigures()))
             .setService(figures(answered, node.applyFigures()))
@@ -282,6 +316,9 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
           .setDigest(standing.codeDigest())
           .setConfiguredDigest(plugged.code().map(Code::digest).orElse(""))
           .addAllHungRules(plugged.watch().hung());
+    }
+    if (standing.newestCryptokey().startsWith(QuoteText.API_PREFIX)) {
+      status.setPriceSource(standing.newestCryptokey().substring(QuoteText.API_PREFIX.length()));
     }
     Succession succession = node.succession();
     if (!succession.equals(Succession.NONE)) {

@@ -2,7 +2,7 @@ package io.rialto.node.ingress.watch;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
-import io.rialto.node.machine.trading.AcceptedQuote;
+import io.rialto.node.machine.trading.WatchedQuote;
 import io.rialto.node.ops.Limits;
 import io.rialto.proto.trading.LatestQuote;
 import io.rialto.proto.trading.Summary;
@@ -46,12 +46,13 @@ public final class WatchReplies {
   }
 
   /** False if there is no use in going on. */
-  public boolean add(AcceptedQuote accepted) {
+  public boolean add(WatchedQuote newest) {
     LatestQuote quote =
         LatestQuote.newBuilder()
-            .setSymbol(accepted.symbol())
-            .setPriceCents(accepted.priceCents())
-            .setQuoteTimeMillis(accepted.timeMillis())
+            .setSymbol(newest.symbol())
+            .setPriceCents(newest.priceCents())
+            .setQuoteTimeMillis(newest.timeMillis())
+            .setSourceTimeMillis(newest.sourceTimeMillis())
             .build();
     reply.addQuotes(quote);
     return added(quote.getSerializedSize());

@@ -14,5 +14,13 @@ public interface Body {
     void write(Body body, RowEncoder out);
 
     Body read(RowDecoder in);
+
+    /** Writes what bodies have had since storage format 6, at the end of the row; or nothing. */
+    default void writeTail(Body body, RowEncoder out) {}
+
+    /** The body with what {@link #writeTail} wrote. */
+    default Body readTail(Body body, RowDecoder in) {
+      return body;
+    }
   }
 }

@@ -128,7 +128,15 @@ public final class Chassis {
   }
 
   public Standing standing() {
-    return new Standing(applied, clusterLife, rowForm(), mark, codeDigest, access.changedIndex());
+    return new Standing(
+        applied,
+        clusterLife,
+        rowForm(),
+        mark,
+        codeDigest,
+        access.changedIndex(),
+        machine.hasExchangeSymbols(),
+        machine.newestCryptokey());
   }
 
   /** Where the machine stands. */

@@ -34,6 +34,9 @@ public final class Keys {
   /** The digest of the jar in force: {@link StoredCode}. */
   public static final byte[] CODE = {12};
 
+  /** There once trading accepts exchange symbols; since storage format 6. */
+  public static final byte[] SYMBOLS = {13};
+
   private static final int REQUEST_BY_ID = 1;
   private static final int REQUEST_BY_TIME = 2;
 

@@ -45,6 +45,16 @@ public interface Machine {
   /** Whether something may belong to this name, so that nobody can sign up with it. */
   boolean knows(String user);
 
+  /** Whether commands may name exchange symbols, which the leader checks before the log. */
+  default boolean hasExchangeSymbols() {
+    return false;
+  }
+
+  /** The cryptokey of the newest quote, which tells its source; empty without one. */
+  default String newestCryptokey() {
+    return "";
+  }
+
   /** Writes the rows that were changed in memory alone. */
   default void endEntry() {}
 

@@ -6,7 +6,7 @@ package io.rialto.node.machine.chassis;
  *
  * <p>All that a row of trading holds is bounded (64 characters a user, 128 a cryptokey, none of a
  * file's name), so that with its key it takes at most 256 bytes, and a session's full window of
- * 65,536 replies 16 MB (docs/concepts/sessions.md).
+ * 65,536 replies 16 MB. Only a cryptokey of over 100 characters can add to that, 24 bytes at most.
  *
  * @param command null for a mark of {@link Operation.Resolve}: the sequence never was applied and
  *     never will be
@@ -44,7 +44,8 @@ public record RecordedReply(CommandDigest command, String summaryOf, Reply reply
         .number(reply.logTimeMillis())
         .number(reply.number());
     bodies.write(reply.body(), encoder);
-    return encoder.number(reply.session());
+    bodies.writeTail(reply.body(), encoder.number(reply.session()));
+    return encoder;
   }
 
   public static RecordedReply decode(byte[] row, Body.Form bodies) {
@@ -63,6 +64,9 @@ public record RecordedReply(CommandDigest command, String summaryOf, Reply reply
             decoder.number(),
             bodies.read(decoder),
             decoder.number());
+    if (!decoder.isAtEnd()) {
+      reply = reply.withBody(bodies.readTail(reply.body(), decoder));
+    }
     decoder.end();
     return new RecordedReply(command, summaryOf, reply);
   }

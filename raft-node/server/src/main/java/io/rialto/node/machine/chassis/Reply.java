@@ -18,6 +18,10 @@ public record Reply(
     Body body,
     long session) {
 
+  Reply withBody(Body other) {
+    return new Reply(outcome, message, index, term, logTimeMillis, number, other, session);
+  }
+
   /** The same reply, with the session that was opened. */
   Reply withSession(long opened) {
     return new Reply(outcome, message, index, term, logTimeMillis, number, body, opened);

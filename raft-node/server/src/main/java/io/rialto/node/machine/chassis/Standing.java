@@ -14,4 +14,6 @@ public record Standing(
     int rowForm,
     MachineMark machine,
     String codeDigest,
-    long accessIndex) {}
+    long accessIndex,
+    boolean hasExchangeSymbols,
+    String newestCryptokey) {}

@@ -205,6 +205,11 @@ final class Account {
     return standing.all(side);
   }
 
+  /** How many amounts and triggers there are, of both sides. */
+  long standingCount() {
+    return standing.count();
+  }
+
   /** Money from outside. */
   void add(long cents) {
     cashCents += cents;

@@ -24,7 +24,7 @@ public final class ChangeReader {
    * @param users whose accounts may look different; some of them may have none
    * @param quotes the newest of each symbol that got one, by symbol
    */
-  public record Changed(Set<String> users, Collection<AcceptedQuote> quotes) {}
+  public record Changed(Set<String> users, Collection<WatchedQuote> quotes) {}
 
   /**
    * What all entries behind a log index have changed.
@@ -33,7 +33,7 @@ public final class ChangeReader {
    */
   public static Optional<Changed> behind(StateReader reader, long index, int entriesMax) {
     Set<String> users = new TreeSet<>();
-    TreeMap<String, AcceptedQuote> quotes = new TreeMap<>();
+    TreeMap<String, WatchedQuote> quotes = new TreeMap<>();
     boolean isWhole =
         AuditReader.behind(
             reader,
@@ -45,7 +45,11 @@ public final class ChangeReader {
               for (AuditEvent.QuoteServer quote : opening.quotes()) {
                 quotes.put(
                     quote.symbol(),
-                    new AcceptedQuote(quote.symbol(), quote.priceCents(), quote.timestampMillis()));
+                    new WatchedQuote(
+                        quote.symbol(),
+                        quote.priceCents(),
+                        quote.timestampMillis(),
+                        quote.quoteServerTimeMillis()));
               }
             });
     // Of who reads everyone's log, which is nobody's.
@@ -54,11 +58,14 @@ public final class ChangeReader {
   }
 
   /** The newest quote of each symbol, valid or not, by symbol. */
-  public static List<AcceptedQuote> quotes(StateReader reader) {
-    List<AcceptedQuote> quotes = new ArrayList<>();
+  public static List<WatchedQuote> quotes(StateReader reader) {
+    List<WatchedQuote> quotes = new ArrayList<>();
     QuoteBoard.read(
         reader,
-        held -> quotes.add(new AcceptedQuote(held.symbol(), held.priceCents(), held.timeMillis())));
+        held ->
+            quotes.add(
+                new WatchedQuote(
+                    held.symbol(), held.priceCents(), held.timeMillis(), held.sourceTimeMillis())));
     return quotes;
   }
 }

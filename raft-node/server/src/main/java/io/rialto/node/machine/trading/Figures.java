@@ -13,6 +13,8 @@ import io.rialto.node.machine.chassis.RowEncoder;
  *
  * @param amountCents what was bought or sold for, added, reserved or returned; for triggers the
  *     trigger's price
+ * @param sourceTimeMillis the price source's own time of the price; since storage format 6
+ * @param detail of a rejection; since storage format 6
  */
 public record Figures(
     String symbol,
@@ -23,12 +25,39 @@ public record Figures(
     long quoteTimeMillis,
     String cryptokey,
     long needed,
-    long available)
+    long available,
+    long sourceTimeMillis,
+    Detail detail)
     implements Body {
 
   static final Form FORM = new Stored();
 
   private static final Figures BLANK = new Figures("", 0, 0, 0, 0, 0, "", 0, 0);
+
+  /** Those of every storage format. */
+  public Figures(
+      String symbol,
+      long priceCents,
+      long shares,
+      long amountCents,
+      long expiresAtMillis,
+      long quoteTimeMillis,
+      String cryptokey,
+      long needed,
+      long available) {
+    this(
+        symbol,
+        priceCents,
+        shares,
+        amountCents,
+        expiresAtMillis,
+        quoteTimeMillis,
+        cryptokey,
+        needed,
+        available,
+        0,
+        Detail.NONE);
+  }
 
   /** Those of a reply; all are 0 if it has none. */
   public static Figures in(Reply reply) {
@@ -79,6 +108,33 @@ public record Figures(
     return Answer.rejected(outcome, words, new Figures("", 0, 0, 0, 0, 0, "", needed, available));
   }
 
+  /** Rejected, with a detail. */
+  static Answer rejected(Outcome outcome, Detail detail, String words) {
+    return Answer.rejected(outcome, words, BLANK.with(0, detail));
+  }
+
+  /** A priced answer with the source's own time of its price; a rejection stays as it is. */
+  static Answer asOf(Answer answer, long sourceTimeMillis) {
+    return !answer.isRejected() && answer.body() instanceof Figures figures
+        ? Answer.done(figures.with(sourceTimeMillis, Detail.NONE))
+        : answer;
+  }
+
+  private Figures with(long sourceTime, Detail why) {
+    return new Figures(
+        symbol,
+        priceCents,
+        shares,
+        amountCents,
+        expiresAtMillis,
+        quoteTimeMillis,
+        cryptokey,
+        needed,
+        available,
+        sourceTime,
+        why);
+  }
+
   private static Answer order(PendingOrder order, long expiresAtMillis) {
     return Answer.done(
         new Figures(
@@ -127,6 +183,20 @@ public record Figures(
               in.number(),
               in.number())
           .orNone();
+    }
+
+    @Override
+    public void writeTail(Body body, RowEncoder out) {
+      if (body instanceof Figures figures
+          && (figures.sourceTimeMillis != 0 || figures.detail != Detail.NONE)) {
+        out.number(figures.sourceTimeMillis).byte1(figures.detail.number());
+      }
+    }
+
+    @Override
+    public Body readTail(Body body, RowDecoder in) {
+      Figures head = body instanceof Figures figures ? figures : BLANK;
+      return head.with(in.number(), Detail.of(in.byte1()));
     }
   }
 }

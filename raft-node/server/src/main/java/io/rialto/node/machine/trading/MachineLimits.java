@@ -35,6 +35,15 @@ public record MachineLimits(
   /** The most shares of one symbol that a user may have, reserve included. */
   public static final long SHARES_MAX = 1L << 40;
 
+  /** Under exchange symbols: an account's SET_BUY and SET_SELL amounts together. */
+  public static final int STANDING_ORDERS_MAX = 2_000;
+
+  /**
+   * Under exchange symbols: quotes beyond which expired ones without a trigger are evicted. It is
+   * more than there are symbols of up to three letters.
+   */
+  public static final int QUOTES_KEPT = 20_000;
+
   /** A user's latest commands that a summary shows. */
   public static final int TRANSACTIONS_KEPT = 20;
 

@@ -30,6 +30,6 @@ public record Quote(
 
   /** Those of an entry of trading. */
   public static List<Quote> in(Entry entry) {
-    return entry.facts().stream().map(Quote.class::cast).toList();
+    return entry.facts().stream().filter(Quote.class::isInstance).map(Quote.class::cast).toList();
   }
 }

@@ -7,19 +7,33 @@ import io.rialto.node.machine.chassis.RowSink;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.machine.chassis.Table;
+import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
-/** The newest quote of each symbol. */
+/**
+ * The newest quote of each symbol. Exchange symbols have no end, so the oldest quotes are evicted
+ * then: never a valid one, nor that of a symbol with an armed trigger.
+ */
 final class QuoteBoard {
+  /** More than one, so that the board shrinks again after many quotes were valid at once. */
+  private static final int EVICTIONS_PER_QUOTE_MAX = 2;
+
   private final RowSink rows;
+  private final TreeSet<HeldQuote> oldestFirst =
+      new TreeSet<>(
+          Comparator.comparingLong(HeldQuote::timeMillis).thenComparing(HeldQuote::symbol));
   private final LinkedHashMap<String, HeldQuote> newest = new LinkedHashMap<>();
 
   QuoteBoard(Rows rows) {
     this.rows = rows;
     read(rows, quote -> newest.put(quote.symbol(), quote));
+    oldestFirst.addAll(newest.values());
   }
 
   /** Visits what the rows hold, by symbol. */
@@ -49,14 +63,46 @@ final class QuoteBoard {
   /** Puts a quote in force; null if it is ignored: not newer than the one held, or over already. */
   HeldQuote offer(Quote quote, Moment moment) {
     long time = Math.min(quote.timeMillis(), moment.logTimeMillis());
-    HeldQuote offered = new HeldQuote(quote.symbol(), quote.priceCents(), time, quote.cryptokey());
+    HeldQuote offered =
+        new HeldQuote(
+            quote.symbol(),
+            quote.priceCents(),
+            time,
+            quote.cryptokey(),
+            quote.quoteServerTimeMillis());
     HeldQuote held = newest.get(quote.symbol());
     if (!offered.isValidAt(moment) || (held != null && time <= held.timeMillis())) {
       return null;
     }
+    if (held != null) {
+      oldestFirst.remove(held);
+    }
+    oldestFirst.add(offered);
     newest.put(quote.symbol(), offered);
     rows.put(Table.QUOTES, TradingKeys.quote(quote.symbol()), encode(offered, quote));
     return offered;
+  }
+
+  String newestCryptokey() {
+    return oldestFirst.isEmpty() ? "" : oldestFirst.last().cryptokey();
+  }
+
+  /** Makes room for a quote that has come in, if there are more than are kept. */
+  void evict(Moment moment, Predicate<String> isArmed) {
+    int evictions = Math.min(newest.size() - MachineLimits.QUOTES_KEPT, EVICTIONS_PER_QUOTE_MAX);
+    Iterator<HeldQuote> quotes = oldestFirst.iterator();
+    while (evictions > 0 && quotes.hasNext()) {
+      HeldQuote oldest = quotes.next();
+      if (oldest.isValidAt(moment)) {
+        return;
+      }
+      if (!isArmed.test(oldest.symbol())) {
+        quotes.remove();
+        newest.remove(oldest.symbol());
+        rows.delete(Table.QUOTES, TradingKeys.quote(oldest.symbol()));
+        evictions--;
+      }
+    }
   }
 
   /** The row also keeps what proves the quote, to be checked by whoever asks. */
@@ -76,7 +122,13 @@ final class QuoteBoard {
 
   private static HeldQuote decode(byte[] key, byte[] row) {
     RowDecoder value = new RowDecoder(row);
+    long priceCents = value.number();
+    long timeMillis = value.number();
+    String cryptokey = value.text();
+    // The user and the proxy's time.
+    value.text();
+    value.number();
     return new HeldQuote(
-        new RowDecoder(key).textToEnd(), value.number(), value.number(), value.text());
+        new RowDecoder(key).textToEnd(), priceCents, timeMillis, cryptokey, value.number());
   }
 }

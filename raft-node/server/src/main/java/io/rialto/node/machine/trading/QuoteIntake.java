@@ -1,7 +1,6 @@
 package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.Entry;
-import io.rialto.node.machine.chassis.Fact;
 import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.Numbering;
 import io.rialto.node.machine.chassis.Operation;
@@ -24,8 +23,7 @@ final class QuoteIntake {
   List<AcceptedQuote> take(Entry entry, Trail trail) {
     List<AcceptedQuote> accepted = new ArrayList<>();
     int place = 1;
-    for (Fact fact : entry.facts()) {
-      Quote quote = (Quote) fact;
+    for (Quote quote : Quote.in(entry)) {
       HeldQuote held = board.offer(quote, trail.moment());
       if (held != null) {
         settlement.beforeQuote(held.symbol(), trail);

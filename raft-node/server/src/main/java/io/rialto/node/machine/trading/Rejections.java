@@ -90,6 +90,29 @@ final class Rejections {
         Outcome.NO_VALID_QUOTE, quoteFigures(symbol, newest, moment) + "; also " + funds.message());
   }
 
+  static Answer missingQuote(String symbol, Detail reason) {
+    String words =
+        switch (reason) {
+          case UNKNOWN_SYMBOL ->
+              "unknown symbol " + symbol + ": the price source has no price for it";
+          case UNSUPPORTED_SYMBOL -> "the price source, or its plan, does not cover " + symbol;
+          case FOREIGN_CURRENCY -> symbol + " is not priced in US dollars";
+          case PRICE_BELOW_ONE_CENT -> "the price of " + symbol + " is below one cent";
+          case STALE_PRICE ->
+              "the latest price of " + symbol + " is too old; the market may be closed";
+          case NONE, TOO_MANY_STANDING_ORDERS ->
+              throw new IllegalStateException(reason + " does not explain a missing quote");
+        };
+    return Figures.rejected(Outcome.NO_VALID_QUOTE, reason, words);
+  }
+
+  static Answer tooManyStandingOrders() {
+    return Figures.rejected(
+        Outcome.RULE_FAILED,
+        Detail.TOO_MANY_STANDING_ORDERS,
+        "an account has at most " + MachineLimits.STANDING_ORDERS_MAX + " buy and sell amounts");
+  }
+
   private static String quoteFigures(String symbol, HeldQuote newest, Moment moment) {
     if (newest == null) {
       return "there is no quote for " + symbol;

@@ -13,11 +13,13 @@ final class StandingRules {
   private final Accounts accounts;
   private final QuoteBoard quotes;
   private final TriggerBook triggers;
+  private final SymbolSetting symbols;
 
-  StandingRules(Accounts accounts, QuoteBoard quotes, TriggerBook triggers) {
+  StandingRules(Accounts accounts, QuoteBoard quotes, TriggerBook triggers, SymbolSetting symbols) {
     this.accounts = accounts;
     this.quotes = quotes;
     this.triggers = triggers;
+    this.symbols = symbols;
   }
 
   Answer setBuyAmount(Account account, Execution execution) {
@@ -28,6 +30,8 @@ final class StandingRules {
     }
     if (earlier != null) {
       drop(account, earlier, execution);
+    } else if (isFull(account)) {
+      return Rejections.tooManyStandingOrders();
     }
     account.place(StandingOrder.unarmed(Side.BUY, execution.symbol(), execution.amountCents()));
     execution.trail().cashRemoved(execution.number(), account, execution.amountCents());
@@ -42,6 +46,8 @@ final class StandingRules {
     }
     if (earlier != null) {
       drop(account, earlier, execution);
+    } else if (isFull(account)) {
+      return Rejections.tooManyStandingOrders();
     }
     account.place(StandingOrder.unarmed(Side.SELL, execution.symbol(), execution.amountCents()));
     return Figures.amount(execution.symbol(), execution.amountCents());
@@ -124,6 +130,11 @@ final class StandingRules {
       }
     }
     return awaited;
+  }
+
+  /** With the course's symbols, their number is the bound. */
+  private boolean isFull(Account account) {
+    return symbols.isExchange() && account.standingCount() >= MachineLimits.STANDING_ORDERS_MAX;
   }
 
   private static long availableShares(Account account, String symbol, StandingOrder earlier) {

@@ -2,6 +2,7 @@ package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.Fact;
 import io.rialto.node.machine.chassis.Machine;
 import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.Numbering;
@@ -11,6 +12,7 @@ import io.rialto.node.machine.chassis.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Trading on the chassis. An entry goes through in the trading rules' order: pending orders end
@@ -23,6 +25,7 @@ public final class TradingMachine implements Machine {
   private final Accounts accounts;
   private final TriggerBook triggers;
   private final QuoteBoard quotes;
+  private final SymbolSetting symbols;
   private final Settlement settlement;
   private final QuoteIntake quoteIntake;
   private final TradingRules rules;
@@ -35,8 +38,9 @@ public final class TradingMachine implements Machine {
         new Accounts(rows, slots, limits.cachedAccountsMax(), limits.packedAccountsBytesMax());
     triggers = new TriggerBook(rows);
     quotes = new QuoteBoard(rows);
+    symbols = new SymbolSetting(rows);
     PendingRules pending = new PendingRules(accounts, quotes, new ExpiryQueue(rows));
-    StandingRules standing = new StandingRules(accounts, quotes, triggers);
+    StandingRules standing = new StandingRules(accounts, quotes, triggers, symbols);
     settlement =
         new Settlement(accounts, pending, standing, new Rounds(rows), limits.settledPerEntryMax());
     quoteIntake = new QuoteIntake(quotes, settlement, numbering);
@@ -58,7 +62,31 @@ public final class TradingMachine implements Machine {
 
   @Override
   public List<AcceptedQuote> takeFacts(Entry entry) {
-    return quoteIntake.take(entry, trail);
+    Map<String, Detail> missing = new TreeMap<>();
+    for (Fact fact : entry.facts()) {
+      if (fact instanceof SymbolSetting.SwitchToExchange) {
+        symbols.switchToExchange();
+      } else if (fact instanceof MissingQuote quote) {
+        missing.put(quote.symbol(), quote.reason());
+      }
+    }
+    rules.beginEntry(missing, rows.form() >= Rows.SIXTH_FORM);
+    List<AcceptedQuote> accepted =
+        entry.facts().isEmpty() ? List.of() : quoteIntake.take(entry, trail);
+    if (symbols.isExchange()) {
+      accepted.forEach(quote -> quotes.evict(trail.moment(), triggers::isArmed));
+    }
+    return accepted;
+  }
+
+  @Override
+  public String newestCryptokey() {
+    return quotes.newestCryptokey();
+  }
+
+  @Override
+  public boolean hasExchangeSymbols() {
+    return symbols.isExchange();
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.Outcome;
+import java.util.Map;
 
 /**
  * What every command does (trading rules, "Commands"). Each rule asks in their order: who may, the
@@ -13,12 +14,25 @@ final class TradingRules {
   private final QuoteBoard quotes;
   private final PendingRules pending;
   private final StandingRules standing;
+  private Map<String, Detail> missingQuotes = Map.of();
+  private boolean tellsSourceTime;
 
   TradingRules(Accounts accounts, QuoteBoard quotes, PendingRules pending, StandingRules standing) {
     this.accounts = accounts;
     this.quotes = quotes;
     this.pending = pending;
     this.standing = standing;
+  }
+
+  /**
+   * An entry's commands follow.
+   *
+   * @param missing by symbol, why the price source has no price
+   * @param withSourceTime whether replies have the source's time; it changes their stored form
+   */
+  void beginEntry(Map<String, Detail> missing, boolean withSourceTime) {
+    missingQuotes = missing;
+    tellsSourceTime = withSourceTime;
   }
 
   /**
@@ -62,11 +76,11 @@ final class TradingRules {
   private Answer decideForUser(Account account, Execution execution) {
     return switch (execution.command().kind()) {
       case ADD -> add(account, execution);
-      case QUOTE -> quote(execution);
-      case BUY -> pending.buy(account, execution);
+      case QUOTE -> priced(execution, quote(execution));
+      case BUY -> priced(execution, pending.buy(account, execution));
       case COMMIT_BUY -> pending.commitBuy(account, execution);
       case CANCEL_BUY -> pending.cancel(account, Side.BUY);
-      case SELL -> pending.sell(account, execution);
+      case SELL -> priced(execution, pending.sell(account, execution));
       case COMMIT_SELL -> pending.commitSell(account, execution);
       case CANCEL_SELL -> pending.cancel(account, Side.SELL);
       case SET_BUY_AMOUNT -> standing.setBuyAmount(account, execution);
@@ -89,6 +103,17 @@ final class TradingRules {
     credited.add(execution.amountCents());
     execution.trail().cashAdded(execution.number(), credited, execution.amountCents());
     return Figures.amount("", execution.amountCents());
+  }
+
+  /** Adds what the price source said: the time of the price, or why it has none. */
+  private Answer priced(Execution execution, Answer answer) {
+    String symbol = execution.symbol();
+    if (answer.outcome() == Outcome.NO_VALID_QUOTE && missingQuotes.containsKey(symbol)) {
+      return Rejections.missingQuote(symbol, missingQuotes.get(symbol));
+    }
+    return tellsSourceTime && !answer.isRejected()
+        ? Figures.asOf(answer, quotes.newest(symbol).sourceTimeMillis())
+        : answer;
   }
 
   private Answer quote(Execution execution) {

@@ -86,6 +86,10 @@ final class TriggerBook {
     rows.delete(Table.TRIGGERS, TradingKeys.trigger(trigger));
   }
 
+  boolean isArmed(String symbol) {
+    return bySymbol.containsKey(symbol);
+  }
+
   /** The next triggers to have their turn in a round, in firing order, and no more than this. */
   List<ArmedTrigger> next(Round round, int most) {
     Triggers triggers = bySymbol.get(round.symbol());

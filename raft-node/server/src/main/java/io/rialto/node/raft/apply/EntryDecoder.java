@@ -3,12 +3,16 @@ package io.rialto.node.raft.apply;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.CodePart;
 import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.Fact;
 import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
+import io.rialto.node.machine.trading.Detail;
+import io.rialto.node.machine.trading.MissingQuote;
 import io.rialto.node.machine.trading.Quote;
+import io.rialto.node.machine.trading.SymbolSetting;
 import io.rialto.node.plugged.PluggedCommand;
 import io.rialto.proto.log.JarPart;
 import io.rialto.proto.log.LogEntry;
@@ -45,9 +49,15 @@ public final class EntryDecoder {
               + ", this version reads up to "
               + NEWEST_VERSION);
     }
-    List<Quote> quotes = new ArrayList<>(logged.getQuotesCount());
+    List<Fact> facts = new ArrayList<>(logged.getQuotesCount());
     for (LoggedQuote quote : logged.getQuotesList()) {
-      quotes.add(quote(quote));
+      facts.add(quote(quote));
+    }
+    for (var missing : logged.getMissingQuotesList()) {
+      facts.add(new MissingQuote(missing.getSymbol(), Detail.of(missing.getReasonValue())));
+    }
+    if (logged.getExchangeSymbols()) {
+      facts.add(new SymbolSetting.SwitchToExchange());
     }
     return new Entry(
         index,
@@ -60,7 +70,7 @@ public final class EntryDecoder {
         logged.hasJarPart() ? code(logged.getJarPart()) : null,
         logged.getServer(),
         logged.getStampMillis(),
-        quotes,
+        facts,
         new Operations(index, logged.getOperationsList()));
   }
 

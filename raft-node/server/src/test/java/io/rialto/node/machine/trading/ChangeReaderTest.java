@@ -31,7 +31,7 @@ class ChangeReaderTest {
   private final InMemoryState state = new InMemoryState();
   private final Chassis machine = Trading.chassis(state, limits);
   private final TreeMap<String, Summary> accounts = new TreeMap<>();
-  private final TreeMap<String, AcceptedQuote> quotes = new TreeMap<>();
+  private final TreeMap<String, WatchedQuote> quotes = new TreeMap<>();
 
   @RepeatedTest(30)
   void whoFollowsTheChangesKnowsAllAccountsAndQuotes() {

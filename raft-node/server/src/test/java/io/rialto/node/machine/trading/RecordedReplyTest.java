@@ -33,13 +33,13 @@ class RecordedReplyTest {
   private static final long SHARES = MachineLimits.SHARES_MAX;
   private static final String USER = "u".repeat(64);
   private static final Moment NOW = new Moment(INDEX, TERM, TIME_MILLIS, "n1");
-  private static final HeldQuote QUOTE = new HeldQuote("ABC", CENTS, 1, "k".repeat(128));
+  private static final HeldQuote QUOTE = new HeldQuote("ABC", CENTS, 1, "k".repeat(128), 1);
 
   static Stream<Answer> largestAnswers() {
     return Stream.of(
         Answer.done(),
         Figures.shares("ABC", CENTS, SHARES),
-        Figures.price(new HeldQuote("ABC", CENTS, TIME_MILLIS, "k".repeat(128))),
+        Figures.price(new HeldQuote("ABC", CENTS, TIME_MILLIS, "k".repeat(128), 0)),
         Figures.begun(
             new PendingOrder(Side.BUY, INDEX, 256, "ABC", SHARES, 8_191, NUMBER, TIME_MILLIS)),
         Rejections.permissionDenied(USER, USER),
@@ -51,6 +51,11 @@ class RecordedReplyTest {
         Rejections.balanceLimit(
             Account.create(new UserRows(USER, new InMemoryState(), RowSink.NOWHERE)), CENTS),
         Rejections.sharesLimit(new Holding(SHARES, 0, 0), SHARES),
+        Figures.asOf(
+            Figures.price(new HeldQuote("S".repeat(20), CENTS, TIME_MILLIS, "k".repeat(56), 0)),
+            TIME_MILLIS),
+        Rejections.missingQuote("S".repeat(20), Detail.UNKNOWN_SYMBOL),
+        Rejections.tooManyStandingOrders(),
         Rejections.noPending(Side.SELL),
         Rejections.noAmount(Side.SELL, "ABC"),
         Rejections.noValidQuote("ABC", QUOTE, NOW),

@@ -166,7 +166,9 @@ class TakeoverGateTest {
             6,
             new MachineMark("board", 1),
             FIRST.digest(),
-            0);
+            0,
+            false,
+            "");
     TakeoverGate gate = gates.get(id);
     Optional<Entry> admitted =
         gate.admit(new Entry(HALTING, 1, "n1", 0, List.of(), List.of()), before, () -> false);
