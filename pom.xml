@@ -299,7 +299,7 @@
         <artifactId>HdrHistogram</artifactId>
         <version>${hdrhistogram.version}</version>
       </dependency>
-      <!-- Jackson: the JSON forms of the command line. -->
+      <!-- Jackson: the JSON forms of the command line, and the replies of HTTP price sources. -->
       <dependency>
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>

@@ -9,7 +9,7 @@ public final class Limits {
    */
   public static final long QUOTE_AGE_MILLIS_MAX = 60_000;
 
-  /** Quotes kept: more than there are symbols of one to three letters (18,278). */
+  /** Quotes kept, and as many failures: more than there are symbols of one to three letters. */
   public static final int CACHED_QUOTES_MAX = 20_000;
 
   /** Calls that wait for a price at once; the next one is told to come again. */
@@ -125,7 +125,43 @@ public final class Limits {
   /** Characters in a cryptokey; the real ones have 56, and nodes take no longer ones than this. */
   public static final int CRYPTOKEY_LENGTH_MAX = 128;
 
-  /** What a hit costs. */
+  /** The body of an HTTP source's reply; a quote is under a kilobyte. */
+  public static final int HTTP_REPLY_BYTES_MAX = 65_536;
+
+  /** Requests to Finnhub in a second: a little under the 30 that it allows on any plan. */
+  public static final int FINNHUB_PER_SECOND_MAX = 25;
+
+  /** Characters in an API key. */
+  public static final int API_KEY_LENGTH_MAX = 4_096;
+
+  /** How far a source's time of a price may be ahead: a date can be, east of Greenwich. */
+  public static final long SOURCE_TIME_AHEAD_MILLIS_MAX = 86_400_000;
+
+  /** How long a source's final answer counts for commands: as long as an SDK retries one. */
+  public static final long REJECTION_KEPT_MILLIS = 60_000;
+
+  /** The first pause of a symbol after a failed request to an HTTP source. */
+  public static final long FAULT_PAUSE_MILLIS_MIN = 2_000;
+
+  /** The longest pause between trigger refreshes of a symbol without a price. */
+  public static final long REFRESH_PAUSE_MILLIS_MAX = 900_000;
+
+  /** How long no request is made with an API key that was rejected. */
+  public static final long BAD_KEY_PAUSE_MILLIS = 300_000;
+
+  /** One part in so many of a request budget is reserved for commands. */
+  public static final int BUDGET_PARTS = 4;
+
+  /** How far background requests may run ahead of an even spread over the day. */
+  public static final long BUDGET_AHEAD_MILLIS = 3_600_000;
+
+  /** Added at random to a background request's wait for the budget, at most. */
+  public static final long BUDGET_JITTER_MILLIS = 3_000;
+
+  /** Symbols of more than three letters whose latest price the simulated source keeps. */
+  public static final int SIMULATOR_LONG_SYMBOLS_MAX = 100_000;
+
+  /** What a hit on the legacy source costs. */
   public static final int HIT_COST_CENTS = 5;
 
   /** A request to the simulated source, line end and all. */

@@ -3,6 +3,7 @@ package io.rialto.quoteproxy;
 import io.rialto.quoteproxy.legacy.HedgeOptions;
 import io.rialto.quoteproxy.legacy.SourceOptions;
 import io.rialto.quoteproxy.proxy.Policy;
+import io.rialto.quoteproxy.proxy.Prices;
 import io.rialto.quoteproxy.proxy.ProxyOptions;
 import io.rialto.quoteproxy.proxy.QuoteProxy;
 import io.rialto.tls.NodeCertificates;
@@ -16,6 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Visibility;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(
@@ -23,7 +25,7 @@ import picocli.CommandLine.Option;
     description = {
       "Runs a quote proxy, which validates, signs and caches quotes.",
       "",
-      "Fetches prices from the legacy quote server, validates, timestamps and signs"
+      "Fetches prices from the legacy quote server or an HTTP API, validates, timestamps and signs"
           + " them, and caches each for 60 seconds. Runs until it is stopped."
     },
     showDefaultValues = true,
@@ -46,8 +48,10 @@ final class QuoteProxyVerb implements Callable<Integer> {
       names = "--source",
       paramLabel = "HOST:PORT",
       defaultValue = "127.0.0.1:4444",
-      description = "The address of the legacy quote server.")
+      description = "The address of the legacy quote server or the simulator.")
   private Endpoint source;
+
+  @Mixin private PriceOptions priceOptions;
 
   @Option(
       names = "--data",
@@ -138,6 +142,11 @@ final class QuoteProxyVerb implements Callable<Integer> {
   private Endpoint health;
 
   @Option(
+      names = "--check",
+      description = "Check the options and that there is a key, and exit. No request is sent.")
+  private boolean onlyChecks;
+
+  @Option(
       names = {"-h", "--help"},
       usageHelp = true,
       description = "Show this help and exit.")
@@ -148,16 +157,26 @@ final class QuoteProxyVerb implements Callable<Integer> {
     if (tls == null && !peerHosts.isEmpty()) {
       throw new IllegalArgumentException("--peer-hosts needs --tls");
     }
-    QuoteProxy proxy =
-        QuoteProxy.start(
-            new ProxyOptions(
-                listen,
-                new SourceOptions(source, connections, hitsPerSecond, hitMillis),
-                data,
-                name,
-                policy,
-                new HedgeOptions(hedgePercentile, hedgeBudgetPercent),
-                certificates()));
+    Prices prices = priceOptions.prices(data, System.getenv());
+    int perSecond =
+        prices
+            .http()
+            .map(http -> Math.min(hitsPerSecond, http.api().provider().perSecond()))
+            .orElse(hitsPerSecond);
+    ProxyOptions options =
+        new ProxyOptions(
+            listen,
+            new SourceOptions(source, connections, perSecond, hitMillis),
+            data,
+            name,
+            policy,
+            new HedgeOptions(hedgePercentile, hedgeBudgetPercent),
+            certificates(),
+            prices);
+    if (onlyChecks) {
+      return 0;
+    }
+    QuoteProxy proxy = QuoteProxy.start(options);
     StopOnSignal.close(proxy);
     if (health != null) {
       proxy.serveHealth(health);

@@ -83,6 +83,13 @@ final class QuoteSimulatorVerb implements Callable<Integer> {
       })
   private boolean controllable;
 
+  @Option(
+      names = "--http",
+      paramLabel = "HOST:PORT",
+      description =
+          "Also serve the prices over plain HTTP at this address, in the form of Finnhub's API. Any key is accepted.")
+  private Endpoint http;
+
   @Option(names = "--health", paramLabel = "HOST:PORT", description = QuoteProxyVerb.HEALTH)
   private Endpoint health;
 
@@ -99,6 +106,9 @@ final class QuoteSimulatorVerb implements Callable<Integer> {
             new SimulatorOptions(
                 listen, seed, delayScale, faultRate, faults, lieAbove, connections, controllable));
     StopOnSignal.close(simulator);
+    if (http != null) {
+      System.out.println("rialto-quote-simulator answers HTTP on " + simulator.serveHttp(http));
+    }
     if (health != null) {
       simulator.serveHealth(health);
     }

@@ -15,6 +15,6 @@ interface Attempt {
 
   /** A try with one hit, however long it takes. */
   static Attempt single(HitLimiter limiter, PriceSource source) {
-    return (request, demand) -> limiter.pass(demand, () -> source.hit(request));
+    return (request, demand) -> limiter.pass(demand, () -> source.hit(request, demand.want()));
   }
 }

@@ -1,6 +1,5 @@
 package io.rialto.quoteproxy.legacy;
 
-import io.rialto.quoteproxy.legacy.SourceException.Kind;
 import java.util.concurrent.CompletableFuture;
 
 /** A source that is left alone while its {@link CircuitBreaker} says so. */
@@ -36,6 +35,7 @@ final class GuardedSource implements PriceSource {
   }
 
   private static boolean isReply(Throwable failure) {
-    return failure instanceof SourceException known && known.kind() == Kind.REFUSED;
+    return failure instanceof SourceException known
+        && known.fault().filter(HitFault::isReply).isPresent();
   }
 }

@@ -98,7 +98,7 @@ final class HedgedAttempt implements Attempt {
         LOG.debug("the proxy is stopping", e);
       }
       return first
-          .hit(request)
+          .hit(request, demand.want())
           .whenComplete(
               (reply, failure) -> {
                 if (wasMade(failure)) {
@@ -127,7 +127,7 @@ final class HedgedAttempt implements Attempt {
         return CompletableFuture.failedFuture(SourceException.abandoned());
       }
       return second
-          .hit(request)
+          .hit(request, Demand.Want.SPARE)
           .whenComplete(
               (reply, failure) -> {
                 if (ends(reply, failure)) {

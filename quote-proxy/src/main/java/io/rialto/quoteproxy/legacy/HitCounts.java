@@ -1,6 +1,5 @@
 package io.rialto.quoteproxy.legacy;
 
-import io.rialto.quoteproxy.legacy.SourceException.Kind;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
@@ -54,12 +53,12 @@ public final class HitCounts {
 
   /** Replies that were not believed. */
   public long refused() {
-    return sum(fault -> fault.kind() == Kind.REFUSED);
+    return sum(HitFault::isReply);
   }
 
   /** Hits that ended without a reply. */
   public long failed() {
-    return sum(fault -> fault.kind() != Kind.REFUSED);
+    return sum(fault -> !fault.isReply());
   }
 
   /** Hits that brought no price, by what was wrong; faults that never occurred are left out. */

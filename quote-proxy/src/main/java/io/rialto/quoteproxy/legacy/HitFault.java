@@ -28,6 +28,20 @@ public enum HitFault {
   CUT_SHORT(Kind.REFUSED),
   /** The reply has no end within the bytes that are read of it. */
   OVERSIZED(Kind.REFUSED),
+  /** The body of an HTTP reply is not JSON. */
+  NOT_JSON(Kind.REFUSED),
+  /** An HTTP source reports an error that none of the others describes. */
+  HTTP_ERROR(Kind.REFUSED),
+  /** An HTTP source reports its rate limit. */
+  RATE_LIMITED(Kind.REFUSED),
+  /** An HTTP source rejects the API key. */
+  BAD_KEY(Kind.REFUSED),
+  // The source's final answers, named as in trading.proto's RejectionDetail.
+  UNKNOWN_SYMBOL(Kind.REJECTED),
+  UNSUPPORTED_SYMBOL(Kind.REJECTED),
+  FOREIGN_CURRENCY(Kind.REJECTED),
+  PRICE_BELOW_ONE_CENT(Kind.REJECTED),
+  STALE_PRICE(Kind.REJECTED),
   /** No reply in the time that a hit has. One that comes later is not read. */
   LATE(Kind.SLOW),
   /** There was no connection: refused, unreachable, or no such host. */
@@ -41,7 +55,11 @@ public enum HitFault {
     this.kind = kind;
   }
 
-  /** REFUSED if there was a reply, else GONE or SLOW. */
+  boolean isReply() {
+    return kind == Kind.REFUSED || kind == Kind.REJECTED;
+  }
+
+  /** REFUSED or REJECTED if there was a reply, else GONE or SLOW. */
   public Kind kind() {
     return kind;
   }

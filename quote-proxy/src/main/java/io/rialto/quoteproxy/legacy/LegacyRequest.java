@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 /**
  * What the legacy source is asked.
  *
- * @param symbol 1 to 3 letters A to Z
+ * @param symbol in upper case
  * @param user for whom, as the trading rules' values have it: no blank, no comma
  */
 public record LegacyRequest(String symbol, String user) {

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 final class PersistentFetch {
 
   private final Attempt attempt;
+  private final int attemptsMax;
   private final CircuitBreaker breaker;
   private final ScheduledExecutorService timer;
 
@@ -20,8 +21,10 @@ final class PersistentFetch {
    * @param breaker the one of the attempts' source: says early that no hit would be made
    * @param timer makes the pauses between attempts; stays the caller's to close
    */
-  PersistentFetch(Attempt attempt, CircuitBreaker breaker, ScheduledExecutorService timer) {
+  PersistentFetch(
+      Attempt attempt, int attemptsMax, CircuitBreaker breaker, ScheduledExecutorService timer) {
     this.attempt = attempt;
+    this.attemptsMax = attemptsMax;
     this.breaker = breaker;
     this.timer = timer;
   }
@@ -81,14 +84,14 @@ final class PersistentFetch {
     AWAIT_PROBE
   }
 
-  private static Step nextStep(int number, Throwable failure) {
+  private Step nextStep(int number, Throwable failure) {
     if (!(failure instanceof SourceException known)) {
       return Step.GIVE_UP;
     }
     return switch (known.kind()) {
-      case REFUSED, GONE, SLOW -> number < Limits.ATTEMPTS_MAX ? Step.TRY_AGAIN : Step.GIVE_UP;
+      case REFUSED, GONE, SLOW -> number < attemptsMax ? Step.TRY_AGAIN : Step.GIVE_UP;
       case PROBED -> Step.AWAIT_PROBE;
-      case CROWDED, ABANDONED, PAUSED -> Step.GIVE_UP;
+      case REJECTED, CROWDED, ABANDONED, PAUSED -> Step.GIVE_UP;
     };
   }
 }

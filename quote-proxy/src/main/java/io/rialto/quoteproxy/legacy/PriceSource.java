@@ -7,12 +7,18 @@ import java.util.concurrent.CompletableFuture;
  * neither caches nor waits in line.
  */
 @FunctionalInterface
-interface PriceSource {
+public interface PriceSource {
 
   /**
    * Makes one hit and checks its reply. Never blocks.
    *
-   * @return the checked reply; fails with a {@link SourceException} of kind REFUSED, GONE or SLOW
+   * @return the checked reply; fails with a {@link SourceException} of kind REFUSED, REJECTED, GONE
+   *     or SLOW
    */
   CompletableFuture<LegacyQuote> hit(LegacyRequest request);
+
+  /** The same, for a source that treats hits which nobody waits for otherwise. */
+  default CompletableFuture<LegacyQuote> hit(LegacyRequest request, Demand.Want want) {
+    return hit(request);
+  }
 }

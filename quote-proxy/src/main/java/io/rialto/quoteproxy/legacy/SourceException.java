@@ -1,5 +1,7 @@
 package io.rialto.quoteproxy.legacy;
 
+import io.rialto.proto.trading.RejectionDetail;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
@@ -12,6 +14,8 @@ public final class SourceException extends Exception {
   public enum Kind {
     /** A reply came and did not fit the request or the format. */
     REFUSED,
+    /** The source's final answer is that it has no price for the symbol. */
+    REJECTED,
     /** No connection, or it ended without a reply. */
     GONE,
     /** No reply in time. */
@@ -20,7 +24,7 @@ public final class SourceException extends Exception {
     CROWDED,
     /** Everyone who wanted the price has left; no further hit was made. */
     ABANDONED,
-    /** The source has been silent and is left alone for a while; no hit was made. */
+    /** The source is left alone for a while, as after silence or by a budget; no hit was made. */
     PAUSED,
     /** Another hit is just finding out whether the source is back; this one was not made. */
     PROBED
@@ -28,6 +32,8 @@ public final class SourceException extends Exception {
 
   private final Kind kind;
   private final HitFault fault;
+  private RejectionDetail rejection = RejectionDetail.REJECTION_DETAIL_UNSPECIFIED;
+  private long lastsMillis;
 
   /** A hit that failed. */
   public SourceException(HitFault fault, String message, Throwable cause) {
@@ -56,12 +62,49 @@ public final class SourceException extends Exception {
     return new SourceException(Kind.ABANDONED, "nobody waits for this price any more");
   }
 
-  static SourceException paused(String message) {
+  /** A hit brought the source's final answer. */
+  public static SourceException rejected(HitFault fault, String symbol) {
+    RejectionDetail rejection = RejectionDetail.valueOf(fault.name());
+    SourceException failure = new SourceException(fault, words(rejection, symbol));
+    failure.rejection = rejection;
+    return failure;
+  }
+
+  /** The final answer is known without a hit. */
+  public static SourceException rejected(RejectionDetail rejection, String symbol) {
+    SourceException failure = new SourceException(Kind.REJECTED, words(rejection, symbol));
+    failure.rejection = rejection;
+    return failure;
+  }
+
+  private static String words(RejectionDetail rejection, String symbol) {
+    String reason = rejection.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    return "the price source has no price for " + symbol + ": " + reason;
+  }
+
+  /** No hit is made for now. */
+  public static SourceException paused(String message) {
     return new SourceException(Kind.PAUSED, message);
   }
 
   static SourceException probed() {
     return new SourceException(Kind.PROBED, "the quote source is just being tried again");
+  }
+
+  /** Says, before it is thrown, that it holds for so long and for all symbols. */
+  public SourceException lasting(long millis) {
+    lastsMillis = millis;
+    return this;
+  }
+
+  /** For how long it holds for all symbols; 0 if it does not, or that is not known. */
+  public long lastsMillis() {
+    return lastsMillis;
+  }
+
+  /** The reason, if its kind is REJECTED. */
+  public RejectionDetail rejection() {
+    return rejection;
   }
 
   public Kind kind() {

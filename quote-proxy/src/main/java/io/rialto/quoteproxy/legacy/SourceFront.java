@@ -1,5 +1,6 @@
 package io.rialto.quoteproxy.legacy;
 
+import io.rialto.proto.quotes.HttpSourceStatus;
 import io.rialto.quoteproxy.Limits;
 import java.io.IOException;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import java.util.function.LongSupplier;
  */
 public final class SourceFront implements AutoCloseable {
 
-  private final LegacySource source;
+  private final Upstream source;
   private final CircuitBreaker breaker;
   private final HitCounts counts = new HitCounts();
   private final LatestLatencies latencies = new LatestLatencies();
@@ -22,27 +23,55 @@ public final class SourceFront implements AutoCloseable {
   /**
    * Connects to nothing yet.
    *
+   * @param source is closed with this
    * @param hedging when to make a second hit; empty for never
    * @param timer for pauses, spacing and time-outs; stays the caller's to close
    * @param nanoTime a monotonic clock, by which the breaker goes
    */
   public SourceFront(
+      Upstream source,
       SourceOptions options,
       Optional<HedgeOptions> hedging,
       ScheduledExecutorService timer,
-      LongSupplier nanoTime)
-      throws IOException {
-    this.source = new LegacySource(options.endpoint(), options.hitMillis(), timer);
+      LongSupplier nanoTime) {
+    this.source = source;
     this.breaker = new CircuitBreaker(nanoTime);
     HitLimiter limiter =
         new HitLimiter(
             options.connectionsMax(), options.hitsPerSecondMax(), Limits.QUEUED_HITS_MAX, timer);
-    PriceSource hits = new GuardedSource(CountedSource.ofHits(source, counts, latencies), breaker);
+    PriceSource hits = admitted(CountedSource.ofHits(source, counts, latencies));
     Attempt attempt =
         hedging
             .map(chosen -> hedged(chosen, limiter, hits, timer))
             .orElseGet(() -> Attempt.single(limiter, hits));
-    this.fetch = new PersistentFetch(attempt, breaker, timer);
+    int attemptsMax = metered().isPresent() ? 1 : Limits.ATTEMPTS_MAX;
+    this.fetch = new PersistentFetch(attempt, attemptsMax, breaker, timer);
+  }
+
+  /** What the source does not admit is no hit, and tells the breaker nothing. */
+  private PriceSource admitted(CountedSource counted) {
+    PriceSource guarded = new GuardedSource(counted, breaker);
+    return new PriceSource() {
+      @Override
+      public CompletableFuture<LegacyQuote> hit(LegacyRequest request) {
+        return hit(request, Demand.Want.WAITED_FOR);
+      }
+
+      @Override
+      public CompletableFuture<LegacyQuote> hit(LegacyRequest request, Demand.Want want) {
+        return source.admit(request, want, guarded);
+      }
+    };
+  }
+
+  /** See {@link Upstream#metered}. */
+  public Optional<HttpSourceStatus> metered() {
+    return source.metered();
+  }
+
+  /** What the hits since the start have cost. */
+  public long costCents() {
+    return metered().isPresent() ? 0 : counts.hits() * Limits.HIT_COST_CENTS;
   }
 
   private Attempt hedged(
@@ -50,7 +79,7 @@ public final class SourceFront implements AutoCloseable {
     return new HedgedAttempt(
         limiter,
         hits,
-        new GuardedSource(CountedSource.ofHedges(source, counts, latencies), breaker),
+        admitted(CountedSource.ofHedges(source, counts, latencies)),
         new HedgeDelay(latencies, chosen.percentile())::millis,
         new HedgeBudget(chosen.budgetPercent()),
         counts,

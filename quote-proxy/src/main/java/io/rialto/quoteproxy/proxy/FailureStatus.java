@@ -32,6 +32,7 @@ final class FailureStatus {
   private static Status codeOf(SourceException.Kind kind) {
     return switch (kind) {
       case REFUSED, GONE, PAUSED, PROBED -> Status.UNAVAILABLE;
+      case REJECTED -> Status.NOT_FOUND;
       case SLOW -> Status.DEADLINE_EXCEEDED;
       case CROWDED -> Status.RESOURCE_EXHAUSTED;
       case ABANDONED -> Status.CANCELLED;

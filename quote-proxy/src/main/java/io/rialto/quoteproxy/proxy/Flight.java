@@ -16,22 +16,27 @@ final class Flight implements Demand {
   private final boolean isRefresh;
   private final CompletableFuture<SignedQuote> quote = new CompletableFuture<>();
   private int waiting;
+
+  /** Those of the waiting ones that ask for a trigger and not for a command. */
+  private int waitingForTriggers;
+
   private boolean isClosed;
 
-  private Flight(QuoteQuery first, boolean isRefresh, int waiting) {
+  private Flight(QuoteQuery first, boolean isRefresh) {
     this.first = first;
     this.isRefresh = isRefresh;
-    this.waiting = waiting;
   }
 
   /** A flight on which its first caller waits. */
   static Flight forCaller(QuoteQuery first) {
-    return new Flight(first, false, 1);
+    Flight flight = new Flight(first, false);
+    flight.join(first);
+    return flight;
   }
 
   /** A flight on which nobody waits yet: what is in the cache still counts. */
   static Flight forRefresh(QuoteQuery latest) {
-    return new Flight(latest, true, 0);
+    return new Flight(latest, true);
   }
 
   QuoteQuery first() {
@@ -43,24 +48,26 @@ final class Flight implements Demand {
   }
 
   /** One more waits; false if the flight was given up and another is needed. */
-  synchronized boolean join() {
+  synchronized boolean join(QuoteQuery query) {
     if (isClosed) {
       return false;
     }
     waiting++;
+    waitingForTriggers += query.forTrigger() ? 1 : 0;
     return true;
   }
 
-  synchronized void leave() {
+  synchronized void leave(QuoteQuery query) {
+    waitingForTriggers -= query.forTrigger() ? 1 : 0;
     waiting--;
   }
 
   @Override
   public synchronized Want want() {
-    if (waiting > 0) {
+    if (waiting > waitingForTriggers) {
       return Want.WAITED_FOR;
     }
-    return isRefresh ? Want.SPARE : Want.NOBODY;
+    return isRefresh || waiting > 0 ? Want.SPARE : Want.NOBODY;
   }
 
   /** Asked before each hit: if nobody wants it, the flight is given up for good. */

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.rialto.proto.quotes.BreakerState;
 import io.rialto.proto.quotes.QuoteProxyStatus;
 import io.rialto.proto.quotes.SpeedPolicy;
-import io.rialto.quoteproxy.Limits;
 import io.rialto.quoteproxy.legacy.CircuitBreaker;
 import io.rialto.quoteproxy.legacy.HitCounts;
 import io.rialto.quoteproxy.legacy.LatestLatencies;
@@ -38,6 +37,7 @@ record ProxyFigures(
     addKeys(status);
     addHits(status);
     addBreaker(status);
+    source.metered().ifPresent(status::setHttpSource);
     return status.build();
   }
 
@@ -53,10 +53,9 @@ record ProxyFigures(
   private void addHits(QuoteProxyStatus.Builder status) {
     HitCounts hits = source.counts();
     LatestLatencies latencies = source.latencies();
-    long hitsMade = hits.hits();
     status
-        .setHits(hitsMade)
-        .setCostCents(hitsMade * Limits.HIT_COST_CENTS)
+        .setHits(hits.hits())
+        .setCostCents(source.costCents())
         .setHedges(hits.hedges())
         .setHedgesWon(hits.hedgesWon())
         .setRefused(hits.refused())

@@ -5,16 +5,17 @@ import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import io.rialto.quoteproxy.Limits;
+import io.rialto.proto.quotes.HttpSourceStatus;
 import io.rialto.quoteproxy.legacy.CircuitBreaker;
 import io.rialto.quoteproxy.legacy.HitCounts;
 import io.rialto.quoteproxy.legacy.HitFault;
 import io.rialto.quoteproxy.legacy.SourceFront;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToDoubleFunction;
 
 /** What a proxy shows to Prometheus: its hits, what they cost, and the calls that they serve. */
 final class ProxyMetrics implements MeterBinder {
-  private static final double DOLLARS_A_HIT = Limits.HIT_COST_CENTS / 100.0;
+  private static final double CENTS_OF_A_DOLLAR = 100.0;
 
   private final SourceFront source;
   private final CallCounts calls;
@@ -28,6 +29,7 @@ final class ProxyMetrics implements MeterBinder {
   public void bindTo(MeterRegistry registry) {
     bindHits(registry);
     bindCalls(registry);
+    bindBudget(registry);
     CircuitBreaker breaker = source.breaker();
     Gauge.builder(
             "rialto.proxy.source.silent",
@@ -39,9 +41,9 @@ final class ProxyMetrics implements MeterBinder {
   private void bindHits(MeterRegistry registry) {
     HitCounts hits = source.counts();
     FunctionCounter.builder("rialto.proxy.hits", hits, HitCounts::hits)
-        .description("Requests to the legacy source, each of which costs.")
+        .description("Upstream requests to the price source.")
         .register(registry);
-    FunctionCounter.builder("rialto.proxy.cost", hits, all -> all.hits() * DOLLARS_A_HIT)
+    FunctionCounter.builder("rialto.proxy.cost", source, all -> all.costCents() / CENTS_OF_A_DOLLAR)
         .description("What these requests cost.")
         .baseUnit("dollars")
         .register(registry);
@@ -55,6 +57,42 @@ final class ProxyMetrics implements MeterBinder {
           .tag("fault", fault.name())
           .register(registry);
     }
+  }
+
+  private void bindBudget(MeterRegistry registry) {
+    double unlimited = Double.POSITIVE_INFINITY;
+    String left = "Requests that the price source's budget still allows.";
+    gauge(
+            "rialto.proxy.budget.left",
+            left,
+            http -> http.hasMinuteLeft() ? http.getMinuteLeft() : unlimited)
+        .tag("window", "minute")
+        .register(registry);
+    gauge(
+            "rialto.proxy.budget.left",
+            left,
+            http -> http.hasDayLeft() ? http.getDayLeft() : unlimited)
+        .tag("window", "day")
+        .register(registry);
+    gauge(
+            "rialto.proxy.rate.limited",
+            "1 while requests pause because the price source reported its rate limit, else 0.",
+            http -> http.getPausedMillis() > 0 ? 1 : 0)
+        .register(registry);
+    gauge(
+            "rialto.proxy.key.rejected",
+            "1 while the price source rejects the API key, else 0.",
+            http -> http.getKeyRejected() ? 1 : 0)
+        .register(registry);
+  }
+
+  private Gauge.Builder<?> gauge(
+      String name, String description, ToDoubleFunction<HttpSourceStatus> value) {
+    return Gauge.builder(
+            name,
+            () ->
+                value.applyAsDouble(source.metered().orElse(HttpSourceStatus.getDefaultInstance())))
+        .description(description);
   }
 
   private void bindCalls(MeterRegistry registry) {

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param policy how many hits it may cost to be quick
  * @param hedges counts under the policy HEDGED only
  * @param certificates with them only nodes can connect; without, the port speaks plain text
+ * @param prices which kind of source is asked; for an HTTP one, {@code source} has only the limits
  */
 public record ProxyOptions(
     Endpoint listen,
@@ -26,7 +27,20 @@ public record ProxyOptions(
     String name,
     Policy policy,
     HedgeOptions hedges,
-    Optional<NodeCertificates> certificates) {
+    Optional<NodeCertificates> certificates,
+    Prices prices) {
+
+  /** With the legacy server as the source. */
+  public ProxyOptions(
+      Endpoint listen,
+      SourceOptions source,
+      Path dataDirectory,
+      String name,
+      Policy policy,
+      HedgeOptions hedges,
+      Optional<NodeCertificates> certificates) {
+    this(listen, source, dataDirectory, name, policy, hedges, certificates, Prices.LEGACY);
+  }
 
   /** Refuses what is out of bounds, with a message for the person at the command line. */
   public ProxyOptions {
@@ -36,7 +50,7 @@ public record ProxyOptions(
               + Limits.PROXY_NAME_LENGTH_MAX
               + " printable ASCII characters without blank or comma");
     }
-    if (listen.equals(source.endpoint())) {
+    if (prices.http().isEmpty() && listen.equals(source.endpoint())) {
       throw new IllegalArgumentException(
           "the proxy cannot be its own source: it listens on " + listen + " itself");
     }

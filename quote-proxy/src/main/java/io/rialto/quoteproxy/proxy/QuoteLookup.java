@@ -1,5 +1,6 @@
 package io.rialto.quoteproxy.proxy;
 
+import io.rialto.proto.quotes.QuoteFailure;
 import io.rialto.proto.quotes.SignedQuote;
 import io.rialto.quoteproxy.Limits;
 import io.rialto.quoteproxy.legacy.LegacyQuote;
@@ -20,12 +21,13 @@ import java.util.concurrent.TimeoutException;
  * that is already under way for the symbol, else with a new one (P8).
  *
  * <p>Invariant, under {@link #flights}'s lock: a symbol has at most one flight that can be joined,
- * and a quote is in the cache before its flight is gone. So nobody who comes late makes a hit that
- * was just made.
+ * and a quote or a failure is in its cache before its flight is gone. So nobody who comes late
+ * makes a hit that was just made.
  */
 final class QuoteLookup {
 
   private final QuoteCache cache;
+  private final FailureCache failures;
   private final SourceFront source;
   private final QuoteSigner signer;
   private final Executor signing;
@@ -42,12 +44,14 @@ final class QuoteLookup {
    */
   QuoteLookup(
       QuoteCache cache,
+      FailureCache failures,
       SourceFront source,
       QuoteSigner signer,
       Executor signing,
       Clock clock,
       CallCounts counts) {
     this.cache = cache;
+    this.failures = failures;
     this.source = source;
     this.signer = signer;
     this.signing = signing;
@@ -77,7 +81,7 @@ final class QuoteLookup {
     Boarding boarding = board(query);
     if (boarding.known != null) {
       places.release();
-      return CompletableFuture.completedFuture(fromCache(boarding.known));
+      return boarding.known.thenApply(this::fromCache);
     }
     if (boarding.isFirst) {
       depart(boarding.flight);
@@ -88,7 +92,7 @@ final class QuoteLookup {
         boarding.flight.quote().copy().orTimeout(waitMillis, TimeUnit.MILLISECONDS);
     answer.whenComplete(
         (quote, failure) -> {
-          boarding.flight.leave();
+          boarding.flight.leave(query);
           places.release();
         });
     return answer;
@@ -115,17 +119,31 @@ final class QuoteLookup {
     return Optional.of(flight.quote().copy());
   }
 
-  /** What a caller finds: a quote that has just landed, or a flight. */
-  private record Boarding(SignedQuote known, Flight flight, boolean isFirst) {}
+  /** What a node is told about a lookup that has failed. */
+  QuoteFailure describe(QuoteQuery query, Throwable failure) {
+    QuoteFailure.Builder told = QuoteFailure.newBuilder();
+    if (SourceException.unwrapped(failure) instanceof SourceException known) {
+      told.setReason(known.rejection())
+          .setRetryAfterMillis(Math.max(known.lastsMillis(), failures.millisLeft(query)));
+    }
+    return told.build();
+  }
+
+  /** What a caller finds: a quote that has just landed, a failure, or a flight. */
+  private record Boarding(CompletableFuture<SignedQuote> known, Flight flight, boolean isFirst) {}
 
   private Boarding board(QuoteQuery query) {
     synchronized (flights) {
       Optional<SignedQuote> landed = cache.find(query);
       if (landed.isPresent()) {
-        return new Boarding(landed.get(), null, false);
+        return new Boarding(CompletableFuture.completedFuture(landed.get()), null, false);
+      }
+      Optional<SourceException> failed = failures.find(query);
+      if (failed.isPresent()) {
+        return new Boarding(CompletableFuture.failedFuture(failed.get()), null, false);
       }
       Flight current = flights.get(query.symbol());
-      if (current != null && current.join()) {
+      if (current != null && current.join(query)) {
         return new Boarding(null, current, false);
       }
       Flight flight = Flight.forCaller(query);
@@ -151,6 +169,9 @@ final class QuoteLookup {
     synchronized (flights) {
       if (quote != null) {
         cache.put(quote);
+        failures.priced(quote.getSymbol());
+      } else {
+        failures.failed(flight.first().symbol(), SourceException.unwrapped(failure));
       }
       flights.remove(flight.first().symbol(), flight);
     }

@@ -14,9 +14,12 @@ import io.rialto.metrics.PagePort;
 import io.rialto.proto.quotes.QuotesGrpc;
 import io.rialto.quoteproxy.Endpoint;
 import io.rialto.quoteproxy.Limits;
+import io.rialto.quoteproxy.http.HttpOptions;
+import io.rialto.quoteproxy.http.HttpSource;
 import io.rialto.quoteproxy.legacy.HedgeOptions;
 import io.rialto.quoteproxy.legacy.HitCounts;
 import io.rialto.quoteproxy.legacy.SourceFront;
+import io.rialto.quoteproxy.legacy.Upstream;
 import io.rialto.tls.NodeCertificates;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -73,7 +76,11 @@ public final class QuoteProxy implements AutoCloseable {
     LOG.info(
         "{} asks {}, is {} and signs with key {}",
         options.name(),
-        options.source().endpoint(),
+        options
+            .prices()
+            .http()
+            .map(http -> http.api().request().host())
+            .orElse(options.source().endpoint().toString()),
         options.policy(),
         keys.ring().signing().keyId());
     return proxy;
@@ -88,12 +95,13 @@ public final class QuoteProxy implements AutoCloseable {
     this.callThreads = Executors.newFixedThreadPool(THREADS, daemons("quote-call"));
     Optional<HedgeOptions> hedging =
         options.policy() == Policy.HEDGED ? Optional.of(options.hedges()) : Optional.empty();
-    this.source = new SourceFront(options.source(), hedging, timer, ticker::read);
+    this.source = new SourceFront(upstream(clock), options.source(), hedging, timer, ticker::read);
     QuoteCache cache = new QuoteCache(clock, ticker, keyId -> keys.ring().publishes(keyId));
     HotSymbols hot = new HotSymbols(ticker);
     QuoteLookup lookup =
         new QuoteLookup(
             cache,
+            new FailureCache(ticker, source.metered().isPresent()),
             source,
             new QuoteSigner(options.name(), () -> keys.ring().signing()),
             callThreads,
@@ -120,6 +128,13 @@ public final class QuoteProxy implements AutoCloseable {
     if (options.policy() == Policy.EAGER) {
       repeat(new Refresher(cache, hot, lookup)::look, Limits.REFRESH_LOOK_MILLIS);
     }
+  }
+
+  private Upstream upstream(Clock clock) throws IOException {
+    Optional<HttpOptions> http = options.prices().http();
+    return http.isPresent()
+        ? new HttpSource(http.get(), options.dataDirectory(), options.source().hitMillis(), clock)
+        : Upstream.legacy(options.source(), options.prices().isSimulator(), timer);
   }
 
   private void repeat(Runnable look, long pauseMillis) {

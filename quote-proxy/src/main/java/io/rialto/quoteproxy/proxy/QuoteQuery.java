@@ -2,19 +2,24 @@ package io.rialto.quoteproxy.proxy;
 
 import io.rialto.proto.quotes.QuoteRequest;
 import io.rialto.proto.shape.CommandShape;
+import io.rialto.proto.shape.SymbolRules;
 import io.rialto.quoteproxy.legacy.LegacyRequest;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * A question that has been checked.
  *
  * @param number the asking command's transaction number, 0 for none
  * @param notOlderThanMillis what the caller's log time makes of sixty seconds; 0 for no bound
+ * @param forTrigger whether no command waits for it
  */
-record QuoteQuery(LegacyRequest request, long number, long notOlderThanMillis) {
+record QuoteQuery(LegacyRequest request, long number, long notOlderThanMillis, boolean forTrigger) {
 
-  private static final Pattern SYMBOL = Pattern.compile("[A-Z]{1,3}");
+  /** For a command. */
+  QuoteQuery(LegacyRequest request, long number, long notOlderThanMillis) {
+    this(request, number, notOlderThanMillis, false);
+  }
 
   /**
    * The query in a request.
@@ -22,8 +27,9 @@ record QuoteQuery(LegacyRequest request, long number, long notOlderThanMillis) {
    * @throws IllegalArgumentException whose message says what is wrong, for the caller
    */
   static QuoteQuery of(QuoteRequest request) {
-    if (!SYMBOL.matcher(request.getSymbol()).matches()) {
-      throw new IllegalArgumentException("the symbol is not 1 to 3 letters A to Z");
+    String symbol = request.getSymbol();
+    if (!SymbolRules.EXCHANGE.accepts(symbol) || !symbol.equals(symbol.toUpperCase(Locale.ROOT))) {
+      throw new IllegalArgumentException("the symbol is not an exchange symbol in upper case");
     }
     Optional<String> userFault = CommandShape.checkUser(request.getUser());
     if (userFault.isPresent()) {
@@ -35,7 +41,8 @@ record QuoteQuery(LegacyRequest request, long number, long notOlderThanMillis) {
     return new QuoteQuery(
         new LegacyRequest(request.getSymbol(), request.getUser()),
         request.getNumber(),
-        request.getNotOlderThanMillis());
+        request.getNotOlderThanMillis(),
+        request.getForTrigger());
   }
 
   String symbol() {

@@ -10,6 +10,7 @@ import io.rialto.proto.quotes.QuoteProxyStatusRequest;
 import io.rialto.proto.quotes.QuoteRequest;
 import io.rialto.proto.quotes.QuotesGrpc;
 import io.rialto.proto.quotes.SignedQuote;
+import io.rialto.proto.shape.QuoteFailures;
 import io.rialto.quoteproxy.Limits;
 import java.time.Clock;
 import java.util.concurrent.CompletableFuture;
@@ -56,7 +57,7 @@ final class QuotesService extends QuotesGrpc.QuotesImplBase {
             // Who got none asks again, and that is not more demand.
             hot.asked(query);
           }
-          answer(observer, found, failure);
+          answer(observer, query, found, failure);
         });
   }
 
@@ -78,13 +79,18 @@ final class QuotesService extends QuotesGrpc.QuotesImplBase {
         : Math.min(deadline.timeRemaining(TimeUnit.MILLISECONDS), Limits.CALL_MILLIS_MAX);
   }
 
-  private static void answer(
-      StreamObserver<SignedQuote> observer, SignedQuote quote, Throwable failure) {
+  private void answer(
+      StreamObserver<SignedQuote> observer,
+      QuoteQuery query,
+      SignedQuote quote,
+      Throwable failure) {
     if (failure == null) {
       observer.onNext(quote);
       observer.onCompleted();
     } else {
-      observer.onError(FailureStatus.of(failure).asRuntimeException());
+      observer.onError(
+          FailureStatus.of(failure)
+              .asRuntimeException(QuoteFailures.trailers(lookup.describe(query, failure))));
     }
   }
 

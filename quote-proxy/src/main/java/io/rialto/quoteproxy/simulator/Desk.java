@@ -68,6 +68,14 @@ final class Desk {
     return new Answered(request, answer, isLie);
   }
 
+  /** Counts and answers a request that came over HTTP, where there are no lies. */
+  Market.Answer next(String symbol) {
+    hits.increment();
+    Market.Answer answer = market.next(symbol);
+    answer.fault().ifPresent(fault -> faulty.increment());
+    return answer;
+  }
+
   /** The reply to something that is no request. */
   Reply complaint(String why) {
     badRequests.increment();

@@ -1,5 +1,8 @@
 package io.rialto.quoteproxy.simulator;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.rialto.proto.shape.SymbolRules;
+import io.rialto.quoteproxy.Limits;
 import io.rialto.quoteproxy.simulator.Chance.Purpose;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,8 +12,8 @@ import java.util.concurrent.ConcurrentMap;
  * What each request is answered with: price, delay and fault (trading rules, "The legacy quote
  * server").
  *
- * <p>A price is the one before, moved by a factor; so each symbol's count and price are kept. There
- * are 18,278 symbols at most. Any thread.
+ * <p>A price is the one before, moved by a factor; so each symbol's count and price are kept. Long
+ * symbols have no end, so the least used of them begin again. Any thread.
  */
 final class Market {
 
@@ -37,6 +40,11 @@ final class Market {
   private final Chance chance;
   private final double delayScale;
   private final ConcurrentMap<String, Move> latest = new ConcurrentHashMap<>();
+  private final ConcurrentMap<String, Move> latestOfLong =
+      Caffeine.newBuilder()
+          .maximumSize(Limits.SIMULATOR_LONG_SYMBOLS_MAX)
+          .<String, Move>build()
+          .asMap();
   private volatile Behaviour behaviour;
 
   private record Move(long request, long priceCents) {}
@@ -66,7 +74,8 @@ final class Market {
 
   /** The answer to the next request for the symbol, which is in upper case. */
   Answer next(String symbol) {
-    Move move = latest.compute(symbol, this::moved);
+    Move move =
+        (SymbolRules.COURSE.accepts(symbol) ? latest : latestOfLong).compute(symbol, this::moved);
     return new Answer(
         move.request,
         move.priceCents,

@@ -33,6 +33,7 @@ public final class QuoteSimulator implements AutoCloseable {
   private final AsynchronousServerSocketChannel server;
   private final Desk desk;
   private final CountDownLatch closed = new CountDownLatch(1);
+  private volatile HttpDesk http;
   private int connections;
   private boolean isAccepting = true;
 
@@ -142,6 +143,20 @@ public final class QuoteSimulator implements AutoCloseable {
     LOG.info("health at http://{}/live, /ready and /metrics", listen.withPort(port.port()));
   }
 
+  /**
+   * Also serves the same market over plain HTTP, in the form of Finnhub's quote endpoint.
+   *
+   * @return the address, with the port that was bound
+   */
+  public Endpoint serveHttp(Endpoint listen) throws IOException {
+    try {
+      http = new HttpDesk(listen.resolveToListen(), desk);
+    } catch (IOException e) {
+      throw new IOException("cannot listen on " + listen + ": " + e.getMessage(), e);
+    }
+    return listen.withPort(http.port());
+  }
+
   /** Returns when the source has been closed. */
   public void awaitTermination() throws InterruptedException {
     closed.await();
@@ -150,6 +165,9 @@ public final class QuoteSimulator implements AutoCloseable {
   /** Drops all connections and ends. */
   @Override
   public void close() throws IOException {
+    if (http != null) {
+      http.close();
+    }
     channels.shutdownNow();
     timer.shutdownNow();
     try {

@@ -1,5 +1,6 @@
 package io.rialto.quoteproxy.simulator;
 
+import io.rialto.proto.shape.SymbolRules;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -12,7 +13,7 @@ import java.util.regex.Pattern;
  */
 record Request(String symbol, String user) {
 
-  private static final Pattern LINE = Pattern.compile("([A-Za-z]{1,3}),([!-+\\--~]{1,64})\\r?");
+  private static final Pattern LINE = Pattern.compile("([^,]+),([!-+\\--~]{1,64})\\r?");
 
   /**
    * Reads a line without its end.
@@ -22,9 +23,9 @@ record Request(String symbol, String user) {
   static Request parse(byte[] line) {
     // Bytes that are not ASCII become a character that the pattern does not allow.
     Matcher matcher = LINE.matcher(new String(line, StandardCharsets.US_ASCII));
-    if (!matcher.matches()) {
+    if (!matcher.matches() || !SymbolRules.EXCHANGE.accepts(matcher.group(1))) {
       throw new IllegalArgumentException(
-          "a request is SYM,userid: 1 to 3 letters, and 1 to 64 printable characters without blank"
+          "a request is SYM,userid: an exchange symbol, and 1 to 64 printable characters without blank"
               + " or comma");
     }
     return new Request(matcher.group(1), matcher.group(2));

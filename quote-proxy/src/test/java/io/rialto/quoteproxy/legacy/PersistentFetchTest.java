@@ -40,7 +40,7 @@ class PersistentFetchTest {
         CountedSource.ofHits(request -> script.remove(), counts, new LatestLatencies());
     Attempt attempt =
         Attempt.single(new HitLimiter(1, 100_000, 1, timer), new GuardedSource(counted, breaker));
-    return new PersistentFetch(attempt, breaker, timer).fetch(REQUEST, demand);
+    return new PersistentFetch(attempt, Limits.ATTEMPTS_MAX, breaker, timer).fetch(REQUEST, demand);
   }
 
   private void fails(HitFault... faults) {

@@ -16,23 +16,23 @@ class FlightTest {
 
   @Test
   void itIsWantedWhileSomebodyWaits() {
-    assertThat(flight.join()).isTrue();
-    flight.leave();
+    assertThat(flight.join(QUERY)).isTrue();
+    flight.leave(QUERY);
     assertThat(flight.isStillWanted()).isTrue();
   }
 
   @Test
   void itCanBeJoinedAgainWhenAllHaveLeftBeforeAnybodyLooked() {
-    flight.leave();
-    assertThat(flight.join()).isTrue();
+    flight.leave(QUERY);
+    assertThat(flight.join(QUERY)).isTrue();
     assertThat(flight.isStillWanted()).isTrue();
   }
 
   @Test
   void onceGivenUpItIsNeverJoined() {
-    flight.leave();
+    flight.leave(QUERY);
     assertThat(flight.isStillWanted()).isFalse();
-    assertThat(flight.join()).isFalse();
+    assertThat(flight.join(QUERY)).isFalse();
     assertThat(flight.isStillWanted()).isFalse();
   }
 
@@ -41,17 +41,17 @@ class FlightTest {
     Flight refresh = Flight.forRefresh(QUERY);
     assertThat(refresh.want()).isEqualTo(Want.SPARE);
     assertThat(refresh.isStillWanted()).isTrue();
-    assertThat(refresh.join()).isTrue();
+    assertThat(refresh.join(QUERY)).isTrue();
     assertThat(refresh.want()).isEqualTo(Want.WAITED_FOR);
-    refresh.leave();
+    refresh.leave(QUERY);
     assertThat(refresh.want()).isEqualTo(Want.SPARE);
     assertThat(refresh.isStillWanted()).isTrue();
   }
 
   @Test
   void askingHowMuchItIsWantedGivesNothingUp() {
-    flight.leave();
+    flight.leave(QUERY);
     assertThat(flight.want()).isEqualTo(Want.NOBODY);
-    assertThat(flight.join()).isTrue();
+    assertThat(flight.join(QUERY)).isTrue();
   }
 }

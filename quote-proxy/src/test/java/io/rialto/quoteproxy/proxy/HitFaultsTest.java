@@ -50,11 +50,26 @@ class HitFaultsTest {
         end.await();
         yield "99.99,ABC,joe,17,k\n";
       }
+      default -> throw new IllegalArgumentException(fault + " is no fault of the legacy server");
     };
   }
 
   @ParameterizedTest
-  @EnumSource(value = HitFault.class, names = "NO_CONNECTION", mode = EnumSource.Mode.EXCLUDE)
+  @EnumSource(
+      value = HitFault.class,
+      names = {
+        "NO_CONNECTION",
+        "NOT_JSON",
+        "HTTP_ERROR",
+        "RATE_LIMITED",
+        "BAD_KEY",
+        "UNKNOWN_SYMBOL",
+        "UNSUPPORTED_SYMBOL",
+        "FOREIGN_CURRENCY",
+        "PRICE_BELOW_ONE_CENT",
+        "STALE_PRICE"
+      },
+      mode = EnumSource.Mode.EXCLUDE)
   void eachFaultIsCountedByItsNameAndAskedAgain(HitFault fault) throws Exception {
     AtomicInteger hits = new AtomicInteger();
     try (ScriptedSource source =

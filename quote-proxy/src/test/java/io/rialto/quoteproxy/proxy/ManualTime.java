@@ -9,14 +9,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A clock and a ticker that stand still until a test moves them. */
-final class ManualTime extends Clock {
+public final class ManualTime extends Clock {
 
   static final long START_MILLIS = 1_700_000_000_000L;
 
-  private final AtomicLong wallMillis = new AtomicLong(START_MILLIS);
+  private final AtomicLong wallMillis = new AtomicLong();
   private final AtomicLong tickedMillis = new AtomicLong();
 
-  void pass(long millis) {
+  ManualTime() {
+    this(START_MILLIS);
+  }
+
+  public ManualTime(long startMillis) {
+    wallMillis.set(startMillis);
+  }
+
+  public void pass(long millis) {
     wallMillis.addAndGet(millis);
     tickedMillis.addAndGet(millis);
   }

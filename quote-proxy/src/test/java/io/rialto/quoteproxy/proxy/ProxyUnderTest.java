@@ -22,7 +22,7 @@ final class ProxyUnderTest implements AutoCloseable {
   private static final long PATIENCE_SECONDS = 60;
   private static final long HIT_MILLIS = 60_000;
 
-  final ManualTime time = new ManualTime();
+  final ManualTime time;
   private final QuoteProxy proxy;
   private final ManagedChannel channel;
 
@@ -40,8 +40,25 @@ final class ProxyUnderTest implements AutoCloseable {
     this(directory, source, Policy.THRIFTY, hitMillis);
   }
 
+  ProxyUnderTest(Path directory, Prices prices, Policy policy, long hitMillis, ManualTime time)
+      throws IOException, GeneralSecurityException {
+    this(directory, new Endpoint("127.0.0.1", 1), prices, policy, hitMillis, time);
+  }
+
   private ProxyUnderTest(Path directory, Endpoint source, Policy policy, long hitMillis)
       throws IOException, GeneralSecurityException {
+    this(directory, source, Prices.LEGACY, policy, hitMillis, new ManualTime());
+  }
+
+  private ProxyUnderTest(
+      Path directory,
+      Endpoint source,
+      Prices prices,
+      Policy policy,
+      long hitMillis,
+      ManualTime time)
+      throws IOException, GeneralSecurityException {
+    this.time = time;
     proxy =
         QuoteProxy.start(
             new ProxyOptions(
@@ -51,7 +68,8 @@ final class ProxyUnderTest implements AutoCloseable {
                 "proxy1",
                 policy,
                 new HedgeOptions(90, 20),
-                Optional.empty()),
+                Optional.empty(),
+                prices),
             time,
             time.ticker());
     channel =

@@ -178,8 +178,8 @@ class QuoteFailureTest {
       value = {
         "''   | joe  | symbol",
         "abc  | joe  | symbol",
-        "ABCD | joe  | symbol",
-        "A1   | joe  | symbol",
+        ".ABC | joe  | symbol",
+        "A_1  | joe  | symbol",
         "ABC  | ''   | user",
         "ABC  | a,b  | user",
         "ABC  | 'a b'| user",

@@ -10,6 +10,7 @@ import io.rialto.quoteproxy.ScriptedSource;
 import io.rialto.quoteproxy.legacy.LegacyRequest;
 import io.rialto.quoteproxy.legacy.SourceFront;
 import io.rialto.quoteproxy.legacy.SourceOptions;
+import io.rialto.quoteproxy.legacy.Upstream;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -45,15 +46,23 @@ class RefresherTest {
   void start() throws IOException, GeneralSecurityException {
     SigningKey key = SigningKey.generate();
     server = new ScriptedSource(ScriptedSource::right);
+    SourceOptions options = new SourceOptions(server.endpoint(), 8, 10_000, 60_000);
     source =
         new SourceFront(
-            new SourceOptions(server.endpoint(), 8, 10_000, 60_000),
+            Upstream.legacy(options, false, timer),
+            options,
             Optional.empty(),
             timer,
             time.ticker()::read);
     lookup =
         new QuoteLookup(
-            cache, source, new QuoteSigner("proxy1", () -> key), Runnable::run, time, counts);
+            cache,
+            new FailureCache(time.ticker(), false),
+            source,
+            new QuoteSigner("proxy1", () -> key),
+            Runnable::run,
+            time,
+            counts);
     refresher = new Refresher(cache, hot, lookup);
   }
 

@@ -103,8 +103,8 @@ class QuoteSimulatorTest {
       strings = {
         "\n",
         "ABC\n",
-        "ABCD,joe\n",
-        "A1,joe\n",
+        "ABCDEFGHIJKLMNOPQRSTU,joe\n",
+        "A_1,joe\n",
         ",joe\n",
         "ABC,\n",
         "ABC,jo e\n",

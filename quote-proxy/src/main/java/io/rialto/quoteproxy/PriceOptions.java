@@ -1,0 +1,202 @@
+package io.rialto.quoteproxy;
+
+import io.rialto.quoteproxy.http.ApiKey;
+import io.rialto.quoteproxy.http.HttpApi;
+import io.rialto.quoteproxy.http.HttpOptions;
+import io.rialto.quoteproxy.http.Provider;
+import io.rialto.quoteproxy.http.RequestBudget;
+import io.rialto.quoteproxy.http.RequestTemplate;
+import io.rialto.quoteproxy.proxy.Prices;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import picocli.CommandLine.Help.Visibility;
+import picocli.CommandLine.Option;
+
+/** The options of {@code quote-proxy} that choose its price source. None of them takes a key. */
+public final class PriceOptions {
+  @Option(
+      names = "--prices",
+      paramLabel = "SOURCE",
+      description =
+          "Where prices come from: legacy (the default) or simulator, both at --source; finnhub,"
+              + " with the key in FINNHUB_API_KEY; twelvedata, with TWELVE_DATA_API_KEY; or http"
+              + " for another JSON API, with PRICES_API_KEY.")
+  private String source;
+
+  @Option(
+      names = "--prices-key-file",
+      paramLabel = "FILE",
+      description = "Read the API key from the first line of FILE instead of the environment.")
+  private Path keyFile;
+
+  @Option(
+      names = "--prices-max-age",
+      paramLabel = "AGE",
+      description =
+          "Reject a price that is older than AGE by the source's own time, such as 90s, 15m, 2h"
+              + " or 1d. Default: off.")
+  private String ageMax;
+
+  @Option(
+      names = "--prices-per-minute",
+      paramLabel = "N",
+      description =
+          "Maximum requests in any minute; 0 for no limit. Default: 8 for twelvedata, else 60.")
+  private Integer perMinute;
+
+  @Option(
+      names = "--prices-per-day",
+      paramLabel = "N",
+      description =
+          "Maximum requests in a UTC day; 0 for no limit. Default: 800 for twelvedata, else 0.")
+  private Integer perDay;
+
+  @Option(
+      names = "--prices-url",
+      paramLabel = "URL",
+      description =
+          "For a preset, another base URL. For http, the URL with {symbol} and optionally {key}."
+              + " Plain HTTP is accepted only for loopback.")
+  private String url;
+
+  @Option(
+      names = "--prices-ca",
+      paramLabel = "FILE",
+      description = "Trust the PEM certificates in FILE instead of the JDK's CAs.")
+  private Path ca;
+
+  @Option(
+      names = "--prices-header",
+      paramLabel = "HEADER",
+      showDefaultValue = Visibility.NEVER,
+      description = "For http: a request header, such as 'X-Api-Key: {key}'. Repeatable.")
+  private List<String> headers = List.of();
+
+  @Option(
+      names = "--prices-pointer",
+      paramLabel = "POINTER",
+      description = "For http: the JSON pointer to the price in US dollars, such as /quote/price.")
+  private String price;
+
+  @Option(
+      names = "--prices-time-pointer",
+      paramLabel = "POINTER",
+      description = "For http: the JSON pointer to the price's time.")
+  private String time;
+
+  @Option(
+      names = "--prices-error-pointer",
+      paramLabel = "POINTER",
+      showDefaultValue = Visibility.NEVER,
+      description = "For http: a JSON pointer to an error code or text. Repeatable.")
+  private List<String> errors = List.of();
+
+  /**
+   * The source that the options name.
+   *
+   * @param data the proxy's directory
+   * @throws IllegalArgumentException if they cannot work
+   */
+  public Prices prices(Path data, Map<String, String> environment) {
+    Optional<Provider> provider = Optional.ofNullable(source).flatMap(Provider::named);
+    if (provider.orElse(null) != Provider.GENERIC
+        && (price != null || time != null || !headers.isEmpty() || !errors.isEmpty())) {
+      throw new IllegalArgumentException("--prices-header and the pointers need --prices http");
+    }
+    return provider
+        .map(chosen -> Prices.of(http(chosen, environment)))
+        .orElseGet(() -> legacy(data));
+  }
+
+  private Prices legacy(Path data) {
+    Prices prices =
+        switch (source == null ? "legacy" : source.toLowerCase(Locale.ROOT)) {
+          case "legacy" -> Prices.LEGACY;
+          case "simulator" -> Prices.SIMULATOR;
+          default ->
+              throw new IllegalArgumentException(
+                  "--prices is one of legacy, simulator, finnhub, twelvedata and http");
+        };
+    if (Stream.of(keyFile, ageMax, perMinute, perDay, url, ca).anyMatch(Objects::nonNull)) {
+      throw new IllegalArgumentException(
+          "the --prices-* options need --prices finnhub, twelvedata or http");
+    }
+    if (source == null && Files.exists(data.resolve(RequestBudget.FILE))) {
+      throw new IllegalArgumentException(
+          "this proxy has served real prices, and a forgotten option would fire triggers at other"
+              + " ones: name the source with --prices");
+    }
+    return prices;
+  }
+
+  private HttpOptions http(Provider provider, Map<String, String> environment) {
+    HttpApi api =
+        switch (provider) {
+          case FINNHUB -> HttpApi.finnhub(Optional.ofNullable(url));
+          case TWELVE_DATA -> HttpApi.twelveData(Optional.ofNullable(url));
+          case GENERIC -> generic();
+        };
+    return new HttpOptions(
+        api,
+        ApiKey.of(api, Optional.ofNullable(keyFile), environment),
+        Objects.requireNonNullElse(perMinute, provider.perMinute()),
+        Objects.requireNonNullElse(perDay, provider.perDay()),
+        Optional.ofNullable(ageMax).filter(age -> !age.equals("off")).map(PriceOptions::duration),
+        Optional.ofNullable(ca).map(PriceOptions::trusting));
+  }
+
+  private HttpApi generic() {
+    if (url == null || price == null) {
+      throw new IllegalArgumentException("--prices http needs --prices-url and --prices-pointer");
+    }
+    return HttpApi.generic(
+        new RequestTemplate(url, headers), price, Optional.ofNullable(time), errors);
+  }
+
+  private static Duration duration(String text) {
+    if (!text.matches("[1-9][0-9]{0,6}[smhd]")) {
+      throw new IllegalArgumentException(
+          "--prices-max-age is off or a time such as 90s, 15m, 2h or 1d, not '" + text + "'");
+    }
+    return Duration.parse((text.endsWith("d") ? "P" : "PT") + text);
+  }
+
+  private static SSLContext trusting(Path file) {
+    try (InputStream pem = Files.newInputStream(file)) {
+      KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+      trusted.load(null, null);
+      for (Certificate certificate :
+          CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
+        trusted.setCertificateEntry("ca" + trusted.size(), certificate);
+      }
+      if (trusted.size() == 0) {
+        throw new CertificateException("it is empty");
+      }
+      TrustManagerFactory trust =
+          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+      trust.init(trusted);
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, trust.getTrustManagers(), null);
+      return context;
+    } catch (IOException | GeneralSecurityException e) {
+      throw new IllegalArgumentException(
+          "--prices-ca: no certificate can be read from " + file + " (" + e + ")", e);
+    }
+  }
+}

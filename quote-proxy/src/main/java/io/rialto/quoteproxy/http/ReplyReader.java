@@ -1,0 +1,189 @@
+package io.rialto.quoteproxy.http;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.rialto.proto.shape.QuoteText;
+import io.rialto.proto.shape.ShapeLimits;
+import io.rialto.quoteproxy.Limits;
+import io.rialto.quoteproxy.legacy.HitFault;
+import io.rialto.quoteproxy.legacy.LegacyQuote;
+import io.rialto.quoteproxy.legacy.LegacyRequest;
+import io.rialto.quoteproxy.legacy.SourceException;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.net.http.HttpHeaders;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.Optional;
+
+/** Turns a provider's reply into a price, or says why it is none. */
+record ReplyReader(HttpApi api, Optional<Duration> ageMax) {
+  private static final ObjectMapper JSON =
+      new ObjectMapper()
+          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+
+  private static final int CENT_DIGITS = 2;
+  private static final BigDecimal PRICE_MIN =
+      BigDecimal.valueOf(ShapeLimits.AMOUNT_CENTS_MIN, CENT_DIGITS);
+  private static final BigDecimal PRICE_MAX =
+      BigDecimal.valueOf(ShapeLimits.AMOUNT_CENTS_MAX, CENT_DIGITS);
+  private static final long SECOND_MILLIS = 1_000;
+
+  /**
+   * The quote in a reply that arrived at {@code nowMillis}.
+   *
+   * @param body longer than {@link Limits#HTTP_REPLY_BYTES_MAX} if it was not read to its end
+   */
+  LegacyQuote read(
+      LegacyRequest request, int status, HttpHeaders headers, byte[] body, long nowMillis)
+      throws SourceException {
+    String symbol = request.symbol();
+    JsonNode json = parsed(body);
+    Optional<ProviderError> error = ProviderError.in(status, json, api, symbol);
+    if (error.isPresent()) {
+      throw failure(symbol, error.get(), headers, nowMillis);
+    }
+    if (body.length > Limits.HTTP_REPLY_BYTES_MAX) {
+      throw bad(
+          HitFault.OVERSIZED, symbol, "is longer than " + Limits.HTTP_REPLY_BYTES_MAX + " bytes");
+    }
+    if (json.isMissingNode()) {
+      throw bad(HitFault.NOT_JSON, symbol, "is not one complete JSON value");
+    }
+    BigDecimal price = price(symbol, json);
+    if (api.provider() == Provider.TWELVE_DATA) {
+      checkListing(symbol, json);
+    }
+    return new LegacyQuote(
+        request,
+        cents(symbol, price),
+        timeMillis(symbol, json, nowMillis),
+        QuoteText.API_PREFIX + api.provider().word());
+  }
+
+  private static JsonNode parsed(byte[] body) {
+    try {
+      return body.length > Limits.HTTP_REPLY_BYTES_MAX
+          ? MissingNode.getInstance()
+          : JSON.readTree(body);
+    } catch (IOException | NumberFormatException | ArithmeticException notJson) {
+      return MissingNode.getInstance();
+    }
+  }
+
+  private BigDecimal price(String symbol, JsonNode json) throws SourceException {
+    JsonPointer parent = api.price().head();
+    boolean isEmptyQuote =
+        parent != null
+            && !parent.matches()
+            && json.at(parent).isContainerNode()
+            && json.at(parent).isEmpty();
+    Optional<BigDecimal> price = JsonValues.decimal(json.at(api.price()));
+    if (isEmptyQuote || price.filter(number -> number.signum() == 0).isPresent()) {
+      throw SourceException.rejected(HitFault.UNKNOWN_SYMBOL, symbol);
+    }
+    return price.orElseThrow(
+        () -> bad(HitFault.NO_PRICE, symbol, "has no number at " + api.price()));
+  }
+
+  private static void checkListing(String symbol, JsonNode json) throws SourceException {
+    JsonNode named = json.path("symbol");
+    if (named.isTextual() && !ticker(named.asText()).equalsIgnoreCase(ticker(symbol))) {
+      throw bad(HitFault.OTHER_SYMBOL, symbol, "is for another symbol");
+    }
+    if (!json.path("currency").asText().equals("USD")) {
+      throw SourceException.rejected(HitFault.FOREIGN_CURRENCY, symbol);
+    }
+  }
+
+  /** A symbol without its exchange, and without the punctuation that share classes differ in. */
+  private static String ticker(String symbol) {
+    return symbol.replaceAll(":.*|[.-]", "");
+  }
+
+  private static long cents(String symbol, BigDecimal price) throws SourceException {
+    if (price.signum() < 0 || price.compareTo(PRICE_MAX) > 0) {
+      throw bad(HitFault.PRICE_OUT_OF_RANGE, symbol, "has a price that is negative or too high");
+    }
+    if (price.compareTo(PRICE_MIN) < 0) {
+      throw SourceException.rejected(HitFault.PRICE_BELOW_ONE_CENT, symbol);
+    }
+    return price.setScale(CENT_DIGITS, RoundingMode.HALF_UP).unscaledValue().longValueExact();
+  }
+
+  /** With a maximum age, a price without a time counts as too old. */
+  private long timeMillis(String symbol, JsonNode json, long nowMillis) throws SourceException {
+    long millis =
+        JsonValues.timeMillis(api.time().map(json::at).orElse(MissingNode.getInstance()))
+            .orElse(Long.MAX_VALUE);
+    if (millis > nowMillis + Limits.SOURCE_TIME_AHEAD_MILLIS_MAX) {
+      throw bad(HitFault.NO_TIME, symbol, "has a time that is unreadable or in the future");
+    }
+    if (ageMax.filter(max -> millis == 0 || nowMillis - millis > max.toMillis()).isPresent()) {
+      throw SourceException.rejected(HitFault.STALE_PRICE, symbol);
+    }
+    return millis;
+  }
+
+  private SourceException failure(
+      String symbol, ProviderError error, HttpHeaders headers, long nowMillis) {
+    HitFault fault = error.fault(api.provider() != Provider.GENERIC);
+    return switch (fault) {
+      case RATE_LIMITED -> {
+        long millis =
+            Math.max(
+                SECOND_MILLIS,
+                Math.min(windowMillis(error, headers, nowMillis), RequestBudget.DAY_MILLIS));
+        yield new SourceException(fault, RequestBudget.rateLimited(millis)).lasting(millis);
+      }
+      case BAD_KEY ->
+          new SourceException(fault, HttpSource.KEY_REJECTED).lasting(Limits.BAD_KEY_PAUSE_MILLIS);
+      case UNKNOWN_SYMBOL, UNSUPPORTED_SYMBOL -> SourceException.rejected(fault, symbol);
+      default -> bad(fault, symbol, "is an error, with " + error);
+    };
+  }
+
+  /** How long the provider's rate limit lasts: as it says, or else a whole window. */
+  private static long windowMillis(ProviderError error, HttpHeaders headers, long nowMillis) {
+    Optional<Long> reset =
+        headers
+            .firstValue("X-Ratelimit-Reset")
+            .filter(seconds -> seconds.matches("[0-9]{10}"))
+            .map(seconds -> Long.parseLong(seconds) * SECOND_MILLIS - nowMillis)
+            .filter(millis -> millis > 0);
+    return headers
+        .firstValue("Retry-After")
+        .flatMap(value -> retryAfterMillis(value.strip(), nowMillis))
+        .or(() -> reset)
+        .orElse(
+            error.isDailyLimit()
+                ? RequestBudget.untilTomorrow(nowMillis)
+                : RequestBudget.MINUTE_MILLIS);
+  }
+
+  private static Optional<Long> retryAfterMillis(String value, long nowMillis) {
+    if (value.matches("[0-9]{1,9}")) {
+      return Optional.of(Long.parseLong(value) * SECOND_MILLIS);
+    }
+    try {
+      Instant end = ZonedDateTime.parse(value, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant();
+      return Optional.of(end.toEpochMilli() - nowMillis);
+    } catch (DateTimeException noDate) {
+      return Optional.empty();
+    }
+  }
+
+  private static SourceException bad(HitFault fault, String symbol, String what) {
+    return new SourceException(fault, "the price source's reply for " + symbol + " " + what);
+  }
+}

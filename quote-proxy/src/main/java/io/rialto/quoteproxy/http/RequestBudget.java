@@ -1,0 +1,233 @@
+package io.rialto.quoteproxy.http;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rialto.proto.quotes.HttpSourceStatus;
+import io.rialto.quoteproxy.Limits;
+import io.rialto.quoteproxy.legacy.SourceException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Clock;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * How many requests a provider may still get: in a sliding minute, which fits any window that the
+ * provider counts in, and in the UTC day. Each request is written to a file before it is sent.
+ *
+ * <p>Background requests (trigger refreshes, hedges, refresh-ahead) leave a quarter of each budget
+ * to commands. They are also spread over the day, because otherwise one armed symbol would use the
+ * day's budget up before the US market opens. Any thread.
+ */
+public final class RequestBudget {
+  /** Its file in the proxy's data directory. */
+  public static final String FILE = "price-budget.json";
+
+  static final long MINUTE_MILLIS = 60_000;
+  static final long DAY_MILLIS = 86_400_000;
+
+  private static final Logger LOG = LoggerFactory.getLogger(RequestBudget.class);
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final long SECOND_MILLIS = 1_000;
+
+  /** What the file holds; {@code bySecond} counts requests by the Unix second they were sent in. */
+  record Stored(
+      String source,
+      long day,
+      long today,
+      long backgroundToday,
+      long pausedUntilMillis,
+      Map<Long, Long> bySecond) {}
+
+  private final Path file;
+  private final String source;
+  private final int perMinute;
+  private final int perDay;
+  private final Clock clock;
+
+  private final TreeMap<Long, Long> bySecond = new TreeMap<>();
+  private long day;
+  private long today;
+  private long backgroundToday;
+  private long pausedUntilMillis;
+  private boolean isUnsaved;
+
+  /** Continues from the directory's file, if that is of the same source. A limit of 0 is none. */
+  RequestBudget(Path directory, String source, int perMinute, int perDay, Clock clock) {
+    this.file = directory.resolve(FILE);
+    this.source = source;
+    this.perMinute = perMinute;
+    this.perDay = perDay;
+    this.clock = clock;
+    load();
+    save();
+  }
+
+  /** Counts one request; throws, and counts nothing, if it may not be sent now. */
+  synchronized void spend(boolean isBackground) throws SourceException {
+    long now = advance();
+    if (pausedUntilMillis > now) {
+      throw SourceException.paused(rateLimited(pausedUntilMillis - now))
+          .lasting(pausedUntilMillis - now);
+    }
+    require("today's", dayWaitMillis(isBackground, now), isBackground);
+    require("this minute's", minuteWaitMillis(isBackground, now), isBackground);
+    count(now / SECOND_MILLIS, isBackground, 1);
+  }
+
+  /** A request that was counted has not reached the provider. */
+  synchronized void refund(boolean isBackground) {
+    advance();
+    if (!bySecond.isEmpty() && today > 0) {
+      count(bySecond.lastKey(), isBackground && backgroundToday > 0, -1);
+    }
+  }
+
+  /** The provider has reported its rate limit. */
+  synchronized void pause(long millis) {
+    pausedUntilMillis = Math.max(pausedUntilMillis, clock.millis() + millis);
+    save();
+  }
+
+  synchronized void describe(HttpSourceStatus.Builder status) {
+    long now = advance();
+    status.setPausedMillis(Math.max(0, pausedUntilMillis - now));
+    if (perMinute > 0) {
+      status.setPerMinute(perMinute).setMinuteLeft(Math.max(0, perMinute - thisMinute()));
+    }
+    if (perDay > 0) {
+      status.setPerDay(perDay).setDayLeft(Math.max(0, perDay - today));
+    }
+  }
+
+  static String rateLimited(long millis) {
+    return "the price source's rate limit is reached; requests resume in " + seconds(millis);
+  }
+
+  static long untilTomorrow(long nowMillis) {
+    return DAY_MILLIS - nowMillis % DAY_MILLIS;
+  }
+
+  private static String seconds(long millis) {
+    return (millis + SECOND_MILLIS - 1) / SECOND_MILLIS + " s";
+  }
+
+  private static void require(String window, long waitMillis, boolean isBackground)
+      throws SourceException {
+    if (waitMillis > 0) {
+      // Armed symbols that wait for the same request get it in random order.
+      long jitter =
+          isBackground ? ThreadLocalRandom.current().nextLong(Limits.BUDGET_JITTER_MILLIS) : 0;
+      throw SourceException.paused(
+              window
+                  + " budget of price requests is used up; the next is possible in "
+                  + seconds(waitMillis))
+          .lasting(waitMillis + jitter);
+    }
+  }
+
+  private long dayWaitMillis(boolean isBackground, long now) {
+    if (perDay == 0) {
+      return 0;
+    }
+    long share = share(perDay, isBackground);
+    if (today >= share) {
+      return untilTomorrow(now);
+    }
+    long dueMillis = backgroundToday * DAY_MILLIS / share - Limits.BUDGET_AHEAD_MILLIS;
+    return isBackground ? dueMillis - now % DAY_MILLIS : 0;
+  }
+
+  private long minuteWaitMillis(boolean isBackground, long now) {
+    long tooMany = perMinute == 0 ? 0 : thisMinute() + 1 - share(perMinute, isBackground);
+    long waitMillis = 0;
+    for (Map.Entry<Long, Long> second : bySecond.entrySet()) {
+      if (tooMany > 0) {
+        tooMany -= second.getValue();
+        waitMillis = (second.getKey() + 1) * SECOND_MILLIS + MINUTE_MILLIS - now;
+      }
+    }
+    return waitMillis;
+  }
+
+  private static long share(int budget, boolean isBackground) {
+    long reserve = Math.max(1, budget / Limits.BUDGET_PARTS);
+    return isBackground ? Math.max(1, budget - reserve) : budget;
+  }
+
+  private long thisMinute() {
+    return bySecond.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  private void count(long second, boolean isBackground, long requests) {
+    bySecond.merge(second, requests, (had, more) -> had + more == 0 ? null : had + more);
+    today += requests;
+    backgroundToday += isBackground ? requests : 0;
+    save();
+  }
+
+  /** Forgets what has left its window, and returns the time. The clock may have been set back. */
+  private long advance() {
+    long now = clock.millis();
+    long second = now / SECOND_MILLIS;
+    while (!bySecond.isEmpty() && bySecond.lastKey() > second) {
+      long requests = bySecond.pollLastEntry().getValue();
+      bySecond.merge(second, requests, Long::sum);
+    }
+    bySecond.headMap(second - MINUTE_MILLIS / SECOND_MILLIS).clear();
+    pausedUntilMillis = Math.min(pausedUntilMillis, now + DAY_MILLIS);
+    if (now / DAY_MILLIS > day) {
+      today = 0;
+      backgroundToday = 0;
+    }
+    day = now / DAY_MILLIS;
+    return now;
+  }
+
+  private void load() {
+    if (!Files.exists(file)) {
+      return;
+    }
+    try {
+      Stored stored = JSON.readValue(file.toFile(), Stored.class);
+      if (stored == null || stored.bySecond() == null || stored.bySecond().containsValue(null)) {
+        throw new IOException("it is incomplete");
+      }
+      if (source.equals(stored.source())) {
+        day = stored.day();
+        today = stored.today();
+        backgroundToday = stored.backgroundToday();
+        pausedUntilMillis = stored.pausedUntilMillis();
+        bySecond.putAll(stored.bySecond());
+      }
+    } catch (IOException damaged) {
+      LOG.warn(
+          "{} cannot be read, so today's requests are counted from 0: {}",
+          file,
+          damaged.toString());
+    }
+  }
+
+  /** A full disk does not stop prices: the counts stay in memory, and the provider has its own. */
+  private void save() {
+    Path fresh = file.resolveSibling(FILE + ".tmp");
+    try {
+      Files.write(
+          fresh,
+          JSON.writeValueAsBytes(
+              new Stored(source, day, today, backgroundToday, pausedUntilMillis, bySecond)));
+      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+      isUnsaved = false;
+    } catch (IOException e) {
+      if (!isUnsaved) {
+        LOG.warn(
+            "{} cannot be written, so a restart would forget requests: {}", file, e.toString());
+      }
+      isUnsaved = true;
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package io.rialto.quoteproxy.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rialto.quoteproxy.legacy.SourceException;
+import io.rialto.quoteproxy.proxy.ManualTime;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RequestBudgetTest {
+  private static final long MIDNIGHT = 20_000 * RequestBudget.DAY_MILLIS;
+  private static final long HOUR = 3_600_000;
+
+  @TempDir Path directory;
+  private final ManualTime time = new ManualTime(MIDNIGHT);
+
+  private RequestBudget budget(int perMinute, int perDay) {
+    return new RequestBudget(directory, "source", perMinute, perDay, time);
+  }
+
+  private static long waitMillis(RequestBudget budget, boolean isBackground) {
+    try {
+      budget.spend(isBackground);
+      return 0;
+    } catch (SourceException refused) {
+      return refused.lastsMillis();
+    }
+  }
+
+  @Test
+  void noSixtySecondsHaveMoreThanTheBudgetWhateverRestarts() {
+    Random random = new Random(1);
+    RequestBudget budget = budget(8, 0);
+    List<Long> sent = new ArrayList<>();
+    for (int step = 0; step < 1_000; step++) {
+      time.pass(random.nextInt(5_000));
+      budget = random.nextInt(10) == 0 ? budget(8, 0) : budget;
+      if (waitMillis(budget, random.nextBoolean()) == 0) {
+        sent.add(time.millis());
+      }
+    }
+    assertThat(sent).hasSizeGreaterThan(250);
+    for (int i = 8; i < sent.size(); i++) {
+      assertThat(sent.get(i) - sent.get(i - 8)).isGreaterThan(60_000);
+    }
+  }
+
+  @Test
+  void anArmedSymbolIsRefreshedAllDayAndLeavesAQuarterToCommands() {
+    RequestBudget budget = budget(8, 800);
+    int[] byHour = new int[24];
+    for (int minute = 0; minute < 23 * 60; minute++) {
+      byHour[minute / 60] += waitMillis(budget, true) == 0 ? 1 : 0;
+      time.pass(60_000);
+    }
+    assertThat(Arrays.copyOfRange(byHour, 2, 23)).containsOnly(25);
+
+    budget = budget(0, 800);
+    int commands = 0;
+    while (waitMillis(budget, false) == 0) {
+      commands++;
+    }
+    assertThat(commands).isEqualTo(200);
+    assertThat(waitMillis(budget, false)).isEqualTo(HOUR);
+    time.pass(HOUR);
+    assertThat(waitMillis(budget, false)).isZero();
+  }
+
+  @Test
+  void aClockThatIsSetBackNeitherRenewsNorFreezesABudget() {
+    RequestBudget budget = budget(1, 2);
+    assertThat(waitMillis(budget, false)).isZero();
+    time.pass(-HOUR);
+    assertThat(waitMillis(budget, false)).isEqualTo(61_000);
+    time.pass(61_000);
+    assertThat(waitMillis(budget, false)).isZero();
+    time.pass(61_000);
+    assertThat(waitMillis(budget, false)).isPositive();
+  }
+}
