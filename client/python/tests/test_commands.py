@@ -229,3 +229,21 @@ def test_an_amount_that_is_no_whole_number_of_cents_is_refused(
     with pytest.raises(TypeError, match="whole cents"):
         connect(node).add("alice", amount)  # type: ignore[arg-type]
     assert not node.commands
+
+
+def test_a_rejection_names_its_detail(start_node: StartNode, connect: Connect) -> None:
+    node = start_node(trading.Reply(code="NO_VALID_QUOTE", detail="UNKNOWN_SYMBOL", log_index=7))
+    with pytest.raises(RejectedError) as rejected:
+        connect(node).quote("alice", "ZZQX.B")
+    assert rejected.value.detail == "UNKNOWN_SYMBOL"
+    assert node.commands[0].command.symbol == "ZZQX.B"
+
+
+def test_a_refused_ticker_does_not_block_the_next_command(start_node: StartNode, connect: Connect) -> None:
+    node = start_node(trading.Reply(code="INVALID_ARGUMENT"), trading.Reply(log_index=8, source_time_millis=5))
+    client = connect(node)
+    with pytest.raises(RejectedError) as rejected:
+        client.quote("alice", "AAPL")
+    assert rejected.value.detail == ""
+    assert client.quote("alice", "ABC").source_time_millis == 5
+    assert node.commands[1].predecessor == 0

@@ -148,4 +148,8 @@ def _unsettled(session: Session, handle: Handle, ending: Ending[trading.Reply]) 
 def _result(reply: trading.Reply) -> trading.Reply:
     if reply.code == trading.OK:
         return reply
-    raise RejectedError(reply.code, reply.message, reply.needed, reply.available, reply.log_index)
+    rejected = RejectedError(reply.code, reply.message, reply.needed, reply.available, reply.log_index)
+    if reply.detail:
+        is_known = reply.detail in trading.RejectionDetail.values()
+        rejected.detail = trading.RejectionDetail.Name(reply.detail) if is_known else str(reply.detail)
+    raise rejected

@@ -77,6 +77,7 @@ def _quote(read: trading.Reply) -> replies.QuoteReply:
         price_cents=read.price_cents,
         quote_time_millis=read.quote_time_millis,
         cryptokey=read.cryptokey,
+        source_time_millis=read.source_time_millis,
     )
 
 
@@ -89,6 +90,7 @@ def _held(read: trading.Reply) -> replies.PendingReply:
         price_cents=read.price_cents,
         amount_cents=read.amount_cents,
         expires_at_millis=read.expires_at_millis,
+        source_time_millis=read.source_time_millis,
     )
 
 

@@ -24,6 +24,8 @@ class QuoteReply(Reply):
     price_cents: int
     quote_time_millis: int
     cryptokey: str
+    source_time_millis: int = 0
+    """The price source's own time of the price; 0 if it is not known."""
 
 
 @dataclass(frozen=True)
@@ -36,6 +38,8 @@ class PendingReply(Reply):
     """What the shares cost together."""
     expires_at_millis: int
     """The last millisecond at which it can be committed."""
+    source_time_millis: int = 0
+    """The price source's own time of the price; 0 if it is not known."""
 
 
 @dataclass(frozen=True)

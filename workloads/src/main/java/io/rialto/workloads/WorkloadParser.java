@@ -2,6 +2,7 @@ package io.rialto.workloads;
 
 import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.shape.ShapeLimits;
+import io.rialto.proto.shape.SymbolRules;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
 import java.nio.ByteBuffer;
@@ -193,7 +194,7 @@ public final class WorkloadParser {
               + (isDivided ? ": commas, semicolons or tabs separate values" : ""));
     }
     Command command = withFields(kind, fields).setNumber(number).build();
-    Optional<String> fault = CommandShape.check(command);
+    Optional<String> fault = CommandShape.check(command, SymbolRules.EXCHANGE);
     if (fault.isPresent()) {
       throw new MalformedException(fault.get());
     }

@@ -4,6 +4,7 @@ import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Role;
+import io.rialto.proto.shape.SymbolRules;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,6 +37,7 @@ public final class RialtoCluster implements BeforeAllCallback, AfterAllCallback 
       "trap '' HUP INT; while read -r _; do :; done; \"$0\" cluster down --cluster \"$1\"; rm -rf \"$1\"";
 
   private final int nodes;
+  private SymbolRules symbols = SymbolRules.COURSE;
   private int classes;
   private Path launcher;
   private Path directory;
@@ -53,6 +55,12 @@ public final class RialtoCluster implements BeforeAllCallback, AfterAllCallback 
    */
   public RialtoCluster(int nodes) {
     this.nodes = nodes;
+  }
+
+  /** Makes the cluster accept tickers such as {@code AAPL}, and not only 1 to 3 letters. */
+  public synchronized RialtoCluster withExchangeSymbols() {
+    symbols = SymbolRules.EXCHANGE;
+    return this;
   }
 
   /** Called by JUnit, also for nested classes, which share the cluster. */
@@ -80,7 +88,14 @@ public final class RialtoCluster implements BeforeAllCallback, AfterAllCallback 
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
-    String status = cluster("up", "--nodes=" + nodes, "--delay-scale=0", "--no-console", "--json");
+    String status =
+        cluster(
+            "up",
+            "--nodes=" + nodes,
+            "--delay-scale=0",
+            "--symbols=" + symbols.word(),
+            "--no-console",
+            "--json");
     endpoints = ENDPOINT.matcher(status).results().map(found -> found.group(1)).toList();
     client = RialtoClient.connect(ClientOptions.of(endpoints));
   }

@@ -27,6 +27,11 @@ class RialtoClusterIT {
     assertThat(CLUSTER.client().commitBuy("alice").kind()).isEqualTo(Kind.DONE);
   }
 
+  @Test
+  void itHasTheCoursesSymbolsUnlessItIsToldOtherwise() {
+    assertThat(CLUSTER.client().quote("alice", "AAPL").reply().getMessage()).contains("1 to 3");
+  }
+
   @Nested
   class AClassInside {
     @Test

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.proto.shape.Money;
 import io.rialto.proto.trading.Command;
+import io.rialto.proto.trading.RejectionDetail;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
 import java.util.Locale;
@@ -27,6 +28,7 @@ public final class ReplyJson {
     json.put("code", reply.getCodeValue());
     json.put("name", name(reply));
     json.put("message", reply.getMessage());
+    putText(json, "detail", detail(reply));
     putCount(json, "logIndex", reply.getLogIndex());
     putCount(json, "term", reply.getTerm());
     putCount(json, "logTime", reply.getLogTimeMillis());
@@ -40,6 +42,7 @@ public final class ReplyJson {
     putMoney(json, "amount", reply.getAmountCents());
     putCount(json, "expiresAt", reply.getExpiresAtMillis());
     putCount(json, "quoteTime", reply.getQuoteTimeMillis());
+    putCount(json, "sourceTime", reply.getSourceTimeMillis());
     putText(json, "cryptokey", reply.getCryptokey());
     putShortage(json, reply);
     json.set(
@@ -55,6 +58,13 @@ public final class ReplyJson {
     return reply.getCode() == ResultCode.UNRECOGNIZED
         ? String.valueOf(reply.getCodeValue())
         : reply.getCode().name();
+  }
+
+  private static String detail(Reply reply) {
+    if (reply.getDetail() == RejectionDetail.UNRECOGNIZED) {
+      return String.valueOf(reply.getDetailValue());
+    }
+    return reply.getDetailValue() == 0 ? "" : reply.getDetail().name();
   }
 
   /** Money as decimal strings, shares as numbers: the code says which is short. */

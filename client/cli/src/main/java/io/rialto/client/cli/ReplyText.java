@@ -59,6 +59,9 @@ final class ReplyText {
                 + reply.getNumber()
                 + ", "
                 + Moments.dateTime(reply.getLogTimeMillis())
+                + (reply.getSourceTimeMillis() == 0
+                    ? ""
+                    : ", price as of " + Moments.dateTime(reply.getSourceTimeMillis()))
                 + (reply.getDuplicate() ? ", its first reply given again" : "")));
     String next = next(command);
     if (!next.isEmpty()) {
@@ -106,7 +109,10 @@ final class ReplyText {
 
   private static String next(Command command) {
     String user = command.getUser();
-    String symbol = command.getSymbol();
+    String symbol =
+        command.getSymbol().matches(".*[&^].*")
+            ? "'" + command.getSymbol() + "'"
+            : command.getSymbol();
     return switch (command.getKind()) {
       case ADD -> "./rialto buy " + user + " ABC 200";
       case QUOTE -> "./rialto buy " + user + " " + symbol + " 200";

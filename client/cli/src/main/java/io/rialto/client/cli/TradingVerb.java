@@ -4,9 +4,12 @@ import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.shape.Money;
+import io.rialto.proto.shape.SymbolRules;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
+import io.rialto.proto.trading.ResultCode;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -27,7 +30,8 @@ final class TradingVerb implements Callable<Integer> {
   /** What a verb takes after its name. */
   enum Field {
     USER("The user name: 1 to 64 printable ASCII characters, without spaces or commas."),
-    SYMBOL("The stock symbol: 1 to 3 letters."),
+    SYMBOL(
+        "The stock symbol, such as IBM; also AAPL or BRK.B if the cluster has exchange symbols."),
     AMOUNT("An amount of money, such as 123.45."),
     PRICE("The limit price, such as 123.45.");
 
@@ -145,6 +149,7 @@ final class TradingVerb implements Callable<Integer> {
     String requestId = request.id().orElseGet(() -> UUID.randomUUID().toString());
     try (RialtoClient client = cluster.connect()) {
       CommandResult result = client.request(requestId, command).join();
+      refuseLongSymbol(command, result);
       if (json) {
         console.printJson(ReplyJson.of(command, requestId, result));
       } else {
@@ -157,12 +162,22 @@ final class TradingVerb implements Callable<Integer> {
     }
   }
 
+  /** A symbol that the cluster does not accept is a usage error, like any other invalid value. */
+  private void refuseLongSymbol(Command command, CommandResult result) {
+    Optional<String> fault = CommandShape.check(command);
+    if (result.reply().getCode() == ResultCode.INVALID_ARGUMENT
+        && fault.equals(Optional.of(result.reply().getMessage()))) {
+      throw new ParameterException(
+          spec.commandLine(), fault.get() + "; for longer ones, see ./rialto cluster symbols");
+    }
+  }
+
   private Command command() {
     Command.Builder command = Command.newBuilder().setKind(shape.kind).setNumber(request.number());
     for (PositionalParamSpec positional : spec.positionalParameters()) {
       set(command, Field.valueOf(positional.paramLabel()), positional.getValue());
     }
-    CommandShape.check(command.build())
+    CommandShape.check(command.build(), SymbolRules.EXCHANGE)
         .ifPresent(
             fault -> {
               throw new ParameterException(spec.commandLine(), fault);

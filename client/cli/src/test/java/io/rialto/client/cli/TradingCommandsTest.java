@@ -86,12 +86,25 @@ class TradingCommandsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"alice, ABCD", "alice, A1", "'a,b', ABC", "'a b', ABC", "zoë, ABC", "alice, ''"})
+  @CsvSource({"alice, .AB", "alice, A_1", "'a,b', ABC", "'a b', ABC", "zoë, ABC", "alice, ''"})
   void aBadUserOrSymbolIsRefusedAndNothingIsSent(String user, String symbol) {
     CommandLineRun run = run("quote", user, symbol);
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.error()).containsAnyOf("user ", "symbol ");
     assertThat(node.requests).isEmpty();
+  }
+
+  @Test
+  void aTickerIsSentAndAClustersRefusalOfItIsAUsageError() {
+    assertThat(run("quote", "alice", "m&m.ns").out()).contains("buy alice 'M&M.NS' 200");
+
+    String fault = "symbol \"AAPL\" is not 1 to 3 ASCII letters";
+    node.refusal =
+        () -> Reply.newBuilder().setCode(ResultCode.INVALID_ARGUMENT).setMessage(fault).build();
+    CommandLineRun refused = run("quote", "alice", "AAPL", "--json");
+    assertThat(refused.exitCode()).isEqualTo(2);
+    assertThat(refused.error()).contains(fault, "cluster symbols");
+    assertThat(refused.out()).isEmpty();
   }
 
   @ParameterizedTest

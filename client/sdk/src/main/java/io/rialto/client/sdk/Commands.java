@@ -11,8 +11,8 @@ import java.security.PrivateKey;
  * Makes the commands of the trading rules, to be {@linkplain RialtoClient#submit submitted}; {@link
  * Trader} makes and executes them in one.
  *
- * <p>Money is in cents, and symbols have 1 to 3 letters. Nothing is checked here: the client
- * rejects a command of a wrong shape.
+ * <p>Money is in cents, and symbols follow the cluster's {@link io.rialto.proto.shape.SymbolRules}.
+ * Nothing is checked here: the client rejects a command of a wrong shape.
  */
 public final class Commands {
 

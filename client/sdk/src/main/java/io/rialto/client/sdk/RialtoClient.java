@@ -5,7 +5,10 @@ import io.grpc.MethodDescriptor;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.RemoveMemberRequest;
+import io.rialto.proto.cluster.SetSymbolsReply;
+import io.rialto.proto.cluster.SetSymbolsRequest;
 import io.rialto.proto.cluster.StatusRequest;
+import io.rialto.proto.cluster.Symbols;
 import io.rialto.proto.cluster.TakeSnapshotReply;
 import io.rialto.proto.cluster.TakeSnapshotRequest;
 import io.rialto.proto.cluster.TransferLeadershipRequest;
@@ -13,6 +16,7 @@ import io.rialto.proto.cluster.UpgradeRowsReply;
 import io.rialto.proto.cluster.UpgradeRowsRequest;
 import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.shape.MachineCalls;
+import io.rialto.proto.shape.SymbolRules;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.ExecuteRequest;
@@ -102,7 +106,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
   }
 
   private PendingCommand accept(Command command) {
-    Optional<String> fault = CommandShape.check(command);
+    Optional<String> fault = CommandShape.check(command, SymbolRules.EXCHANGE);
     if (fault.isPresent()) {
       return refused(
           command, CommandResult.Kind.REJECTED, ResultCode.INVALID_ARGUMENT, fault.get());
@@ -196,7 +200,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
    *     made up, which protects the retries of this call alone
    */
   public CompletableFuture<CommandResult> request(String requestId, Command command) {
-    Optional<String> fault = CommandShape.check(command);
+    Optional<String> fault = CommandShape.check(command, SymbolRules.EXCHANGE);
     if (fault.isPresent()) {
       return notSent(CommandResult.Kind.REJECTED, ResultCode.INVALID_ARGUMENT, fault.get());
     }
@@ -409,6 +413,21 @@ public final class RialtoClient implements Trader, AutoCloseable {
         leaderEndpoint,
         ClusterGrpc.getUpgradeRowsMethod(),
         UpgradeRowsRequest.getDefaultInstance(),
+        options.deadline().toMillis());
+  }
+
+  /**
+   * Has the leader switch the cluster to exchange symbols, for good; safe to repeat. {@link
+   * NodeStatus#getSymbols} shows the setting.
+   *
+   * @param leaderEndpoint host:port of the node that leads
+   * @return fails with {@link IOException} before storage format 6, or if no answer came
+   */
+  public CompletableFuture<SetSymbolsReply> switchToExchangeSymbols(String leaderEndpoint) {
+    return nodeCalls.send(
+        leaderEndpoint,
+        ClusterGrpc.getSetSymbolsMethod(),
+        SetSymbolsRequest.newBuilder().setSymbols(Symbols.EXCHANGE).build(),
         options.deadline().toMillis());
   }
 

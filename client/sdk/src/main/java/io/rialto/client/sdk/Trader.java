@@ -6,8 +6,8 @@ import io.rialto.proto.trading.Command;
  * The commands of the trading rules, one method each. Every method sends its command and waits for
  * how it ended, as {@link #execute} does.
  *
- * <p>Money is in cents, and symbols have 1 to 3 letters. {@link Commands} makes the same commands
- * without sending them.
+ * <p>Money is in cents, and symbols follow the cluster's {@link io.rialto.proto.shape.SymbolRules}.
+ * {@link Commands} makes the same commands without sending them.
  */
 public interface Trader {
 

@@ -88,7 +88,8 @@ public final class AccountFeed implements Session.Listener.AutoDemanding {
                     .addObject()
                     .put("symbol", quote.getSymbol())
                     .put("price", Money.format(quote.getPriceCents()))
-                    .put("time", quote.getQuoteTimeMillis()));
+                    .put("time", quote.getQuoteTimeMillis())
+                    .put("sourceTime", quote.getSourceTimeMillis()));
     return json;
   }
 

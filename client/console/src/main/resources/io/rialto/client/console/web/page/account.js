@@ -36,7 +36,10 @@ function heard(news) {
     return;
   }
   const quotes = news.beginsAnew ? new Map() : state.quotes;
-  for (const { symbol, price, time } of news.quotes) quotes.set(symbol, { price, time });
+  for (const { symbol, price, time, sourceTime } of news.quotes) {
+    // The source's own time says how old a price is: Friday's close is fetched again all weekend.
+    quotes.set(symbol, { price, time: sourceTime || time });
+  }
   const [account] = news.accounts;
   change({
     quotes,

@@ -37,16 +37,17 @@ export function words(answer) {
 }
 
 /** @param {Answer} answer */
-function done({ command, symbol, shares, price, amount }) {
+function done({ command, symbol, shares, price, amount, sourceTime }) {
+  const asOf = sourceTime ? ` The price is as of ${new Date(sourceTime).toLocaleString("en-GB")}.` : "";
   const order = `${whole(shares ?? 0)} ${symbol} at ${money(price)}, ${money(amount)} in all`;
   switch (command) {
     case "ADD":
       return `${money(amount)} added.`;
     case "QUOTE":
-      return `One ${symbol} costs ${money(price)}.`;
+      return `One ${symbol} costs ${money(price)}.${asOf}`;
     case "BUY":
     case "SELL":
-      return `Held for a minute: ${order}. Confirm it, or drop it.`;
+      return `Held for a minute: ${order}. Confirm it, or drop it.${asOf}`;
     case "COMMIT_BUY":
       return `Bought ${order}.`;
     case "COMMIT_SELL":
@@ -73,7 +74,8 @@ function done({ command, symbol, shares, price, amount }) {
 }
 
 /** @param {Answer} answer */
-function refused({ name, needed, available, symbol, user, message }) {
+function refused({ name, detail, needed, available, symbol, user, message }) {
+  if (detail) return `Rejected: ${message.replace(`${name}: `, "")}.`;
   switch (name) {
     case "INSUFFICIENT_FUNDS":
       return `That takes ${money(needed)}, and ${money(available)} is there.`;

@@ -30,6 +30,7 @@
  *   transactions: Transaction[] }} Account
  * @typedef {{ price: string, time: number }} Quote
  * @typedef {{ command: string, name: string, kind: string, message: string, logIndex: number | null,
+ *   detail?: string | null, sourceTime?: number | null,
  *   symbol: string | null, price: string | null, shares: number | null, amount: string | null,
  *   needed: string | number | null, available: string | number | null, user: string | null }} Answer
  * @typedef {{ id: string, order: Record<string, string>, answer: Answer | null, trouble: string, isOver: boolean,

@@ -76,7 +76,8 @@ const amountField = (label = "Amount") =>
 
 const symbolField = () =>
   html`<label>Symbol
-    <input name="symbol" autocomplete="off" spellcheck="false" size="4" maxlength="3" pattern="[A-Za-z]{1,3}" required>
+    <input name="symbol" autocomplete="off" spellcheck="false" size="7" maxlength="20" required
+      pattern="[A-Za-z0-9^][A-Za-z0-9.\\-:\\/^&amp;]*" title="A ticker, such as IBM">
   </label>`;
 
 const waitFields = () =>
