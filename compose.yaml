@@ -26,13 +26,18 @@ services:
   quote-proxy:
     <<: *service
     image: *image
-    command: quote-proxy --source quote-simulator:4444
+    # For real prices, put RIALTO_PRICES="--prices finnhub" and the key into .env (docs/operating/prices.md).
+    command: quote-proxy --source quote-simulator:4444 ${RIALTO_PRICES:-}
+    environment:
+      FINNHUB_API_KEY: ${FINNHUB_API_KEY:-}
+      TWELVE_DATA_API_KEY: ${TWELVE_DATA_API_KEY:-}
+      PRICES_API_KEY: ${PRICES_API_KEY:-}
     volumes: ["quotes:/data"]
 
   n1:
     <<: *node
     command: >-
-      node --id n1 --bootstrap
+      node --id n1 --bootstrap --symbols ${RIALTO_SYMBOLS:-course}
       --members n1=10.78.0.11:7101/10.78.0.11:7001,n2=10.78.0.12:7101/10.78.0.12:7001,n3=10.78.0.13:7101/10.78.0.13:7001
       --quote-proxy quote-proxy:7300 --quote-keys /quotes/quote-keys.txt
     networks:
@@ -43,7 +48,7 @@ services:
   n2:
     <<: *node
     command: >-
-      node --id n2 --bootstrap
+      node --id n2 --bootstrap --symbols ${RIALTO_SYMBOLS:-course}
       --members n1=10.78.0.11:7101/10.78.0.11:7001,n2=10.78.0.12:7101/10.78.0.12:7001,n3=10.78.0.13:7101/10.78.0.13:7001
       --quote-proxy quote-proxy:7300 --quote-keys /quotes/quote-keys.txt
     networks:
@@ -54,7 +59,7 @@ services:
   n3:
     <<: *node
     command: >-
-      node --id n3 --bootstrap
+      node --id n3 --bootstrap --symbols ${RIALTO_SYMBOLS:-course}
       --members n1=10.78.0.11:7101/10.78.0.11:7001,n2=10.78.0.12:7101/10.78.0.12:7001,n3=10.78.0.13:7101/10.78.0.13:7001
       --quote-proxy quote-proxy:7300 --quote-keys /quotes/quote-keys.txt
     networks:

@@ -215,3 +215,30 @@ tests:
             exp_annotations:
               summary: rialto has never been backed up
               runbook: docs/operating/metrics.md#alerts
+
+  - name: a rejected API key is reported at once, a used-up budget after five minutes
+    interval: 1m
+    input_series:
+      - series: rialto_proxy_key_rejected{job="rialto", instance="proxy"}
+        values: 0x8 1x1
+      - series: rialto_proxy_budget_left{job="rialto", instance="proxy", window="minute"}
+        values: 0x10
+      - series: rialto_proxy_budget_left{job="rialto", instance="proxy", window="day"}
+        values: 9 5 1 0x7
+    alert_rule_test:
+      - alertname: RialtoPriceBudgetUsedUp
+        eval_time: 7m
+      - alertname: RialtoPriceBudgetUsedUp
+        eval_time: 9m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rialto, instance: proxy, window: day}
+            exp_annotations:
+              summary: proxy may not ask for more prices
+              runbook: docs/operating/metrics.md#alerts
+      - alertname: RialtoPriceKeyRejected
+        eval_time: 9m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: rialto, instance: proxy}
+            exp_annotations:
+              summary: the price source rejects the API key of proxy
+              runbook: docs/operating/metrics.md#alerts

@@ -128,6 +128,23 @@ groups:
           summary: "the quote source does not reply to {{ $labels.instance }}"
           runbook: docs/operating/metrics.md#alerts
 
+      - alert: RialtoPriceKeyRejected
+        expr: rialto_proxy_key_rejected == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: "the price source rejects the API key of {{ $labels.instance }}"
+          runbook: docs/operating/metrics.md#alerts
+
+      - alert: RialtoPriceBudgetUsedUp
+        expr: rialto_proxy_budget_left{window="day"} == 0 or rialto_proxy_rate_limited == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} may not ask for more prices"
+          runbook: docs/operating/metrics.md#alerts
+
       - alert: RialtoPricesRefused
         expr: sum by (job) (increase(rialto_quotes_refused_total[10m])) > 0
         for: 5m

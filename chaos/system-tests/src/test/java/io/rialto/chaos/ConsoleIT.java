@@ -116,6 +116,7 @@ class ConsoleIT {
   void eachOfTheSixteenCommandsIsDone() {
     trade("alice");
     done("ADD", "amount", "$100,000.50");
+    done("QUOTE", "symbol", "^dji");
     done("QUOTE", "symbol", "abc");
     done("BUY", "symbol", "ABC", "amount", "10,000");
     done("COMMIT_BUY");
@@ -173,14 +174,15 @@ class ConsoleIT {
     page.locator("form[name=add] input[name=amount]").fill("10000");
     press("Add");
     shows(page.locator("#available"), "10,000.00");
-    page.locator("form[name=buy] input[name=symbol]").fill("XYZ");
+    page.locator("form[name=buy] input[name=symbol]").fill("m&m-b/c:1.x");
     page.locator("form[name=buy] input[name=amount]").fill("20,000");
     shows(page.locator("form[name=buy] .hint"), "10,000.00 is available.");
     page.locator("form[name=buy] input[name=amount]").fill("6,000");
     page.locator("form[name=buy] button").click();
     shows(page.locator(".countdown"), " s");
+    shows(page.locator(".answers"), "The price is as of");
     press("Confirm");
-    shows(page.locator(".holdings"), "XYZ");
+    shows(page.locator(".holdings"), "M&M-B/C:1.X");
   }
 
   @Test

@@ -51,6 +51,11 @@ final class LinkedCheckout {
     return ARCHIVES.resolve(home.replace('/', '_') + "-" + System.getProperty("java.version"));
   }
 
+  /** For the programs that are run from now on. */
+  void setVariable(String name, String value) {
+    environment.put(name, value);
+  }
+
   private static LinkedCheckout linked() throws IOException {
     Path built = BuiltPrograms.root();
     Path target = Files.createDirectories(Path.of("target")).toAbsolutePath();

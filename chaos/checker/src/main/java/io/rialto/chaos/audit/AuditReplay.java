@@ -255,7 +255,9 @@ public final class AuditReplay {
     AuditEvent.UserCommand command = rejected.command();
     Optional<ResultCode> broken = broken(command, validity != Validity.OVER);
     boolean agrees =
-        is(broken, rule) || (validity == Validity.EITHER && is(broken(command, false), rule));
+        is(broken, rule)
+            || (broken.isEmpty() && isFull(command, rule))
+            || (validity == Validity.EITHER && is(broken(command, false), rule));
     if (!agrees) {
       findings.add(
           Discrepancy.Kind.RULE,
@@ -266,6 +268,12 @@ public final class AuditReplay {
               + "\", but "
               + broken.map(code -> "breaks " + code).orElse("breaks no rule"));
     }
+  }
+
+  /** The audit log does not show the symbol setting, so the limit may hold and need not. */
+  private boolean isFull(AuditEvent.UserCommand command, String rule) {
+    return rule.equals(ResultCode.RULE_FAILED.name())
+        && ReplayedRules.exceedsStandingOrders(command, effects.account(command.user()));
   }
 
   private Optional<ResultCode> broken(AuditEvent.UserCommand command, boolean priced) {

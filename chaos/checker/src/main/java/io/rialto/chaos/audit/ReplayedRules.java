@@ -12,7 +12,21 @@ final class ReplayedRules {
   static final long BALANCE_MAX_CENTS = 1L << 53;
   static final long SHARES_MAX = 1L << 40;
 
+  /** Under exchange symbols. */
+  static final int STANDING_ORDERS_MAX = 2_000;
+
   private ReplayedRules() {}
+
+  /** Whether a command that breaks no other rule would add one amount too many. */
+  static boolean exceedsStandingOrders(AuditEvent.UserCommand command, ReplayedAccount account) {
+    boolean adds =
+        switch (command.command()) {
+          case SET_BUY_AMOUNT -> !account.buyTriggers.containsKey(command.symbol());
+          case SET_SELL_AMOUNT -> !account.sellTriggers.containsKey(command.symbol());
+          default -> false;
+        };
+    return adds && account.buyTriggers.size() + account.sellTriggers.size() >= STANDING_ORDERS_MAX;
+  }
 
   /**
    * The rule that the command breaks; empty if it must be done.

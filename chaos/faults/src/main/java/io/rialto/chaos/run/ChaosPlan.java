@@ -55,6 +55,10 @@ public record ChaosPlan(
   public ChaosPlan {
     require(seconds, "seconds", RunLimits.SECONDS_MIN, RunLimits.SECONDS_MAX);
     require(nodes, "nodes", RunLimits.NODES_MIN, RunLimits.NODES_MAX);
+    if (scenario.hasHttpPrices() && (cluster != ClusterKind.PROCESSES || machine.isPresent())) {
+      throw new IllegalArgumentException(
+          scenario.word() + " needs --cluster processes, and no --machine");
+    }
     machine.ifPresent(MachineJar::newModel);
     directory = directory.toAbsolutePath().normalize();
   }

@@ -5,6 +5,7 @@ import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.ClusterPlan;
 import io.rialto.admin.cluster.Folders;
 import io.rialto.admin.cluster.NodeRuntime;
+import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.Programs;
 import io.rialto.chaos.check.Judgement;
 import io.rialto.chaos.cluster.Cleanup;
@@ -19,6 +20,7 @@ import io.rialto.machine.plugin.MachineJar;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,7 +68,7 @@ public final class ChaosRun implements AutoCloseable {
                         RunLimits.QUOTE_DELAY_SCALE,
                         plan.seed(),
                         true,
-                        NodeRuntime.ofMinutes(RunLimits.nodeOptions(plan.seed())))
+                        NodeRuntime.ofMinutes(nodeOptions()))
                     .withTls(isSecure())
                     .withMachine(plan.machine().map(MachineJar::path)),
                 programs,
@@ -80,6 +82,9 @@ public final class ChaosRun implements AutoCloseable {
       Map<String, String> lacking = new TreeMap<>();
       catalogue.lacking().forEach((kind, remedy) -> note(kind, remedy, lacking));
       requireSomething(offers, lacking);
+      if (plan.scenario().hasHttpPrices()) {
+        HttpPrices.use((ProcessCluster) cluster);
+      }
       cluster.start();
       if (end.isAsked()) {
         throw new ClusterException("it was told to end before it began");
@@ -88,6 +93,14 @@ public final class ChaosRun implements AutoCloseable {
       screen.event("stopping all processes" + (plan.keep() ? "" : " and deleting their data"));
       return report;
     }
+  }
+
+  private List<String> nodeOptions() {
+    List<String> options = new ArrayList<>(RunLimits.nodeOptions(plan.seed()));
+    if (plan.scenario().hasHttpPrices()) {
+      options.add(HttpPrices.EXCHANGE_SYMBOLS);
+    }
+    return options;
   }
 
   /**

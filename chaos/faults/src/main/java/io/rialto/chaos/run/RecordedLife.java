@@ -93,7 +93,7 @@ final class RecordedLife {
               startedAt.toEpochMilli(),
               plan.seed(),
               cluster.nodes(),
-              true,
+              !plan.scenario().hasHttpPrices(),
               plan.required().operations()));
       RunFigures figures = load(history);
       screen.event("reading all balances, hashes and audit logs");

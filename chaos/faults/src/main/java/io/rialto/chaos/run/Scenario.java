@@ -66,6 +66,10 @@ public enum Scenario {
           FaultKind.SOURCE_SILENT,
           FaultKind.SOURCE_SLOW,
           FaultKind.SOURCE_WRONG)),
+  HTTP_PRICES(
+      "Long tickers are priced by an HTTP source that is slow, wrong, rate-limited, silent or down.",
+      60,
+      QUOTE_SOURCE_DOWN.wanted),
   EVERYTHING(
       "All faults that this host supports, a changing few at a time.",
       120,
@@ -127,6 +131,10 @@ public enum Scenario {
   /** Whether there are two lives of the cluster, each as long as the run and with its history. */
   boolean isMadeAnew() {
     return this == MADE_ANEW;
+  }
+
+  boolean hasHttpPrices() {
+    return this == HTTP_PRICES;
   }
 
   int atOnceMax() {

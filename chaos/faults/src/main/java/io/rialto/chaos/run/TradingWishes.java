@@ -15,18 +15,21 @@ import java.util.concurrent.CompletableFuture;
 final class TradingWishes implements Wishes {
   private final WorkloadGenerator generator;
   private final Random random;
+  private final boolean hasTickers;
 
-  TradingWishes(long seed, Random random) {
+  TradingWishes(long seed, Random random, boolean hasTickers) {
     this.generator =
         new WorkloadGenerator(
             new GeneratorOptions(
                 RunLimits.USERS, WorkloadLimits.COMMANDS_MAX, seed, RunLimits.SYMBOLS));
     this.random = random;
+    this.hasTickers = hasTickers;
   }
 
   @Override
   public Command nextCommand() {
-    return asSent(generator.next().command());
+    Command command = asSent(generator.next().command());
+    return hasTickers ? HttpPrices.withTicker(command, random) : command;
   }
 
   @Override

@@ -12,7 +12,7 @@ interface Wishes {
   static Wishes of(ChaosPlan plan, Random random) {
     return plan.machine().isPresent()
         ? new ModelWishes(plan.machine().get().newModel(), random)
-        : new TradingWishes(plan.seed(), random);
+        : new TradingWishes(plan.seed(), random, plan.scenario().hasHttpPrices());
   }
 
   /** Of any of the users, without a number. */

@@ -37,6 +37,15 @@ class ChaosIT {
     run.requirePass(run.run(Scenario.MADE_ANEW, 7, directory, Optional.empty()), directory);
   }
 
+  @Tag("full")
+  @Test
+  void longTickersFromAFailingHttpSourcePassTheChecker() throws IOException, InterruptedException {
+    ShortRun run = new ShortRun(ClusterKind.PROCESSES, new Quota(2_000, 3, 3));
+    Path directory = Files.createTempDirectory(Path.of("target"), "http-prices-").resolve("run");
+    run.requirePass(run.run(Scenario.HTTP_PRICES, 2, directory, Optional.empty()), directory);
+    assertThat(directory.resolve("cluster/quote-proxy.log")).content().contains("price source");
+  }
+
   private static List<Long> started(List<String> events) {
     return events.stream()
         .map(PROCESS::matcher)

@@ -105,6 +105,13 @@ public final class ClusterLayout {
         nodeData(Path.of(file.dataDirectory()), id).toString());
   }
 
+  /** A simulator on a free port, for a cluster that had none. */
+  static ClusterFile.Service newSimulator(Path directory) throws ClusterException {
+    Path log = directory.resolve(ProcessCluster.QUOTE_SIMULATOR + ".log");
+    return new ClusterFile.Service(
+        Programs.loopback(Ports.free(1).get(0)), 0, log.toString(), null);
+  }
+
   private static ClusterFile.Service service(
       ClusterPlan plan, UnaryOperator<String> hosts, String id, int port, String data) {
     return new ClusterFile.Service(hosts.apply(id) + ":" + port, 0, log(plan, id), data);

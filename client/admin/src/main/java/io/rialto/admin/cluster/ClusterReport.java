@@ -6,7 +6,9 @@ import io.rialto.client.sdk.ClientOptions;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Role;
+import io.rialto.proto.cluster.Symbols;
 import io.rialto.proto.quotes.QuoteProxyStatus;
+import io.rialto.proto.shape.SymbolRules;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -98,6 +100,20 @@ public record ClusterReport(
   /** Whether one node leads, every node takes part, and all hold the same. */
   public boolean isHealthy() {
     return leader.isPresent() && nodes.stream().allMatch(Node::ready) && hashes.agrees();
+  }
+
+  /** Which symbols the leader accepts; empty without one, and for a custom state machine. */
+  public Optional<SymbolRules> symbols() {
+    return nodes.stream()
+        .filter(node -> leader.equals(Optional.of(node.id())))
+        .flatMap(node -> node.status().flatMap(ClusterReport::symbols).stream())
+        .findFirst();
+  }
+
+  static Optional<SymbolRules> symbols(NodeStatus status) {
+    return Optional.of(
+            status.getSymbols() == Symbols.COURSE ? SymbolRules.COURSE : SymbolRules.EXCHANGE)
+        .filter(rules -> !status.hasMachine());
   }
 
   /** Newcomers that have no vote yet, as the leader knows them. */

@@ -6,6 +6,7 @@ import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.UpgradeRowsReply;
+import io.rialto.proto.shape.SymbolRules;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,9 @@ import java.util.concurrent.TimeoutException;
 
 /** What an operator may order nodes to do at any time. Thread-safe. */
 public final class NodeOrders implements AutoCloseable {
+
+  /** A leader of an earlier release does not know the call that switches symbols. */
+  private static final int SYMBOLS_FORMAT = 6;
 
   private final ClusterFile cluster;
   private final RialtoClient client;
@@ -97,6 +101,35 @@ public final class NodeOrders implements AutoCloseable {
       String endpoint = cluster.node(leader).endpoint();
       return await(
           client.upgradeRows(endpoint), "the upgrade is not confirmed, and is safe to repeat");
+    }
+  }
+
+  /** Which symbols the leader accepts. */
+  public SymbolRules symbols() throws ClusterException, InterruptedException {
+    try (NodeStatuses statuses = new NodeStatuses(cluster)) {
+      String leader = awaitLeader(statuses);
+      NodeStatus status =
+          await(client.status(cluster.node(leader).endpoint(), 0), leader + " did not answer");
+      return ClusterReport.symbols(status)
+          .orElseThrow(() -> new ClusterException("a custom state machine has no stock symbols"));
+    }
+  }
+
+  /** Has whoever leads switch the cluster to exchange symbols, and returns that setting. */
+  public SymbolRules switchToExchangeSymbols() throws ClusterException, InterruptedException {
+    try (NodeStatuses statuses = new NodeStatuses(cluster)) {
+      String endpoint = cluster.node(awaitLeader(statuses)).endpoint();
+      if (await(client.status(endpoint, 0), "the leader did not answer").getRowForm()
+          < SYMBOLS_FORMAT) {
+        throw new ClusterException(
+            "exchange symbols need storage format "
+                + SYMBOLS_FORMAT
+                + ": upgrade all nodes, then run ./rialto cluster upgrade");
+      }
+      await(
+          client.switchToExchangeSymbols(endpoint),
+          "the switch is not confirmed, and is safe to repeat");
+      return SymbolRules.EXCHANGE;
     }
   }
 

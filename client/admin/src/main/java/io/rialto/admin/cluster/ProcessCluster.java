@@ -41,7 +41,7 @@ public final class ProcessCluster implements Cluster {
   private final Map<String, Map<String, String>> environments = new HashMap<>();
   private final Set<String> newcomers = new HashSet<>();
   private final Set<String> emptied = new HashSet<>();
-  private List<String> quoteProxyOptions = List.of();
+  private final Map<String, List<String>> serviceOptions = new HashMap<>();
   private List<String> nodeOptions = List.of();
   private boolean stopped;
 
@@ -158,7 +158,21 @@ public final class ProcessCluster implements Cluster {
    * over does not know them.
    */
   public synchronized void setQuoteProxyOptions(List<String> options) {
-    quoteProxyOptions = List.copyOf(options);
+    serviceOptions.put(QUOTE_PROXY, List.copyOf(options));
+  }
+
+  /** The same for the quote simulator. */
+  public synchronized void setSimulatorOptions(List<String> options) {
+    serviceOptions.put(QUOTE_SIMULATOR, List.copyOf(options));
+  }
+
+  /** Gives a stopped cluster a quote simulator, or takes it away. */
+  public synchronized void setSimulated(boolean isSimulated) throws ClusterException {
+    if (isSimulated != (file.quoteSimulator() != null)) {
+      file = file.withQuoteSimulator(isSimulated ? ClusterLayout.newSimulator(directory) : null);
+      ledger = ledger.without(QUOTE_SIMULATOR);
+      remember(ledger.bootstrapped());
+    }
   }
 
   /** The same for the nodes' program. */
@@ -224,7 +238,14 @@ public final class ProcessCluster implements Cluster {
 
   @Override
   public void start() throws ClusterException, InterruptedException {
-    launchIfDown(QUOTE_SIMULATOR);
+    if (file().quoteSimulator() != null) {
+      launchIfDown(QUOTE_SIMULATOR);
+    }
+    startWithoutSimulator();
+  }
+
+  /** Starts the proxy and the nodes, and waits until these are ready. */
+  public void startWithoutSimulator() throws ClusterException, InterruptedException {
     launchIfDown(QUOTE_PROXY);
     Path keys = Programs.quoteKeys(file());
     watch.await("the quote proxy's key", List.of(QUOTE_PROXY), () -> Files.exists(keys));
@@ -351,7 +372,8 @@ public final class ProcessCluster implements Cluster {
     List<String> program =
         switch (member) {
           case QUOTE_SIMULATOR -> programs.simulator(file, ledger);
-          case QUOTE_PROXY -> programs.proxy(file, ledger.quotePolicy(), quoteProxyOptions);
+          case QUOTE_PROXY ->
+              programs.proxy(file, ledger.quotePolicy(), PriceSettings.of(file).words());
           default ->
               newcomers.contains(member)
                   ? programs.newcomer(file, file.node(member), nodeRuntime)
@@ -359,9 +381,8 @@ public final class ProcessCluster implements Cluster {
         };
     List<String> command = new ArrayList<>(site.commandPrefix(member));
     command.addAll(program);
-    if (nodes().contains(member)) {
-      command.addAll(nodeOptions);
-    }
+    command.addAll(
+        nodes().contains(member) ? nodeOptions : serviceOptions.getOrDefault(member, List.of()));
     command.addAll(new HealthPorts(directory).options(member, file));
     return command;
   }

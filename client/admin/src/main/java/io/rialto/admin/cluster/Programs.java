@@ -107,11 +107,21 @@ public final class Programs {
   public static List<String> proxyWords(ClusterFile cluster, SpeedPolicy policy) {
     List<String> words = new ArrayList<>(List.of("quote-proxy"));
     words.addAll(List.of("--listen", cluster.quoteProxy().endpoint()));
-    words.addAll(List.of("--source", cluster.quoteSimulator().endpoint()));
+    if (cluster.quoteSimulator() != null) {
+      words.addAll(List.of("--source", cluster.quoteSimulator().endpoint()));
+    }
     words.addAll(List.of("--data", cluster.quoteProxy().data()));
     words.addAll(List.of("--policy", policy.name().toLowerCase(Locale.ROOT)));
     words.addAll(tls(cluster));
     return words;
+  }
+
+  /** Exits with 0 if a proxy could start with these options; it writes nothing. */
+  List<String> proxyCheck(List<String> options) {
+    List<String> command = java.companionCommand(proxyJar);
+    command.addAll(List.of("quote-proxy", "--check", "--data", root.toString()));
+    command.addAll(options);
+    return command;
   }
 
   /** Options that only this member's command line has. */

@@ -85,7 +85,7 @@ public record StoredCluster(Path data, String clusterId, List<String> nodes) {
   }
 
   /** Whether some node's data is where the cluster's file says. */
-  static boolean hasData(ClusterFile cluster) {
+  public static boolean hasData(ClusterFile cluster) {
     return cluster.nodes().stream()
         .anyMatch(node -> node.data() != null && Files.exists(Path.of(node.data())));
   }

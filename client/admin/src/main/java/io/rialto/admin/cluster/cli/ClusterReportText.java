@@ -6,9 +6,13 @@ import io.rialto.admin.cluster.ClusterReport;
 import io.rialto.proto.cluster.MachineStatus;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.quotes.BreakerState;
+import io.rialto.proto.quotes.HttpSourceStatus;
 import io.rialto.proto.quotes.QuoteProxyStatus;
+import io.rialto.proto.shape.SymbolRules;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -120,7 +124,33 @@ final class ClusterReportText {
     }
   }
 
+  private static String budget(HttpSourceStatus source) {
+    List<String> parts = new ArrayList<>(List.of("prices from " + source.getName()));
+    if (source.hasPerMinute()) {
+      parts.add(source.getMinuteLeft() + " of " + source.getPerMinute() + " left this minute");
+    }
+    if (source.hasPerDay()) {
+      parts.add(source.getDayLeft() + " of " + source.getPerDay() + " left today");
+    }
+    if (source.getPausedMillis() > 0) {
+      parts.add(
+          "rate-limited for "
+              + (TimeUnit.MILLISECONDS.toSeconds(source.getPausedMillis()) + 1)
+              + " s");
+    }
+    if (source.getKeyRejected()) {
+      parts.add("THE API KEY IS REJECTED");
+    }
+    return String.format(Locale.ROOT, "%-15s %s%n", "", String.join(", ", parts));
+  }
+
   private static String line(QuoteProxyStatus figures) {
+    return figures.hasHttpSource()
+        ? hits(figures) + budget(figures.getHttpSource())
+        : hits(figures);
+  }
+
+  private static String hits(QuoteProxyStatus figures) {
     return String.format(
         Locale.ROOT,
         "%-15s %s, %,d hits (%.2f dollars), %,d wrong or missing, source %s%n",
@@ -151,6 +181,7 @@ final class ClusterReportText {
     json.put("clusterId", report.clusterId());
     json.put("leader", report.leader().orElse(null));
     json.put("term", report.term());
+    json.put("symbols", report.symbols().map(SymbolRules::word).orElse(null));
     json.put("healthy", report.isHealthy());
     json.put("hashesAgree", report.hashes().agrees());
     json.put("hashLogIndex", report.hashes().logIndex());
@@ -232,6 +263,17 @@ final class ClusterReportText {
     json.put("hedges", figures.getHedges());
     json.put("refreshes", figures.getRefreshes());
     json.put("breaker", figures.getBreaker().name());
+    if (figures.hasHttpSource()) {
+      HttpSourceStatus source = figures.getHttpSource();
+      json.putObject("httpSource")
+          .put("name", source.getName())
+          .put("perMinute", source.hasPerMinute() ? Long.valueOf(source.getPerMinute()) : null)
+          .put("minuteLeft", source.hasPerMinute() ? Long.valueOf(source.getMinuteLeft()) : null)
+          .put("perDay", source.hasPerDay() ? Long.valueOf(source.getPerDay()) : null)
+          .put("dayLeft", source.hasPerDay() ? Long.valueOf(source.getDayLeft()) : null)
+          .put("pausedMillis", source.getPausedMillis())
+          .put("keyRejected", source.getKeyRejected());
+    }
   }
 
   private static ObjectNode json(ClusterReport.Service service) {

@@ -1,7 +1,10 @@
 package io.rialto.admin.cluster.cli;
 
 import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.PriceSettings;
 import io.rialto.admin.cluster.ProcessCluster;
+import io.rialto.admin.cluster.Programs;
+import io.rialto.client.cli.Checkout;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -40,6 +43,9 @@ final class ClusterRestartVerb extends MemberVerb {
 
   @Override
   void act(ProcessCluster cluster, String id) throws ClusterException, InterruptedException {
+    if (id.equals(ProcessCluster.QUOTE_PROXY)) {
+      requireKey(cluster);
+    }
     if (cluster.isRunning(id)) {
       cluster.kill(id);
     }
@@ -50,5 +56,15 @@ final class ClusterRestartVerb extends MemberVerb {
       cluster.launch(id);
     }
     cluster.awaitServing(id);
+  }
+
+  /** A proxy that could not start again is left running. */
+  private static void requireKey(ProcessCluster cluster)
+      throws ClusterException, InterruptedException {
+    try {
+      PriceSettings.of(cluster.file()).check(Programs.below(Checkout.root()));
+    } catch (IllegalArgumentException unfit) {
+      throw new ClusterException(unfit.getMessage() + "; nothing was done", unfit);
+    }
   }
 }

@@ -23,10 +23,12 @@ import io.rialto.client.cli.PrivateFile;
 import io.rialto.client.cli.Reason;
 import io.rialto.machine.plugin.MachineJar;
 import io.rialto.proto.quotes.SpeedPolicy;
+import io.rialto.proto.shape.SymbolRules;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -114,6 +116,17 @@ final class ClusterUpVerb implements Callable<Integer> {
   private SpeedPolicy policy;
 
   @Option(
+      names = "--symbols",
+      paramLabel = "RULES",
+      converter = SymbolRulesName.class,
+      description =
+          "The stock symbols of a new cluster: exchange (tickers such as BRK.B; the default) or"
+              + " course (1 to 3 letters).")
+  private SymbolRules symbols;
+
+  @Mixin private PriceChoice prices;
+
+  @Option(
       names = "--secure",
       description =
           "Create the cluster with TLS and authentication enabled, and print where the"
@@ -158,11 +171,12 @@ final class ClusterUpVerb implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     PrintWriter error = spec.commandLine().getErr();
     try {
-      ProcessCluster cluster = lay(line -> ClusterChoice.say(error, line));
+      Programs programs = Programs.below(Checkout.root());
+      prices.checkIfComplete(programs);
+      ProcessCluster cluster = lay(programs, line -> ClusterChoice.say(error, line));
+      prices.applyTo(cluster, programs);
       prepare(new HealthPorts(cluster.directory()));
-      if (recoverAccess != null) {
-        cluster.setNodeOptions(List.of("--recover-access=" + recoverAccess.toAbsolutePath()));
-      }
+      cluster.setNodeOptions(nodeOptions());
       if (emptied != null) {
         cluster.allowEmpty(emptied);
       }
@@ -177,8 +191,17 @@ final class ClusterUpVerb implements Callable<Integer> {
     }
   }
 
-  private ProcessCluster lay(Consumer<String> progress) throws IOException {
-    Programs programs = Programs.below(Checkout.root());
+  /** Nodes use --symbols only for the first entry of an empty log. */
+  private List<String> nodeOptions() {
+    List<String> options = new ArrayList<>();
+    options.add("--symbols=" + (symbols == null ? SymbolRules.EXCHANGE : symbols).word());
+    if (recoverAccess != null) {
+      options.add("--recover-access=" + recoverAccess.toAbsolutePath());
+    }
+    return options;
+  }
+
+  private ProcessCluster lay(Programs programs, Consumer<String> progress) throws IOException {
     Path place = place();
     Path kept = data == null ? place : data.toAbsolutePath().normalize();
     for (Path written : List.of(Checkout.state(Checkout.root()), place, kept)) {
@@ -301,7 +324,7 @@ final class ClusterUpVerb implements Callable<Integer> {
     Runtime.getRuntime()
         .addShutdownHook(new Thread(() -> stopUnless(settled, cluster), "undo-cluster-up"));
     try {
-      cluster.start();
+      prices.start(cluster);
       if (secure && !ClusterAccess.isClosed(cluster.file())) {
         close(cluster);
       }
@@ -369,6 +392,9 @@ final class ClusterUpVerb implements Callable<Integer> {
   }
 
   private static String verbs(ClusterFile cluster) {
+    if (cluster.machine() == null && cluster.quoteSimulator() == null) {
+      return "./rialto add alice 5000, ./rialto buy alice IBM 1000";
+    }
     return cluster.machine() == null
         ? "./rialto add alice 1000, ./rialto buy alice ABC 200"
         : "./rialto "
@@ -387,6 +413,18 @@ final class ClusterUpVerb implements Callable<Integer> {
   private void print(ProcessCluster cluster) throws InterruptedException, IOException {
     PrintWriter out = spec.commandLine().getOut();
     ClusterReport report = ClusterReport.of(cluster);
+    SymbolRules expected =
+        symbols == null && report.quoteSimulator() == null ? SymbolRules.EXCHANGE : symbols;
+    report
+        .symbols()
+        .filter(actual -> expected != null && actual != expected)
+        .ifPresent(
+            actual ->
+                ClusterChoice.say(
+                    spec.commandLine().getErr(),
+                    "this existing cluster keeps its "
+                        + actual.word()
+                        + " symbols: see ./rialto cluster symbols --help"));
     Optional<String> page = withoutConsole ? Optional.empty() : startConsole(cluster);
     if (json) {
       ObjectNode object = ClusterReportText.json(report);

@@ -22,6 +22,7 @@ import picocli.CommandLine.Spec;
       ClusterLeadVerb.class,
       ClusterSnapshotVerb.class,
       ClusterUpgradeVerb.class,
+      ClusterSymbolsVerb.class,
       ClusterAddVerb.class,
       ClusterRemoveVerb.class,
       ClusterReplaceVerb.class,
@@ -39,6 +40,6 @@ public final class ClusterVerb implements Runnable {
     throw new ParameterException(
         spec.commandLine(),
         "missing subcommand: up, down, status, kill, pause, resume, restart, lead,"
-            + " snapshot, upgrade, add, remove, replace, move, recover or log");
+            + " snapshot, upgrade, symbols, add, remove, replace, move, recover or log");
   }
 }

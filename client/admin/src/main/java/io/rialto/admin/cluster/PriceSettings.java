@@ -1,0 +1,111 @@
+package io.rialto.admin.cluster;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rialto.client.cli.ClusterFile;
+import io.rialto.client.cli.OutputFile;
+import io.rialto.client.cli.Reason;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Where a local cluster's prices come from: the {@code --prices*} options of its quote proxy, which
+ * never include a key. They are kept with the proxy's data, so that a cluster that has lost its
+ * other files does not fall back to simulated prices.
+ *
+ * @param options the values of each option, by its name
+ */
+public record PriceSettings(Map<String, List<String>> options) {
+  /** The option that names the source. */
+  public static final String SOURCE = "--prices";
+
+  private static final String FILE = "prices.json";
+
+  private static final String SIMULATOR = "simulator";
+  private static final String COMPLAINT = "quote-proxy: ";
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** Those of a cluster; the simulator if it has had no others. */
+  public static PriceSettings of(ClusterFile cluster) throws ClusterException {
+    Path data = Path.of(cluster.quoteProxy().data());
+    if (!areStored(cluster) && cluster.quoteSimulator() != null) {
+      return new PriceSettings(Map.of(SOURCE, List.of(SIMULATOR)));
+    }
+    try {
+      Map<String, List<String>> stored =
+          JSON.readValue(Files.readAllBytes(data.resolve(FILE)), new TypeReference<>() {});
+      if (stored == null
+          || stored.containsValue(null)
+          || stored.getOrDefault(SOURCE, List.of()).size() != 1) {
+        throw new IOException("it names no source");
+      }
+      return new PriceSettings(stored);
+    } catch (IOException e) {
+      throw new ClusterException(
+          "the cluster's price source is not known, because "
+              + data.resolve(FILE)
+              + " is missing or damaged: name it with cluster up --prices",
+          e);
+    }
+  }
+
+  /** Whether a cluster has any; a new, restored or recovered one has none. */
+  public static boolean areStored(ClusterFile cluster) {
+    return Files.exists(Path.of(cluster.quoteProxy().data(), FILE));
+  }
+
+  /** Whether the cluster runs a quote simulator. */
+  public boolean isSimulator() {
+    return options.get(SOURCE).get(0).equalsIgnoreCase(SIMULATOR);
+  }
+
+  /** The same with these options replaced or added. */
+  public PriceSettings with(Map<String, List<String>> changed) {
+    Map<String, List<String>> merged = new LinkedHashMap<>(options);
+    merged.putAll(changed);
+    return new PriceSettings(merged);
+  }
+
+  List<String> words() {
+    List<String> words = new ArrayList<>();
+    options.forEach((name, values) -> values.forEach(value -> words.add(name + "=" + value)));
+    return words;
+  }
+
+  /**
+   * Has the quote proxy check them, and that this process's environment has the key.
+   *
+   * @throws IllegalArgumentException with the proxy's words, if it would not start
+   */
+  public void check(Programs programs) throws ClusterException, InterruptedException {
+    if (isSimulator() && options.size() == 1) {
+      return;
+    }
+    try {
+      Process check =
+          new ProcessBuilder(programs.proxyCheck(words())).redirectErrorStream(true).start();
+      String said =
+          new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+      if (check.waitFor() != 0) {
+        int start = said.indexOf(COMPLAINT);
+        throw new IllegalArgumentException(
+            start < 0 ? said : said.substring(start + COMPLAINT.length()));
+      }
+    } catch (IOException e) {
+      throw new ClusterException("could not run the quote proxy: " + Reason.of(e), e);
+    }
+  }
+
+  /** They count from the proxy's next start on. */
+  public void save(ClusterFile cluster) throws IOException {
+    Path data = Path.of(cluster.quoteProxy().data());
+    Folders.createPrivate(data);
+    OutputFile.write(data.resolve(FILE), JSON.writeValueAsString(options) + "\n");
+  }
+}
