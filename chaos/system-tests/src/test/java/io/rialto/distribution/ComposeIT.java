@@ -93,7 +93,8 @@ class ComposeIT {
       soon()
           .untilAsserted(
               () -> {
-                assertThat(client.quote("alice", "ABC").kind()).isEqualTo(CommandResult.Kind.DONE);
+                assertThat(client.quote("alice", "BRK.B").kind())
+                    .isEqualTo(CommandResult.Kind.DONE);
                 assertThat(query("rialto_simulator_hits_total > 0")).hasSize(1);
                 for (String panel : panels) {
                   JsonNode series =
@@ -102,6 +103,17 @@ class ComposeIT {
                 }
               });
     }
+  }
+
+  @Test
+  void theProxyGetsItsSourceAndKeyFromTheEnvironmentFile()
+      throws IOException, InterruptedException {
+    Path variables =
+        Files.writeString(
+            root.resolve("prices.env"), "RIALTO_PRICES=--prices finnhub\nFINNHUB_API_KEY=k3y\n");
+    assertThat(compose("--env-file " + variables + " config"))
+        .containsPattern("--prices\\s+(- )?finnhub")
+        .contains("FINNHUB_API_KEY: k3y");
   }
 
   @Test
@@ -143,7 +155,12 @@ class ComposeIT {
   private static String compose(String words) throws IOException, InterruptedException {
     List<String> command =
         new ArrayList<>(
-            List.of("env", "RIALTO_IMAGE=" + NAME, "CONSOLE_PORT=0", "PROMETHEUS_PORT=0"));
+            List.of(
+                "env",
+                "RIALTO_IMAGE=" + NAME,
+                "CONSOLE_PORT=0",
+                "PROMETHEUS_PORT=0",
+                "RIALTO_SYMBOLS=exchange"));
     command.addAll(compose);
     command.addAll(
         List.of("--project-name", NAME, "--file", root.resolve("compose.yaml").toString()));

@@ -51,11 +51,15 @@ class DebianPackageIT {
     assertThat(debian.ok(ROOT, "systemd-analyze verify /usr/lib/systemd/system/rialto-*.service"))
         .doesNotContain("rialto");
     Map<String, Process> services = new LinkedHashMap<>();
-    for (String service : new String[] {"quote-proxy", "node", "console"}) {
-      services.put(service, start(service));
-    }
+    configureRealPrices();
+    services.put("quote-proxy", start("quote-proxy"));
+    await().atMost(PATIENCE).until(() -> serves(7300));
+    services.put("node", start("node"));
+    services.put("console", start("console"));
     await().atMost(PATIENCE).until(this::answers);
-    await().atMost(PATIENCE).until(() -> serves(7300) && serves(7400));
+    await().atMost(PATIENCE).until(() -> serves(4480) && serves(7400));
+    assertThat(debian.ok("nobody", "rialto quote alice BRK.B --endpoints 127.0.0.1:7001 --json"))
+        .contains("api:finnhub");
     assertThat(debian.ok(SERVICE, "cat /proc/$(cat /tmp/node.pid)/maps")).contains("raft-node.jsa");
 
     for (Map.Entry<String, Process> service : services.entrySet()) {
@@ -70,7 +74,7 @@ class DebianPackageIT {
         .contains("node", "quote-proxy")
         .doesNotContain(".cache");
     assertThat(debian.run(ROOT, "ls /etc/rialto /usr/lib/rialto /usr/bin/rialto").words())
-        .doesNotContain("conf", "programs")
+        .doesNotContain("conf", ".env", "programs")
         .contains("cannot access '/usr/bin/rialto'");
   }
 
@@ -80,7 +84,32 @@ class DebianPackageIT {
     String command = debian.ok(ROOT, "sed -n 's/^ExecStart=//p' " + unit).strip();
     Path log = Files.createTempFile(Path.of("target"), service + "-", ".log");
     return debian.start(
-        SERVICE, "cd / && echo $$ >/tmp/" + service + ".pid && exec " + command, log);
+        SERVICE,
+        "cd / && set -a && for file in $(sed -n 's/^EnvironmentFile=-//p' "
+            + unit
+            + "); do . $file; done"
+            + " && echo $$ >/tmp/"
+            + service
+            + ".pid && exec "
+            + command,
+        log);
+  }
+
+  /** The simulator stands in for Finnhub, on the container's loopback. */
+  private void configureRealPrices() throws IOException, InterruptedException {
+    debian.ok(
+        ROOT,
+        """
+        cd /etc/rialto
+        echo '--prices finnhub --prices-url http://127.0.0.1:4480' >>quote-proxy.conf
+        echo FINNHUB_API_KEY=k3y >quote-proxy.env
+        echo '--symbols exchange' >>node.conf
+        sed -i 's/^# --quote-/--quote-/' node.conf
+        """);
+    debian.start(
+        SERVICE,
+        "cd / && exec rialto quote-simulator --delay-scale 0 --http 127.0.0.1:4480",
+        Files.createTempFile(Path.of("target"), "simulator-", ".log"));
   }
 
   /** For somebody without a home folder: there the launcher prepares nothing for later. */

@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 
 /** The HTTP price sources: two presets with their free plans' budgets, and the generic form. */
 public enum Provider {
-  FINNHUB("finnhub", List.of("FINNHUB_API_KEY"), 60, 0),
-  TWELVE_DATA("twelvedata", List.of("TWELVE_DATA_API_KEY", "TWELVEDATA_API_KEY"), 8, 800),
-  GENERIC("http", List.of("PRICES_API_KEY"), 60, 0);
+  FINNHUB("finnhub", "FINNHUB_API_KEY", 60, 0),
+  TWELVE_DATA("twelvedata", "TWELVE_DATA_API_KEY TWELVEDATA_API_KEY", 8, 800),
+  GENERIC("http", "PRICES_API_KEY", 60, 0);
 
   /** Other one-letter suffixes, such as .L, .T, .V and .F, name exchanges. */
   private static final Pattern US_LISTING = Pattern.compile("[^.:/^]+(\\.[A-E])?");
@@ -21,11 +21,11 @@ public enum Provider {
       Set.of("^DJI", "^GSPC", "^IXIC", "^NDX", "^RUT", "^SPX");
 
   private final String word;
-  private final List<String> keyVariables;
+  private final String keyVariables;
   private final int perMinute;
   private final int perDay;
 
-  Provider(String word, List<String> keyVariables, int perMinute, int perDay) {
+  Provider(String word, String keyVariables, int perMinute, int perDay) {
     this.word = word;
     this.keyVariables = keyVariables;
     this.perMinute = perMinute;
@@ -46,7 +46,7 @@ public enum Provider {
 
   /** The environment variables that may hold its key, the documented one first. */
   public List<String> keyVariables() {
-    return keyVariables;
+    return List.of(keyVariables.split(" "));
   }
 
   /** Requests in a second at most, whatever the plan. */

@@ -220,6 +220,23 @@ class AuditReplayTest {
         .contains("add up to 10.01");
   }
 
+  @Test
+  void theLimitOnStandingOrdersExplainsARejectionOnlyOnceItIsReached() throws AuditLogException {
+    add("alice", 1_000_000);
+    String full = "RULE_FAILED: an account has at most 2000 buy and sell amounts";
+    for (int i = 0; i <= ReplayedRules.STANDING_ORDERS_MAX; i++) {
+      String[] fields = {"username", "alice", "stockSymbol", "S.X" + i, "funds", "1.00"};
+      if (i >= ReplayedRules.STANDING_ORDERS_MAX - 1) {
+        log.rejected(10_000 + i, "SET_BUY_AMOUNT", full, fields);
+      }
+      log.command(2 + i, "SET_BUY_AMOUNT", fields).account(2 + i, "remove", "alice", 100);
+    }
+    run();
+
+    assertThat(findings.kept()).hasSize(1);
+    assertThat(texts()).contains("11999", "breaks no rule");
+  }
+
   private void buyFourSharesAt50() {
     add("alice", 100_000);
     log.quote(2, "alice", "ABC", 5_000);

@@ -67,9 +67,9 @@ public enum Scenario {
           FaultKind.SOURCE_SLOW,
           FaultKind.SOURCE_WRONG)),
   HTTP_PRICES(
-      "Long tickers are priced by an HTTP source that is slow, wrong, rate-limited, silent or down.",
+      "Long tickers are priced by an HTTP source that fails in many ways, and leaders are killed.",
       60,
-      QUOTE_SOURCE_DOWN.wanted),
+      QUOTE_SOURCE_DOWN.wanted.or(LEADER_KILLED.wanted)),
   EVERYTHING(
       "All faults that this host supports, a changing few at a time.",
       120,

@@ -40,7 +40,7 @@ class ChaosIT {
   @Tag("full")
   @Test
   void longTickersFromAFailingHttpSourcePassTheChecker() throws IOException, InterruptedException {
-    ShortRun run = new ShortRun(ClusterKind.PROCESSES, new Quota(2_000, 3, 3));
+    ShortRun run = new ShortRun(ClusterKind.PROCESSES, new Quota(1_500, 2, 2));
     Path directory = Files.createTempDirectory(Path.of("target"), "http-prices-").resolve("run");
     run.requirePass(run.run(Scenario.HTTP_PRICES, 2, directory, Optional.empty()), directory);
     assertThat(directory.resolve("cluster/quote-proxy.log")).content().contains("price source");

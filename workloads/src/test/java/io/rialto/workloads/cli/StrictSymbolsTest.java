@@ -1,0 +1,37 @@
+package io.rialto.workloads.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rialto.client.scripted.ScriptedLog;
+import io.rialto.client.scripted.ScriptedNode;
+import io.rialto.client.sdk.ClientOptions;
+import io.rialto.client.sdk.RialtoClient;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.Symbols;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StrictSymbolsTest {
+  @Test
+  void aTickerIsMalformedOnlyForAClusterWithTheCoursesSymbols(@TempDir Path folder)
+      throws IOException {
+    Path tickers =
+        Files.writeString(folder.resolve("tickers.txt"), "ADD,alice,5\nQUOTE,alice,brk.b\n");
+    Path letters = Files.writeString(folder.resolve("letters.txt"), "QUOTE,alice,ABC\n");
+    try (ScriptedNode node = new ScriptedNode(new ScriptedLog());
+        RialtoClient client = RialtoClient.connect(ClientOptions.of(List.of(node.endpoint())))) {
+      List<String> endpoints = List.of(node.endpoint());
+      node.status = NodeStatus.newBuilder().setReady(true).build();
+      assertThat(StrictSymbols.refusal(letters, client, endpoints)).isEmpty();
+      assertThat(StrictSymbols.refusal(tickers, client, endpoints))
+          .contains("line 2: symbol \"BRK.B\" is not 1 to 3 ASCII letters");
+
+      node.status = node.status.toBuilder().setSymbols(Symbols.EXCHANGE).build();
+      assertThat(StrictSymbols.refusal(tickers, client, endpoints)).isEmpty();
+    }
+  }
+}
