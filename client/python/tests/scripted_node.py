@@ -47,6 +47,7 @@ class ScriptedNode(trading_pb2_grpc.TradingServicer, access_pb2_grpc.AccessServi
         self.ended: list[int] = []
         self.applied: dict[tuple[int, int], trading.Reply] = {}
         self.life = 7
+        self.row_form = 6
         self.next_session = 100
         self.leader = ""
         self.whenever_asked: Callable[[], None] = lambda: None
@@ -80,7 +81,14 @@ class ScriptedNode(trading_pb2_grpc.TradingServicer, access_pb2_grpc.AccessServi
             self.status_tokens.append(dict(context.invocation_metadata()).get("authorization", ""))
             self._status_asked.notify_all()
         members = [cluster_pb2.Member(endpoint=each) for each in self.members]
-        return cluster_pb2.NodeStatus(cluster_id="rialto", cluster_life=self.life, ready=True, members=members)
+        return cluster_pb2.NodeStatus(
+            cluster_id="rialto",
+            cluster_life=self.life,
+            ready=True,
+            members=members,
+            role="LEADER",
+            row_form=self.row_form,
+        )
 
     def Stream(self, batches: Iterator[trading.CommandBatch], context: Any) -> Iterator[trading.ReplyBatch]:
         self._name_leader(context)

@@ -7,8 +7,9 @@ import time
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 
+from ._contract import cluster_pb2 as cluster
 from ._contract import trading_pb2 as trading
-from ._methods import COMMAND, RESOLVE
+from ._methods import COMMAND, FORMAT, RESOLVE, TERMS_FORMAT
 from ._retries import Calls, Ending
 from ._seen_log import SeenLog
 from ._session import Session
@@ -40,8 +41,25 @@ class Desk:
                     # It was meant for other accounts, and whoever sent it is to know.
                     message = f"the cluster was made anew or restored (life {session.life} after {life})"
                     raise RetryError(ResultCode.UNAVAILABLE, f"{message}; it was not applied")
-                reply = self._execute_in(session, command, deadline)
+                if self._may_send(session, command, deadline):
+                    reply = self._execute_in(session, command, deadline)
             return _result(reply)
+
+    def _may_send(self, session: Session, command: trading.Command, deadline: float) -> bool:
+        """An earlier release would drop an order id, shares or a limit, and execute the rest. False if the session has
+        turned out to be of another cluster incarnation."""
+        if session.takes_terms or not (command.order or command.shares or command.limit_cents):
+            return True
+        ending = self._calls.call(FORMAT, cluster.StatusRequest, deadline)
+        if ending.reply is None or not ending.is_settled:
+            raise RetryError(ResultCode.UNAVAILABLE, f"no node could answer by the deadline ({ending.trouble})")
+        if ending.reply.row_form < TERMS_FORMAT:
+            need = f"order ids, shares and limit prices need storage format {TERMS_FORMAT}"
+            raise RetryError(ResultCode.UNAVAILABLE, f"{need}: ./rialto cluster upgrade")
+        session.takes_terms = session.life in (0, ending.reply.cluster_life)
+        if not session.takes_terms:
+            session.has_ended = True
+        return session.takes_terms
 
     @contextmanager
     def _turn_of(self, user: str, deadline: float) -> Iterator[None]:

@@ -16,9 +16,7 @@ def summary(read: trading.Summary, log_index: int, log_time_millis: int) -> repl
         cash_cents=read.cash_cents,
         available_cents=read.available_cents,
         reserved_cents=read.reserved_cents,
-        holdings=tuple(
-            replies.Holding(each.symbol, each.shares, each.available, each.reserved) for each in read.holdings
-        ),
+        holdings=tuple(_holding(each) for each in read.holdings),
         pending_buys=_pending(read.pending_buys),
         pending_sells=_pending(read.pending_sells),
         buy_triggers=_standing(read.buy_triggers),
@@ -29,9 +27,16 @@ def summary(read: trading.Summary, log_index: int, log_time_millis: int) -> repl
     )
 
 
+def _holding(read: trading.Holding) -> replies.Holding:
+    cost = read.cost_cents if read.HasField("cost_cents") else None
+    return replies.Holding(read.symbol, read.shares, read.available, read.reserved, cost)
+
+
 def _pending(orders: Iterable[trading.PendingOrder]) -> tuple[replies.PendingOrder, ...]:
     return tuple(
-        replies.PendingOrder(each.symbol, each.shares, each.price_cents, each.amount_cents, each.expires_at_millis)
+        replies.PendingOrder(
+            each.symbol, each.shares, each.price_cents, each.amount_cents, each.expires_at_millis, each.order
+        )
         for each in orders
     )
 
@@ -90,6 +95,7 @@ def _held(read: trading.Reply) -> replies.PendingReply:
         price_cents=read.price_cents,
         amount_cents=read.amount_cents,
         expires_at_millis=read.expires_at_millis,
+        order=read.order,
         source_time_millis=read.source_time_millis,
     )
 

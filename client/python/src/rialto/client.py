@@ -114,25 +114,53 @@ class Client:
         """Holds as many whole shares as the amount buys, to be committed or cancelled within 60 seconds."""
         return self._execute(replies.PendingReply, CommandKind.BUY, user, symbol, amount_cents)
 
-    def commit_buy(self, user: str) -> replies.OrderReply:
-        """Carries out the user's latest pending purchase."""
-        return self._execute(replies.OrderReply, CommandKind.COMMIT_BUY, user)
+    def commit_buy(self, user: str, order: int = 0) -> replies.OrderReply:
+        """Carries out the user's latest pending purchase, or exactly the one with this `order` id."""
+        return self._execute(replies.OrderReply, CommandKind.COMMIT_BUY, user, order=order)
 
-    def cancel_buy(self, user: str) -> replies.OrderReply:
-        """Drops the user's latest pending purchase."""
-        return self._execute(replies.OrderReply, CommandKind.CANCEL_BUY, user)
+    def cancel_buy(self, user: str, order: int = 0) -> replies.OrderReply:
+        """Drops the user's latest pending purchase, or exactly the one with this `order` id."""
+        return self._execute(replies.OrderReply, CommandKind.CANCEL_BUY, user, order=order)
 
     def sell(self, user: str, symbol: str, amount_cents: int) -> replies.PendingReply:
         """Holds as many whole shares as are worth the amount, to be committed or cancelled within 60 seconds."""
         return self._execute(replies.PendingReply, CommandKind.SELL, user, symbol, amount_cents)
 
-    def commit_sell(self, user: str) -> replies.OrderReply:
-        """Carries out the user's latest pending sale."""
-        return self._execute(replies.OrderReply, CommandKind.COMMIT_SELL, user)
+    def commit_sell(self, user: str, order: int = 0) -> replies.OrderReply:
+        """Carries out the user's latest pending sale, or exactly the one with this `order` id."""
+        return self._execute(replies.OrderReply, CommandKind.COMMIT_SELL, user, order=order)
 
-    def cancel_sell(self, user: str) -> replies.OrderReply:
-        """Drops the user's latest pending sale."""
-        return self._execute(replies.OrderReply, CommandKind.CANCEL_SELL, user)
+    def cancel_sell(self, user: str, order: int = 0) -> replies.OrderReply:
+        """Drops the user's latest pending sale, or exactly the one with this `order` id."""
+        return self._execute(replies.OrderReply, CommandKind.CANCEL_SELL, user, order=order)
+
+    def buy_shares(self, user: str, symbol: str, shares: int) -> replies.PendingReply:
+        """As `buy`, for so many shares."""
+        return self._execute(replies.PendingReply, CommandKind.BUY, user, symbol, shares=shares)
+
+    def buy_limit(
+        self, user: str, symbol: str, limit_cents: int, *, amount_cents: int = 0, shares: int = 0
+    ) -> replies.AmountReply:
+        """Places or replaces the symbol's order to buy at this price or less, for either an amount or shares. If it
+        is rejected, an earlier order stays as it is."""
+        if limit_cents == 0:
+            raise ValueError("a limit price is at least one cent")
+        kind = CommandKind.SET_BUY_AMOUNT
+        return self._execute(replies.AmountReply, kind, user, symbol, amount_cents, shares=shares, limit=limit_cents)
+
+    def sell_shares(self, user: str, symbol: str, shares: int) -> replies.PendingReply:
+        """As `sell`, for so many shares."""
+        return self._execute(replies.PendingReply, CommandKind.SELL, user, symbol, shares=shares)
+
+    def sell_limit(
+        self, user: str, symbol: str, limit_cents: int, *, amount_cents: int = 0, shares: int = 0
+    ) -> replies.AmountReply:
+        """Places or replaces the symbol's order to sell at this price or more, for either an amount or shares. If it
+        is rejected, an earlier order stays as it is."""
+        if limit_cents == 0:
+            raise ValueError("a limit price is at least one cent")
+        kind = CommandKind.SET_SELL_AMOUNT
+        return self._execute(replies.AmountReply, kind, user, symbol, amount_cents, shares=shares, limit=limit_cents)
 
     def set_buy_amount(self, user: str, symbol: str, amount_cents: int) -> replies.AmountReply:
         """Sets money aside, to buy for once the price falls to a trigger."""
@@ -177,16 +205,24 @@ class Client:
         symbol: str = "",
         amount_cents: int = 0,
         filename: str = "",
+        *,
+        order: int = 0,
+        shares: int = 0,
+        limit: int = 0,
     ) -> T:
         self._process.require()
-        if not isinstance(amount_cents, int) or isinstance(amount_cents, bool):
-            raise TypeError(f"amounts and prices are whole cents (int), not {amount_cents!r}")
+        for value in (amount_cents, limit, shares, order):
+            if not isinstance(value, int) or isinstance(value, bool):
+                raise TypeError(f"amounts and prices are whole cents (int), as shares and ids are whole, not {value!r}")
         command = trading.Command(
             kind=trading.CommandKind.Name(kind),
             user=user,
             symbol=symbol,
             amount_cents=amount_cents,
             filename=filename,
+            order=order,
+            shares=shares,
+            limit_cents=limit,
         )
         require_small(command)
         reply = _reading.reply(kind, self._desk.execute(command, self._deadline()))

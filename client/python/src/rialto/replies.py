@@ -40,6 +40,8 @@ class PendingReply(Reply):
     """The last millisecond at which it can be committed."""
     source_time_millis: int = 0
     """The price source's own time of the price; 0 if it is not known."""
+    order: int = 0
+    """Names the order to a commit or cancel; 0 before storage format 6."""
 
 
 @dataclass(frozen=True)
@@ -78,6 +80,8 @@ class Holding:
     available: int
     reserved: int
     """What SET_SELL_TRIGGER has set aside."""
+    cost_cents: int | None = None
+    """What all of them have cost; None while any were bought before storage format 6."""
 
 
 @dataclass(frozen=True)
@@ -89,6 +93,8 @@ class PendingOrder:
     price_cents: int
     amount_cents: int
     expires_at_millis: int
+    order: int = 0
+    """Names the order to a commit or cancel; 0 before storage format 6."""
 
 
 @dataclass(frozen=True)

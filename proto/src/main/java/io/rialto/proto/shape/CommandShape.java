@@ -70,7 +70,10 @@ public final class CommandShape {
     if (fault == null) {
       fault = symbolFault(command, fields.symbol, symbols);
     }
-    if (fault == null) {
+    if (fault == null && OrderTerms.areIn(command)) {
+      fault = OrderTerms.fault(command);
+    }
+    if (fault == null && command.getShares() == 0) {
       fault = amountFault(command, fields.amount);
     }
     if (fault == null) {
@@ -82,6 +85,7 @@ public final class CommandShape {
   private static String callFault(Command command) {
     if (command.getKindValue() != 0
         || command.getAmountCents() != 0
+        || OrderTerms.areIn(command)
         || !command.getSymbol().isEmpty()
         || !command.getFilename().isEmpty()) {
       return "a machine's call takes no kind, symbol, amount or file name";

@@ -9,6 +9,9 @@ public final class ShapeLimits {
   /** The greatest amount or price: 10,000,000,000.00. */
   public static final long AMOUNT_CENTS_MAX = 1_000_000_000_000L;
 
+  /** The most shares that an order can name: as many as an account can hold. */
+  public static final long SHARES_MAX = 1L << 40;
+
   public static final int USER_LENGTH_MAX = 64;
 
   public static final int SYMBOL_LENGTH_MAX = 3;

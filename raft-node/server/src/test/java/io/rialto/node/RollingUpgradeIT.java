@@ -4,11 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
+import io.rialto.client.sdk.ClientOptions;
+import io.rialto.client.sdk.Commands;
+import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.UpgradeRowsReply;
 import io.rialto.proto.cluster.UpgradeRowsRequest;
+import io.rialto.proto.trading.Command;
+import io.rialto.proto.trading.ExecuteRequest;
+import io.rialto.proto.trading.Reply;
+import io.rialto.proto.trading.ResultCode;
+import io.rialto.proto.trading.TradingGrpc;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -61,6 +71,7 @@ class RollingUpgradeIT {
   void nothingIsLostWhileNodesGetThisVersionOneIsTakenBackAndRowsAreUpgraded() throws Exception {
     replace("n1", true);
     assertThat(nodes.status("n1").getRowForm()).isEqualTo(4);
+    assertNoOrderIdReachesTheOldLeader();
     replace("n2", true);
     replace("n2", false);
     replace("n2", true);
@@ -86,6 +97,28 @@ class RollingUpgradeIT {
       assertThat(status.getClusterLife()).isPositive();
     }
     assertThat(nodes.awaitCashCents("n1")).isEqualTo((added.get() + 1L) * ADDED_CENTS);
+  }
+
+  /** It would drop the id, and answer with NO_PENDING_BUY from its log. */
+  private void assertNoOrderIdReachesTheOldLeader() {
+    if (nodes.leader().equals("n1")) {
+      nodes.handOver("n1", "n2");
+    }
+    Command named = Commands.commitBuy("alice", 7);
+    ManagedChannel channel = nodes.channel("n1");
+    try (RialtoClient client =
+        RialtoClient.connect(ClientOptions.of(List.of(nodes.serviceAddress(nodes.leader()))))) {
+      Reply forwarded =
+          TradingGrpc.newBlockingStub(channel)
+              .execute(ExecuteRequest.newBuilder().setCommand(named).build());
+      assertThat(List.of(forwarded, client.execute(named).reply()))
+          .allMatch(
+              reply ->
+                  reply.getCode() == ResultCode.UNAVAILABLE
+                      && reply.getMessage().contains("cluster upgrade"));
+    } finally {
+      channel.shutdownNow();
+    }
   }
 
   private UpgradeRowsReply upgrade() {

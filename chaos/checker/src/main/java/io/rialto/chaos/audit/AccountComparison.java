@@ -61,7 +61,39 @@ public final class AccountComparison {
         "sell triggers",
         standing(summary.getSellTriggersList()),
         triggers(account.sellTriggers.values()));
+    if (texts.isEmpty()) {
+      compareCosts(texts, summary, account);
+      compareIds(texts, user, summary.getPendingBuysList(), account.pendingBuys);
+      compareIds(texts, user, summary.getPendingSellsList(), account.pendingSells);
+    }
     return texts;
+  }
+
+  /** Costs and ids are absent before storage format 6, which the audit log does not show. */
+  private static void compareCosts(List<String> texts, Summary summary, ReplayedAccount account) {
+    for (Holding holding : summary.getHoldingsList()) {
+      if (holding.hasCostCents()) {
+        long wanted = account.shares.get(holding.getSymbol()).costCents;
+        compareCents(
+            texts,
+            account.user,
+            holding.getSymbol() + " at a cost of",
+            holding.getCostCents(),
+            wanted);
+      }
+    }
+  }
+
+  /** Both lists begin with the newest order; the replay's may end with expired ones. */
+  private static void compareIds(
+      List<String> texts, String user, List<PendingOrder> found, Collection<ReplayedOrder> wanted) {
+    Iterator<ReplayedOrder> replayed = wanted.iterator();
+    for (PendingOrder order : found) {
+      long id = replayed.next().id();
+      if (order.getOrder() != 0 && order.getOrder() != id) {
+        texts.add(text(user, "the order id", Long.toString(order.getOrder()), Long.toString(id)));
+      }
+    }
   }
 
   /** P5: cash + reserved + paid for shares = added + proceeds; says so if that does not hold. */
@@ -255,7 +287,7 @@ public final class AccountComparison {
                     trigger.symbol,
                     trigger.amountCents,
                     trigger.triggerCents,
-                    trigger.reservedShares))
+                    trigger.reservedShares + trigger.orderedShares))
         .toList();
   }
 

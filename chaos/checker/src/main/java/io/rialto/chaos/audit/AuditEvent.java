@@ -26,8 +26,36 @@ public sealed interface AuditEvent {
       String user,
       String symbol,
       String filename,
-      long fundsCents)
-      implements AuditEvent {}
+      long fundsCents,
+      Terms terms)
+      implements AuditEvent {
+
+    /** The shares that it orders at a price: those it names, or as many as its amount is worth. */
+    long sharesAt(long priceCents) {
+      return terms.shares() > 0 ? terms.shares() : fundsCents / priceCents;
+    }
+
+    /**
+     * The money that it orders for: its amount, or its shares' worth, or else the greatest long.
+     */
+    long centsAt(long priceCents) {
+      if (terms.shares() == 0) {
+        return fundsCents;
+      }
+      return priceCents > Long.MAX_VALUE / terms.shares()
+          ? Long.MAX_VALUE
+          : terms.shares() * priceCents;
+    }
+
+    boolean isLimitOrder() {
+      return terms.limitCents() > 0;
+    }
+  }
+
+  /** What the debugEvent before a command says of it; 0 for what it does not. */
+  record Terms(long order, long shares, long limitCents) {
+    public static final Terms NONE = new Terms(0, 0, 0);
+  }
 
   /** A price that entered the log. */
   record QuoteServer(

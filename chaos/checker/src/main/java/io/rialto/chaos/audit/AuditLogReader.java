@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
@@ -21,7 +23,15 @@ import javax.xml.stream.XMLStreamReader;
  */
 public final class AuditLogReader {
 
+  private static final Pattern TERMS =
+      Pattern.compile("(?:order=([0-9]+))? ?(?:shares=([0-9]+))? ?(?:limit=([0-9]+\\.[0-9]{2}))?");
+
   private final Map<String, String> fields = new HashMap<>();
+
+  /** Of the debugEvent just read, and the transaction number of the command that must follow. */
+  private AuditEvent.Terms terms;
+
+  private long termsNumber;
 
   /**
    * Hands every event to {@code visitor}, in the log's order.
@@ -64,7 +74,10 @@ public final class AuditLogReader {
     }
     long events = 0;
     while (reader.nextTag() == XMLStreamConstants.START_ELEMENT) {
-      visitor.accept(readEvent(reader, ofElement));
+      E event = readEvent(reader, ofElement);
+      if (event != null) {
+        visitor.accept(event);
+      }
       events++;
     }
     return events;
@@ -88,8 +101,20 @@ public final class AuditLogReader {
     }
   }
 
+  /** Null for a debugEvent, which belongs to the next command. */
   private AuditEvent event(String element) {
+    AuditEvent.Terms announced = terms;
+    terms = null;
+    if (announced != null
+        && !(element.equals("userCommand") && number("transactionNum") == termsNumber)) {
+      throw new IllegalArgumentException("it follows the terms of command " + termsNumber);
+    }
     return switch (element) {
+      case "debugEvent" -> {
+        terms = terms(text("debugMessage"));
+        termsNumber = number("transactionNum");
+        yield null;
+      }
       case "userCommand" ->
           new AuditEvent.UserCommand(
               number("timestamp"),
@@ -99,7 +124,8 @@ public final class AuditLogReader {
               optional("username"),
               optional("stockSymbol"),
               optional("filename"),
-              optionalCents());
+              optionalCents(),
+              announced == null ? AuditEvent.Terms.NONE : announced);
       case "quoteServer" ->
           new AuditEvent.QuoteServer(
               number("timestamp"),
@@ -140,6 +166,19 @@ public final class AuditLogReader {
               optional("errorMessage"));
       default -> throw new IllegalArgumentException("no element that Rialto writes");
     };
+  }
+
+  private static AuditEvent.Terms terms(String message) {
+    Matcher parts = TERMS.matcher(message);
+    if (!parts.matches()) {
+      throw new IllegalArgumentException("no element that Rialto writes: " + message);
+    }
+    return new AuditEvent.Terms(
+        digits(parts.group(1)), digits(parts.group(2)), digits(parts.group(3)));
+  }
+
+  private static long digits(String text) {
+    return text == null ? 0 : Long.parseLong(text.replace(".", ""));
   }
 
   private AuditedCall call(String element) {

@@ -187,7 +187,8 @@ public final class AuditReplay {
     watchOrder(command, account);
     boolean arming =
         command.command() == CommandKind.SET_BUY_TRIGGER
-            || command.command() == CommandKind.SET_SELL_TRIGGER;
+            || command.command() == CommandKind.SET_SELL_TRIGGER
+            || command.isLimitOrder();
     if (arming && validity == Validity.VALID) {
       effects.fireAtOnce(account, command.command(), command.symbol(), priceCents);
     }

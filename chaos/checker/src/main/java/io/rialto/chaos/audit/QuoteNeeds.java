@@ -91,6 +91,14 @@ public final class QuoteNeeds {
 
   private void done(AuditEvent.UserCommand command) {
     long millis = command.timestampMillis();
+    if (command.isLimitOrder()) {
+      arm(
+          command.symbol(),
+          command.user(),
+          command.command() == CommandKind.SET_BUY_AMOUNT,
+          millis);
+      return;
+    }
     switch (command.command()) {
       case QUOTE, BUY, SELL -> need(command.symbol(), millis);
       case SET_BUY_TRIGGER, SET_SELL_TRIGGER ->
@@ -110,7 +118,7 @@ public final class QuoteNeeds {
         switch (command.command()) {
           case QUOTE, SELL -> true;
           // Without a quote the message names the other reason, too.
-          case BUY -> !why.contains(NO_FUNDS);
+          case BUY -> command.terms().shares() > 0 || !why.contains(NO_FUNDS);
           default -> false;
         };
     if (asks && !why.startsWith(ResultCode.UNKNOWN_USER.name())) {

@@ -1,6 +1,7 @@
 package io.rialto.chaos.audit;
 
 import io.rialto.proto.shape.Money;
+import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.SortedMap;
@@ -16,6 +17,18 @@ public final class ReplayedAccount {
   static final class Shares {
     long outside;
     long reserved;
+    long costCents;
+
+    void bought(long count, long cents) {
+      outside += count;
+      costCents += cents;
+    }
+
+    /** To be called before the shares are taken away. */
+    void selling(long count) {
+      BigInteger part = BigInteger.valueOf(costCents).multiply(BigInteger.valueOf(count));
+      costCents -= part.divide(BigInteger.valueOf(Math.max(1, outside + reserved))).longValue();
+    }
   }
 
   final String user;
@@ -30,6 +43,9 @@ public final class ReplayedAccount {
 
   long paid;
   long proceeds;
+
+  /** All that have named the user since the account was made; an order's id is its place there. */
+  long commands;
 
   /** The sums of the account transactions that the log shows. */
   long transactionsAdded;
@@ -66,6 +82,7 @@ public final class ReplayedAccount {
         (symbol, held) -> {
           copy.shares(symbol).outside = held.outside;
           copy.shares(symbol).reserved = held.reserved;
+          copy.shares(symbol).costCents = held.costCents;
         });
     copy.pendingBuys.addAll(pendingBuys);
     copy.pendingSells.addAll(pendingSells);
@@ -76,6 +93,7 @@ public final class ReplayedAccount {
   }
 
   void remember(ReplayedCommand command) {
+    commands++;
     transactions.addFirst(command);
     if (transactions.size() > TRANSACTIONS_SHOWN) {
       transactions.removeLast();
@@ -84,6 +102,12 @@ public final class ReplayedAccount {
 
   long availableCash() {
     return cash - pendingBuys.stream().mapToLong(ReplayedOrder::amountCents).sum();
+  }
+
+  /** The order that a COMMIT or CANCEL means; null if there is none. */
+  static ReplayedOrder meant(Deque<ReplayedOrder> pending, AuditEvent.UserCommand command) {
+    long id = command.terms().order();
+    return pending.stream().filter(order -> id == 0 || order.id() == id).findFirst().orElse(null);
   }
 
   Shares shares(String symbol) {

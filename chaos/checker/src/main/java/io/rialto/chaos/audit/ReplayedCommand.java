@@ -26,13 +26,27 @@ public record ReplayedCommand(
    * @param expiresAtMillis of an order that was just placed
    */
   public record Figures(
-      String symbol, long priceCents, long shares, long amountCents, long expiresAtMillis) {
+      String symbol,
+      long priceCents,
+      long shares,
+      long amountCents,
+      long expiresAtMillis,
+      long order) {
+    /** Of a command without a pending order. */
+    public Figures(
+        String symbol, long priceCents, long shares, long amountCents, long expiresAtMillis) {
+      this(symbol, priceCents, shares, amountCents, expiresAtMillis, 0);
+    }
+
+    Figures withOrder(long id) {
+      return new Figures(symbol, priceCents, shares, amountCents, expiresAtMillis, id);
+    }
 
     static final Figures NONE = new Figures("", 0, 0, 0, 0);
 
     static Figures of(ReplayedOrder order) {
       return new Figures(
-          order.symbol(), order.priceCents(), order.shares(), order.amountCents(), 0);
+          order.symbol(), order.priceCents(), order.shares(), order.amountCents(), 0, order.id());
     }
 
     static Figures placed(ReplayedOrder order) {
@@ -41,7 +55,8 @@ public record ReplayedCommand(
           order.priceCents(),
           order.shares(),
           order.amountCents(),
-          order.expiresAtMillis());
+          order.expiresAtMillis(),
+          order.id());
     }
 
     static Figures amount(String symbol, long amountCents) {

@@ -51,20 +51,24 @@ final class ReplayedEffects {
     String symbol = command.symbol();
     long cents = command.fundsCents();
     ReplayedAccount account = accounts.get(command.user());
+    if (command.isLimitOrder()) {
+      return limitOrder(account, command);
+    }
     return switch (command.command()) {
       case ADD -> add(command);
       case QUOTE -> new Figures(symbol, priceCents, 0, 0, 0);
       case BUY -> order(account.pendingBuys, command, priceCents);
       case SELL -> order(account.pendingSells, command, priceCents);
-      case COMMIT_BUY -> commitBuy(account, command.number());
-      case CANCEL_BUY -> Figures.of(account.pendingBuys.pop());
-      case COMMIT_SELL -> commitSell(account, command.number());
-      case CANCEL_SELL -> Figures.of(account.pendingSells.pop());
-      case SET_BUY_AMOUNT -> setBuyAmount(account, command);
-      case SET_BUY_TRIGGER -> arm(account.buyTriggers.get(symbol), command, armedBuys);
+      case COMMIT_BUY -> commitBuy(account, take(account.pendingBuys, command), command.number());
+      case CANCEL_BUY -> Figures.of(take(account.pendingBuys, command));
+      case COMMIT_SELL ->
+          commitSell(account, take(account.pendingSells, command), command.number());
+      case CANCEL_SELL -> Figures.of(take(account.pendingSells, command));
+      case SET_BUY_AMOUNT -> setBuyAmount(account, command, cents);
+      case SET_BUY_TRIGGER -> arm(account.buyTriggers.get(symbol), command, cents, armedBuys);
       case CANCEL_SET_BUY -> Figures.amount(symbol, dropBuy(account, symbol, command.number()));
       case SET_SELL_AMOUNT -> setSellAmount(account, symbol, cents);
-      case SET_SELL_TRIGGER -> setSellTrigger(account, command);
+      case SET_SELL_TRIGGER -> setSellTrigger(account, command, cents);
       case CANCEL_SET_SELL -> Figures.amount(symbol, dropSell(account, symbol));
       case DUMPLOG, DISPLAY_SUMMARY -> Figures.NONE;
       case COMMAND_KIND_UNSPECIFIED, UNRECOGNIZED ->
@@ -85,40 +89,61 @@ final class ReplayedEffects {
         new ReplayedOrder(
             command.number(),
             command.symbol(),
-            command.fundsCents() / priceCents,
+            command.sharesAt(priceCents),
             priceCents,
             command.timestampMillis() + ORDER_MILLIS,
-            ++places);
+            ++places,
+            accounts.get(command.user()).commands + 1);
     pending.push(order);
     return Figures.placed(order);
   }
 
-  private Figures commitBuy(ReplayedAccount account, long number) {
-    ReplayedOrder order = account.pendingBuys.pop();
+  private static ReplayedOrder take(Deque<ReplayedOrder> pending, AuditEvent.UserCommand command) {
+    ReplayedOrder order = ReplayedAccount.meant(pending, command);
+    pending.remove(order);
+    return order;
+  }
+
+  /** The amount, and then the trigger. */
+  private Figures limitOrder(ReplayedAccount account, AuditEvent.UserCommand command) {
+    String symbol = command.symbol();
+    long limit = command.terms().limitCents();
+    long cents = command.centsAt(limit);
+    if (command.command() == CommandKind.SET_SELL_AMOUNT) {
+      setSellAmount(account, symbol, cents);
+      return new Figures(symbol, limit, setSellTrigger(account, command, limit).shares(), cents, 0);
+    }
+    setBuyAmount(account, command, cents);
+    arm(account.buyTriggers.get(symbol), command, limit, armedBuys);
+    account.buyTriggers.get(symbol).orderedShares = command.terms().shares();
+    return new Figures(symbol, limit, command.terms().shares(), cents, 0);
+  }
+
+  private Figures commitBuy(ReplayedAccount account, ReplayedOrder order, long number) {
     debit(account, number, order.amountCents());
     account.paid += order.amountCents();
-    account.shares(order.symbol()).outside += order.shares();
+    account.shares(order.symbol()).bought(order.shares(), order.amountCents());
     return Figures.of(order);
   }
 
-  private Figures commitSell(ReplayedAccount account, long number) {
-    ReplayedOrder order = account.pendingSells.pop();
+  private Figures commitSell(ReplayedAccount account, ReplayedOrder order, long number) {
+    account.shares(order.symbol()).selling(order.shares());
     account.shares(order.symbol()).outside -= order.shares();
     account.proceeds += order.amountCents();
     credit(account, number, order.amountCents());
     return Figures.of(order);
   }
 
-  private Figures setBuyAmount(ReplayedAccount account, AuditEvent.UserCommand command) {
+  private Figures setBuyAmount(
+      ReplayedAccount account, AuditEvent.UserCommand command, long cents) {
     String symbol = command.symbol();
     if (account.buyTriggers.containsKey(symbol)) {
       dropBuy(account, symbol, command.number());
     }
-    debit(account, command.number(), command.fundsCents());
-    account.reserved += command.fundsCents();
-    account.buyTriggers.put(
-        symbol, new ReplayedTrigger(account, symbol, command.fundsCents(), true));
-    return Figures.amount(symbol, command.fundsCents());
+    debit(account, command.number(), cents);
+    account.reserved += cents;
+    account.buyTriggers.put(symbol, new ReplayedTrigger(account, symbol, cents, true));
+    return Figures.amount(symbol, cents);
   }
 
   /** Drops a SET_BUY; its reserve returns. Returns how much that was. */
@@ -146,15 +171,16 @@ final class ReplayedEffects {
     return trigger.amountCents;
   }
 
-  private Figures setSellTrigger(ReplayedAccount account, AuditEvent.UserCommand command) {
+  private Figures setSellTrigger(
+      ReplayedAccount account, AuditEvent.UserCommand command, long priceCents) {
     ReplayedTrigger trigger = account.sellTriggers.get(command.symbol());
     returnShares(trigger);
-    long count = trigger.amountCents / command.fundsCents();
+    long count = trigger.amountCents / priceCents;
     ReplayedAccount.Shares shares = account.shares(command.symbol());
     shares.outside -= count;
     shares.reserved += count;
     trigger.reservedShares = count;
-    arm(trigger, command, armedSells);
+    arm(trigger, command, priceCents, armedSells);
     return new Figures(command.symbol(), 0, count, trigger.triggerCents, 0);
   }
 
@@ -168,9 +194,11 @@ final class ReplayedEffects {
   private Figures arm(
       ReplayedTrigger trigger,
       AuditEvent.UserCommand command,
+      long priceCents,
       Map<String, NavigableSet<ReplayedTrigger>> book) {
     disarm(book, trigger);
-    trigger.triggerCents = command.fundsCents();
+    trigger.triggerCents = priceCents;
+    trigger.orderedShares = 0;
     trigger.number = command.number();
     trigger.armedPlace = ++places;
     book.computeIfAbsent(trigger.symbol, s -> new TreeSet<>(firingOrder(book))).add(trigger);
@@ -204,7 +232,7 @@ final class ReplayedEffects {
 
   /** Fires one user's trigger, just armed, if the price reaches it and that is possible. */
   void fireAtOnce(ReplayedAccount account, CommandKind command, String symbol, long priceCents) {
-    boolean buy = command == CommandKind.SET_BUY_TRIGGER;
+    boolean buy = command == CommandKind.SET_BUY_TRIGGER || command == CommandKind.SET_BUY_AMOUNT;
     ReplayedTrigger trigger = (buy ? account.buyTriggers : account.sellTriggers).get(symbol);
     if (trigger != null
         && trigger.armed()

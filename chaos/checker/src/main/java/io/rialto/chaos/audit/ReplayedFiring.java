@@ -18,7 +18,7 @@ final class ReplayedFiring {
   /** Whether a trigger that the price reaches leaves a share to buy, and the caps let it pass. */
   static boolean isPossible(ReplayedAccount account, ReplayedTrigger trigger, long priceCents) {
     if (trigger.buy) {
-      long count = trigger.amountCents / priceCents;
+      long count = trigger.sharesAt(priceCents);
       return count >= 1 && ReplayedRules.sharesFit(account, trigger.symbol, count);
     }
     return trigger.reservedShares <= ReplayedRules.BALANCE_MAX_CENTS / priceCents
@@ -37,13 +37,13 @@ final class ReplayedFiring {
 
   private static void buy(
       ReplayedAccount account, ReplayedTrigger trigger, long priceCents, EventsDue expected) {
-    long count = trigger.amountCents / priceCents;
+    long count = trigger.sharesAt(priceCents);
     long cost = Math.multiplyExact(count, priceCents);
     long rest = trigger.amountCents - cost;
     account.buyTriggers.remove(trigger.symbol);
     account.reserved -= trigger.amountCents;
     account.paid += cost;
-    account.shares(trigger.symbol).outside += count;
+    account.shares(trigger.symbol).bought(count, cost);
     account.cash += rest;
     expected.expectFiring(
         account.user, trigger.number, CommandKind.SET_BUY_TRIGGER, trigger.symbol, cost);
@@ -56,6 +56,7 @@ final class ReplayedFiring {
       ReplayedAccount account, ReplayedTrigger trigger, long priceCents, EventsDue expected) {
     long received = proceeds(trigger, priceCents);
     account.sellTriggers.remove(trigger.symbol);
+    account.shares(trigger.symbol).selling(trigger.reservedShares);
     account.shares(trigger.symbol).reserved -= trigger.reservedShares;
     account.proceeds += received;
     account.cash += received;

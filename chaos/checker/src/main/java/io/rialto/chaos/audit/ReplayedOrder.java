@@ -7,7 +7,13 @@ package io.rialto.chaos.audit;
  * @param place of its command in the log: among those of one end, the order in which they end
  */
 record ReplayedOrder(
-    long number, String symbol, long shares, long priceCents, long expiresAtMillis, long place) {
+    long number,
+    String symbol,
+    long shares,
+    long priceCents,
+    long expiresAtMillis,
+    long place,
+    long id) {
 
   boolean isOver(long logTimeMillis) {
     return expiresAtMillis < logTimeMillis;

@@ -1,5 +1,6 @@
 package io.rialto.chaos.audit;
 
+import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.ResultCode;
 import java.util.Optional;
 
@@ -53,16 +54,23 @@ final class ReplayedRules {
   private static Optional<ResultCode> ofKnownUser(
       AuditEvent.UserCommand command, ReplayedAccount account, boolean quoteValid, long price) {
     String symbol = command.symbol();
+    if (command.isLimitOrder()) {
+      return order(command, account, command.terms().limitCents());
+    }
     return switch (command.command()) {
       case QUOTE -> unless(quoteValid, ResultCode.NO_VALID_QUOTE);
-      case BUY ->
-          quoteValid ? buy(command, account, price) : Optional.of(ResultCode.NO_VALID_QUOTE);
-      case SELL ->
-          quoteValid ? sell(command, account, price) : Optional.of(ResultCode.NO_VALID_QUOTE);
-      case COMMIT_BUY -> commitBuy(account);
-      case CANCEL_BUY -> unless(!account.pendingBuys.isEmpty(), ResultCode.NO_PENDING_BUY);
-      case COMMIT_SELL -> commitSell(account);
-      case CANCEL_SELL -> unless(!account.pendingSells.isEmpty(), ResultCode.NO_PENDING_SELL);
+      case BUY, SELL ->
+          quoteValid ? order(command, account, price) : Optional.of(ResultCode.NO_VALID_QUOTE);
+      case COMMIT_BUY -> commitBuy(account, ReplayedAccount.meant(account.pendingBuys, command));
+      case CANCEL_BUY ->
+          unless(
+              ReplayedAccount.meant(account.pendingBuys, command) != null,
+              ResultCode.NO_PENDING_BUY);
+      case COMMIT_SELL -> commitSell(account, ReplayedAccount.meant(account.pendingSells, command));
+      case CANCEL_SELL ->
+          unless(
+              ReplayedAccount.meant(account.pendingSells, command) != null,
+              ResultCode.NO_PENDING_SELL);
       case SET_BUY_AMOUNT ->
           unless(
               account.availableCash() + reserveOf(account, symbol) >= command.fundsCents(),
@@ -89,34 +97,31 @@ final class ReplayedRules {
     return unless(account != null, ResultCode.UNKNOWN_USER);
   }
 
-  private static Optional<ResultCode> buy(
+  /** A BUY or SELL at the quote's price, or a limit order at its limit. */
+  private static Optional<ResultCode> order(
       AuditEvent.UserCommand command, ReplayedAccount account, long price) {
-    if (command.fundsCents() / price < 1) {
+    if (command.sharesAt(price) < 1) {
       return Optional.of(ResultCode.LESS_THAN_ONE_SHARE);
     }
-    return unless(account.availableCash() >= command.fundsCents(), ResultCode.INSUFFICIENT_FUNDS);
-  }
-
-  private static Optional<ResultCode> sell(
-      AuditEvent.UserCommand command, ReplayedAccount account, long price) {
-    long count = command.fundsCents() / price;
-    if (count < 1) {
-      return Optional.of(ResultCode.LESS_THAN_ONE_SHARE);
+    if (command.centsAt(price) > BALANCE_MAX_CENTS) {
+      return Optional.of(ResultCode.BALANCE_LIMIT);
     }
+    ReplayedCommand.Shortage figures = shortage(command, account, price);
+    boolean buys =
+        command.command() == CommandKind.BUY || command.command() == CommandKind.SET_BUY_AMOUNT;
     return unless(
-        account.availableShares(command.symbol()) >= count, ResultCode.INSUFFICIENT_SHARES);
+        figures.available() >= figures.needed(),
+        buys ? ResultCode.INSUFFICIENT_FUNDS : ResultCode.INSUFFICIENT_SHARES);
   }
 
-  private static Optional<ResultCode> commitBuy(ReplayedAccount account) {
-    ReplayedOrder order = account.pendingBuys.peek();
+  private static Optional<ResultCode> commitBuy(ReplayedAccount account, ReplayedOrder order) {
     if (order == null) {
       return Optional.of(ResultCode.NO_PENDING_BUY);
     }
     return unless(sharesFit(account, order.symbol(), order.shares()), ResultCode.SHARES_LIMIT);
   }
 
-  private static Optional<ResultCode> commitSell(ReplayedAccount account) {
-    ReplayedOrder order = account.pendingSells.peek();
+  private static Optional<ResultCode> commitSell(ReplayedAccount account, ReplayedOrder order) {
     if (order == null) {
       return Optional.of(ResultCode.NO_PENDING_SELL);
     }
@@ -146,7 +151,8 @@ final class ReplayedRules {
     if (account == null) {
       return null;
     }
-    long cents = command.fundsCents();
+    long price = command.isLimitOrder() ? command.terms().limitCents() : priceCents;
+    long cents = command.centsAt(price);
     String symbol = command.symbol();
     return switch (command.command()) {
       case BUY -> new ReplayedCommand.Shortage(cents, account.availableCash());
@@ -155,8 +161,11 @@ final class ReplayedRules {
       case SELL ->
           priceCents == 0
               ? null
-              : new ReplayedCommand.Shortage(cents / priceCents, account.availableShares(symbol));
-      case SET_SELL_AMOUNT -> new ReplayedCommand.Shortage(1, sellable(account, symbol));
+              : new ReplayedCommand.Shortage(
+                  command.sharesAt(price), account.availableShares(symbol));
+      case SET_SELL_AMOUNT ->
+          new ReplayedCommand.Shortage(
+              command.isLimitOrder() ? command.sharesAt(price) : 1, sellable(account, symbol));
       case SET_SELL_TRIGGER -> {
         ReplayedTrigger trigger = account.sellTriggers.get(symbol);
         yield trigger == null

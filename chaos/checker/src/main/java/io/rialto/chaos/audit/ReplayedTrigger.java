@@ -26,6 +26,9 @@ final class ReplayedTrigger {
   /** Sells: the shares set aside when the trigger was set. */
   long reservedShares;
 
+  /** Of a limit order to buy that was given in shares. */
+  long orderedShares;
+
   /** The number of the SET_*_TRIGGER that armed it. */
   long number;
 
@@ -37,6 +40,11 @@ final class ReplayedTrigger {
     this.symbol = symbol;
     this.amountCents = amountCents;
     this.buy = buy;
+  }
+
+  /** The shares that a buy gets at a price. */
+  long sharesAt(long priceCents) {
+    return orderedShares > 0 ? orderedShares : amountCents / priceCents;
   }
 
   boolean armed() {

@@ -51,7 +51,10 @@ public final class ReplyComparison {
         && sent.getUser().equals(logged.user())
         && sent.getSymbol().equals(logged.symbol())
         && sent.getFilename().equals(logged.filename())
-        && sent.getAmountCents() == logged.fundsCents();
+        && sent.getAmountCents() == logged.fundsCents()
+        && logged
+            .terms()
+            .equals(new AuditEvent.Terms(sent.getOrder(), sent.getShares(), sent.getLimitCents()));
   }
 
   private void compareDone(Reply reply, ReplayedCommand entry) {
@@ -68,7 +71,10 @@ public final class ReplyComparison {
   }
 
   private void compareFigures(Reply reply, ReplayedCommand entry) {
-    Figures said = said(reply, entry.command());
+    // Before storage format 6, which the audit log does not show, orders have no id.
+    Figures said =
+        said(reply, entry.command())
+            .withOrder(reply.getOrder() == 0 ? entry.figures().order() : reply.getOrder());
     if (!said.equals(entry.figures())) {
       findings.add(
           Kind.REPLY,
@@ -178,6 +184,10 @@ public final class ReplyComparison {
   private static Figures said(Reply reply, AuditEvent.UserCommand command) {
     String symbol = command.symbol();
     CommandKind kind = command.command();
+    if (command.isLimitOrder()) {
+      return new Figures(
+          symbol, reply.getPriceCents(), reply.getShares(), reply.getAmountCents(), 0);
+    }
     return switch (kind) {
       case QUOTE -> new Figures(symbol, reply.getPriceCents(), 0, 0, 0);
       case BUY, SELL ->
@@ -213,6 +223,7 @@ public final class ReplyComparison {
         + Money.format(figures.priceCents())
         + ", amount "
         + Money.format(figures.amountCents())
+        + (figures.order() == 0 ? "" : ", order " + figures.order())
         + (figures.expiresAtMillis() == 0 ? "" : ", until " + figures.expiresAtMillis());
   }
 }

@@ -11,6 +11,11 @@ interface Fields {
 
   long number(String field, long given);
 
+  /** One that earlier releases lack: as the last of a row, it is left out if it is zero. */
+  default long addedNumber(String field, long given) {
+    return number(field, given);
+  }
+
   boolean flag(String field, boolean given);
 
   String text(String field, String given);

@@ -41,6 +41,9 @@ final class MessageForms {
             .setSymbol(fields.text("symbol", given.getSymbol()))
             .setAmountCents(fields.number("amount", given.getAmountCents()))
             .setFilename(fields.text("filename", given.getFilename()))
+            .setOrder(fields.number("order", given.getOrder()))
+            .setShares(fields.number("shares", given.getShares()))
+            .setLimitCents(fields.number("limit", given.getLimitCents()))
             .setNumber(fields.number("number", given.getNumber()));
     MachineCall call = call(fields, given.getCall());
     return (call.getType().isEmpty() ? command : command.setCall(call)).build();
@@ -81,6 +84,7 @@ final class MessageForms {
             .setQuoteTimeMillis(fields.number("quoteTime", given.getQuoteTimeMillis()))
             .setCryptokey(fields.text("cryptokey", given.getCryptokey()))
             .setBody(hex(fields, "body", given.getBody()))
+            .setOrder(fields.number("order", given.getOrder()))
             .setNeeded(fields.number("needed", given.getNeeded()))
             .setAvailable(fields.number("available", given.getAvailable()));
     Summary account =
@@ -138,12 +142,15 @@ final class MessageForms {
   }
 
   private static Holding holding(Fields row, Holding given) {
-    return Holding.newBuilder()
-        .setSymbol(row.text("symbol", given.getSymbol()))
-        .setShares(row.number("shares", given.getShares()))
-        .setAvailable(row.number("available", given.getAvailable()))
-        .setReserved(row.number("reserved", given.getReserved()))
-        .build();
+    Holding.Builder holding =
+        Holding.newBuilder()
+            .setSymbol(row.text("symbol", given.getSymbol()))
+            .setShares(row.number("shares", given.getShares()))
+            .setAvailable(row.number("available", given.getAvailable()))
+            .setReserved(row.number("reserved", given.getReserved()));
+    // Every share costs a cent or more, so 0 stands for a cost that is not known.
+    long costCents = row.addedNumber("cost", given.getCostCents());
+    return (costCents == 0 ? holding : holding.setCostCents(costCents)).build();
   }
 
   private static PendingOrder pending(Fields row, PendingOrder given) {
@@ -153,6 +160,7 @@ final class MessageForms {
         .setPriceCents(row.number("price", given.getPriceCents()))
         .setAmountCents(row.number("amount", given.getAmountCents()))
         .setExpiresAtMillis(row.number("expiresAt", given.getExpiresAtMillis()))
+        .setOrder(row.addedNumber("order", given.getOrder()))
         .build();
   }
 

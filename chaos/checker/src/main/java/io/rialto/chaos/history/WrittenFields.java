@@ -66,6 +66,11 @@ record WrittenFields(ObjectNode object, boolean whole) implements Fields {
     }
 
     @Override
+    public long addedNumber(String field, long given) {
+      return given == 0 ? 0 : number(field, given);
+    }
+
+    @Override
     public String text(String field, String given) {
       values.add(given);
       return given;

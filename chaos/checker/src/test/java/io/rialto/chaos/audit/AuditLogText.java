@@ -28,6 +28,10 @@ final class AuditLogText {
     return element("userCommand", number, command, fields);
   }
 
+  AuditLogText terms(long number, String command, String terms) {
+    return element("debugEvent", number, command, "username", "alice", "debugMessage", terms);
+  }
+
   AuditLogText rejected(long number, String command, String message, String... fields) {
     command(number, command, fields);
     String[] more = new String[fields.length + 2];

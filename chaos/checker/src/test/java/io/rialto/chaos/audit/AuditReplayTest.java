@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The replay's own rules, effects and events, each tried on a log written by hand. */
 @Tag("P5")
@@ -34,6 +36,39 @@ class AuditReplayTest {
     assertThat(alice.reserved).isZero();
     assertThat(alice.availableShares("ABC")).isEqualTo(3);
     assertThat(alice.buyTriggers).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5000, true", "15000, false"})
+  void aCommitThatNamesAnOrderMustPayForThatOne(long paidCents, boolean isRight)
+      throws AuditLogException {
+    add("alice", 100_000);
+    log.quote(2, "alice", "ABC", 5_000);
+    log.terms(2, "BUY", "shares=1").command(2, "BUY", "username", "alice", "stockSymbol", "ABC");
+    log.terms(3, "BUY", "shares=3").command(3, "BUY", "username", "alice", "stockSymbol", "ABC");
+    log.terms(4, "COMMIT_BUY", "order=2").command(4, "COMMIT_BUY", "username", "alice");
+    log.account(4, "remove", "alice", paidCents);
+
+    run();
+
+    assertThat(texts().isEmpty()).as(texts()).isEqualTo(isRight);
+    assertThat(replay.accounts().get("alice").shares("ABC").costCents).isEqualTo(5_000);
+  }
+
+  @Test
+  void aLimitOrderInSharesBuysJustThose() throws AuditLogException {
+    add("alice", 100_000);
+    log.terms(2, "SET_BUY_AMOUNT", "shares=2 limit=30.00");
+    log.command(2, "SET_BUY_AMOUNT", "username", "alice", "stockSymbol", "ABC");
+    log.account(2, "remove", "alice", 6_000);
+    log.quote(2, "alice", "ABC", 1_000);
+    log.system(2, "SET_BUY_TRIGGER", "alice", "ABC", 2_000);
+    log.account(2, "add", "alice", 4_000);
+
+    run();
+
+    assertFaultless();
+    assertThat(replay.accounts().get("alice").availableShares("ABC")).isEqualTo(2);
   }
 
   @Test

@@ -119,7 +119,9 @@ final class Crowd {
   }
 
   private Crowd command(long number, CommandKind kind, String user, String symbol, long cents) {
-    events.add(new AuditEvent.UserCommand(now, "n1", number, kind, user, symbol, "", cents));
+    events.add(
+        new AuditEvent.UserCommand(
+            now, "n1", number, kind, user, symbol, "", cents, AuditEvent.Terms.NONE));
     return this;
   }
 

@@ -215,7 +215,8 @@ public final class ModelService {
             command.getUser(),
             command.getSymbol(),
             command.getFilename(),
-            command.getAmountCents());
+            command.getAmountCents(),
+            AuditEvent.Terms.NONE);
     log.accept(logged);
     boolean valid = quotes.validity(command.getSymbol(), now) == ReplayedQuotes.Validity.VALID;
     long price = valid ? quotes.priceCents(command.getSymbol()) : 0;

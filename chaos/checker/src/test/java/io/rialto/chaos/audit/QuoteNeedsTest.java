@@ -133,7 +133,8 @@ class QuoteNeedsTest {
   private void command(CommandKind kind, String user, String symbol, long millis) {
     number++;
     needs.accept(
-        new AuditEvent.UserCommand(START + millis, "n1", number, kind, user, symbol, "", 100));
+        new AuditEvent.UserCommand(
+            START + millis, "n1", number, kind, user, symbol, "", 100, AuditEvent.Terms.NONE));
   }
 
   private void rejected(CommandKind kind, String user, String symbol, String why) {

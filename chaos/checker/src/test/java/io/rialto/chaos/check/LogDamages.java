@@ -76,7 +76,15 @@ final class LogDamages {
     run.events.add(
         place,
         new AuditEvent.UserCommand(
-            next.timestampMillis(), "n1", 999_999, CommandKind.DUMPLOG, "", "", "dump", 0));
+            next.timestampMillis(),
+            "n1",
+            999_999,
+            CommandKind.DUMPLOG,
+            "",
+            "",
+            "dump",
+            0,
+            AuditEvent.Terms.NONE));
     return 999_999;
   }
 
@@ -96,7 +104,8 @@ final class LogDamages {
             add.user(),
             "",
             "",
-            add.fundsCents() + 1));
+            add.fundsCents() + 1,
+            AuditEvent.Terms.NONE));
     return add.number();
   }
 
@@ -135,7 +144,8 @@ final class LogDamages {
         command.user(),
         command.symbol(),
         command.filename(),
-        command.fundsCents());
+        command.fundsCents(),
+        command.terms());
   }
 
   private static AuditEvent.SystemEvent at(AuditEvent event, long millis) {

@@ -61,6 +61,12 @@ public final class RunLimits {
 
   static final List<Integer> TRIGGER_PRICES = List.of(1_000, 4_000, 15_000);
 
+  /** One command in so many has an order id, shares or a limit, if its kind takes any. */
+  static final int COMMANDS_PER_TERMS = 3;
+
+  /** Of an order that is given in shares. */
+  static final int SHARES_MAX = 8;
+
   /** How many clients the users share. */
   static final int CLIENTS = 4;
 

@@ -3,19 +3,25 @@ package io.rialto.chaos.run;
 import io.rialto.chaos.history.RecordingClient;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
-import io.rialto.proto.trading.SummaryReply;
+import io.rialto.proto.trading.PendingOrder;
+import io.rialto.proto.trading.Summary;
 import io.rialto.workloads.GeneratorOptions;
 import io.rialto.workloads.WorkloadGenerator;
 import io.rialto.workloads.WorkloadLimits;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The mix of the real workload files, and reads of accounts. */
 final class TradingWishes implements Wishes {
   private final WorkloadGenerator generator;
   private final Random random;
   private final boolean hasTickers;
+
+  /** Each user's account as it was last read: its orders may have ended since. */
+  private final Map<String, Summary> seen = new ConcurrentHashMap<>();
 
   TradingWishes(long seed, Random random, boolean hasTickers) {
     this.generator =
@@ -28,14 +34,46 @@ final class TradingWishes implements Wishes {
 
   @Override
   public Command nextCommand() {
-    Command command = asSent(generator.next().command());
+    Command command = withTerms(asSent(generator.next().command()));
     return hasTickers ? HttpPrices.withTicker(command, random) : command;
   }
 
   @Override
   public CompletableFuture<Integer> read(
       RecordingClient client, String user, Consistency consistency) {
-    return client.summary(user, consistency).thenApply(SummaryReply::getCodeValue);
+    return client
+        .summary(user, consistency)
+        .thenApply(
+            reply -> {
+              seen.put(user, reply.getSummary());
+              return reply.getCodeValue();
+            });
+  }
+
+  /** Some commands name their order, or are given in shares or with a limit. */
+  private Command withTerms(Command plain) {
+    if (random.nextInt(RunLimits.COMMANDS_PER_TERMS) != 0) {
+      return plain;
+    }
+    Summary account = seen.getOrDefault(plain.getUser(), Summary.getDefaultInstance());
+    Command.Builder command = plain.toBuilder();
+    switch (plain.getKind()) {
+      case COMMIT_BUY, CANCEL_BUY -> command.setOrder(anyId(account.getPendingBuysList()));
+      case COMMIT_SELL, CANCEL_SELL -> command.setOrder(anyId(account.getPendingSellsList()));
+      case BUY, SELL -> inShares(command);
+      case SET_BUY_AMOUNT, SET_SELL_AMOUNT ->
+          (random.nextBoolean() ? inShares(command) : command).setLimitCents(triggerPrice());
+      default -> {}
+    }
+    return command.build();
+  }
+
+  private Command.Builder inShares(Command.Builder command) {
+    return command.clearAmountCents().setShares(1 + random.nextInt(RunLimits.SHARES_MAX));
+  }
+
+  private long anyId(List<PendingOrder> orders) {
+    return orders.isEmpty() ? 1 : orders.get(random.nextInt(orders.size())).getOrder();
   }
 
   /** Numbered by the machine; triggers for the few symbols and prices that users favour. */

@@ -40,6 +40,7 @@ public final class ReplyJson {
     putMoney(json, "price", reply.getPriceCents());
     putCount(json, "shares", reply.getShares());
     putMoney(json, "amount", reply.getAmountCents());
+    putCount(json, "order", reply.getOrder());
     putCount(json, "expiresAt", reply.getExpiresAtMillis());
     putCount(json, "quoteTime", reply.getQuoteTimeMillis());
     putCount(json, "sourceTime", reply.getSourceTimeMillis());

@@ -3,6 +3,7 @@ package io.rialto.client.cli;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.proto.shape.Money;
 import io.rialto.proto.trading.Command;
+import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.Reply;
 
 /**
@@ -63,13 +64,16 @@ final class ReplyText {
                     ? ""
                     : ", price as of " + Moments.dateTime(reply.getSourceTimeMillis()))
                 + (reply.getDuplicate() ? ", its first reply given again" : "")));
-    String next = next(command);
+    String next = next(command, reply);
     if (!next.isEmpty()) {
       console.print("next: " + next);
     }
   }
 
   private static String effect(Command command, Reply reply) {
+    if (command.getLimitCents() != 0) {
+      return limitOrder(command, reply);
+    }
     String amount = Money.format(reply.getAmountCents());
     String symbol = reply.getSymbol().isEmpty() ? command.getSymbol() : reply.getSymbol();
     return switch (command.getKind()) {
@@ -107,8 +111,27 @@ final class ReplyText {
         + Money.format(reply.getAmountCents());
   }
 
-  private static String next(Command command) {
+  private static String limitOrder(Command command, Reply reply) {
+    String size =
+        reply.getShares() == 0
+            ? Money.format(reply.getAmountCents()) + " worth"
+            : reply.getShares() + (reply.getShares() == 1 ? " share" : " shares");
+    boolean buys = command.getKind() == CommandKind.SET_BUY_AMOUNT;
+    return (buys ? ", buys " : ", sells ")
+        + size
+        + " of "
+        + command.getSymbol()
+        + " at "
+        + Money.format(command.getLimitCents())
+        + (buys ? " or less" : " or more");
+  }
+
+  private static String next(Command command, Reply reply) {
     String user = command.getUser();
+    if (command.getLimitCents() != 0) {
+      return "./rialto summary " + user;
+    }
+    String order = user + (reply.getOrder() == 0 ? "" : " --order " + reply.getOrder());
     String symbol =
         command.getSymbol().matches(".*[&^].*")
             ? "'" + command.getSymbol() + "'"
@@ -116,8 +139,8 @@ final class ReplyText {
     return switch (command.getKind()) {
       case ADD -> "./rialto buy " + user + " ABC 200";
       case QUOTE -> "./rialto buy " + user + " " + symbol + " 200";
-      case BUY -> "./rialto commit-buy " + user + "   or   ./rialto cancel-buy " + user;
-      case SELL -> "./rialto commit-sell " + user + "   or   ./rialto cancel-sell " + user;
+      case BUY -> "./rialto commit-buy " + order + "   or   ./rialto cancel-buy " + order;
+      case SELL -> "./rialto commit-sell " + order + "   or   ./rialto cancel-sell " + order;
       case SET_BUY_AMOUNT -> "./rialto set-buy-trigger " + user + " " + symbol + " PRICE";
       case SET_SELL_AMOUNT -> "./rialto set-sell-trigger " + user + " " + symbol + " PRICE";
       case COMMIT_BUY,

@@ -29,7 +29,9 @@ public final class SummaryJson {
     putOrders(json.putArray("pendingBuys"), summary.getPendingBuysList());
     putOrders(json.putArray("pendingSells"), summary.getPendingSellsList());
     ArrayNode buyTriggers = json.putArray("buyTriggers");
-    summary.getBuyTriggersList().forEach(order -> put(buyTriggers.addObject(), order));
+    summary
+        .getBuyTriggersList()
+        .forEach(order -> put(buyTriggers.addObject(), order).put("shares", order.getShares()));
     ArrayNode sellTriggers = json.putArray("sellTriggers");
     summary
         .getSellTriggersList()
@@ -44,6 +46,7 @@ public final class SummaryJson {
     json.put("shares", holding.getShares());
     json.put("available", holding.getAvailable());
     json.put("reserved", holding.getReserved());
+    json.put("cost", holding.hasCostCents() ? Money.format(holding.getCostCents()) : null);
   }
 
   private static void putOrders(ArrayNode array, List<PendingOrder> orders) {
@@ -54,6 +57,7 @@ public final class SummaryJson {
       json.put("price", Money.format(order.getPriceCents()));
       json.put("amount", Money.format(order.getAmountCents()));
       json.put("expiresAt", order.getExpiresAtMillis());
+      json.put("order", order.getOrder() == 0 ? null : Long.valueOf(order.getOrder()));
     }
   }
 

@@ -38,11 +38,14 @@ final class SummaryText {
                 console.print(
                     String.format(
                         Locale.ROOT,
-                        "  %-10s %16d   available %d, reserved %d",
+                        "  %-10s %16d   available %d, reserved %d%s",
                         holding.getSymbol(),
                         holding.getShares(),
                         holding.getAvailable(),
-                        holding.getReserved())));
+                        holding.getReserved(),
+                        holding.hasCostCents()
+                            ? ", cost " + Money.format(holding.getCostCents())
+                            : "")));
     printOrders("pending buys", summary.getPendingBuysList());
     printOrders("pending sells", summary.getPendingSellsList());
     printTriggers("to buy", "or less", summary.getBuyTriggersList());
@@ -58,12 +61,13 @@ final class SummaryText {
       console.print(
           String.format(
               Locale.ROOT,
-              "    %-8s %16d   at %s = %s, until %s",
+              "    %-8s %16d   at %s = %s, until %s%s",
               order.getSymbol(),
               order.getShares(),
               Money.format(order.getPriceCents()),
               Money.format(order.getAmountCents()),
-              Moments.time(order.getExpiresAtMillis())));
+              Moments.time(order.getExpiresAtMillis()),
+              order.getOrder() == 0 ? "" : ", order " + order.getOrder()));
     }
   }
 

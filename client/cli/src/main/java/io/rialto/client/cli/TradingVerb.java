@@ -15,6 +15,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -105,6 +106,10 @@ final class TradingVerb implements Callable<Integer> {
               "Shows a user's account and, unlike summary, records the command in the audit"
                   + " log."));
 
+  private static final String ORDER = "--order";
+  private static final String SHARES = "--shares";
+  private static final String LIMIT = "--limit";
+
   private final Shape shape;
   private CommandSpec spec;
 
@@ -136,10 +141,66 @@ final class TradingVerb implements Callable<Integer> {
               .paramLabel(field.name())
               .description(field.description)
               .type(String.class)
-              .required(true)
+              .arity(field == Field.AMOUNT && takesShares(shape.kind) ? "0..1" : "1")
               .build());
     }
+    addTerms(spec, shape.kind);
     return spec;
+  }
+
+  private static boolean takesShares(CommandKind kind) {
+    return kind == CommandKind.BUY || kind == CommandKind.SELL || takesLimit(kind);
+  }
+
+  private static boolean takesLimit(CommandKind kind) {
+    return kind == CommandKind.SET_BUY_AMOUNT || kind == CommandKind.SET_SELL_AMOUNT;
+  }
+
+  private static void addTerms(CommandSpec spec, CommandKind kind) {
+    if (kind.name().matches("(COMMIT|CANCEL)_(BUY|SELL)")) {
+      spec.addOption(
+          OptionSpec.builder(ORDER)
+              .paramLabel("ID")
+              .type(Long.class)
+              .description("Act on exactly this pending order, and not on the newest.")
+              .build());
+    }
+    if (takesShares(kind)) {
+      spec.addOption(
+          OptionSpec.builder(SHARES)
+              .paramLabel("N")
+              .type(Long.class)
+              .description(
+                  "This many shares instead of an AMOUNT"
+                      + (takesLimit(kind) ? "; needs --limit." : "."))
+              .build());
+    }
+    if (takesLimit(kind)) {
+      spec.addOption(
+          OptionSpec.builder(LIMIT)
+              .paramLabel("PRICE")
+              .type(String.class)
+              .description(
+                  "Also set the trigger. If either step is refused, an earlier order stays as it is.")
+              .build());
+    }
+  }
+
+  /** An option's number; 0 if it is not given, so 0 itself cannot be. */
+  private long positive(String option) {
+    Long given = spec.commandLine().getParseResult().matchedOptionValue(option, null);
+    if (given != null && given < 1) {
+      throw new ParameterException(spec.commandLine(), option + " must be 1 or more, not " + given);
+    }
+    return given == null ? 0 : given;
+  }
+
+  private long cents(String value) {
+    try {
+      return Money.parseCents(value);
+    } catch (IllegalArgumentException fault) {
+      throw new ParameterException(spec.commandLine(), fault.getMessage(), fault);
+    }
   }
 
   @Override
@@ -175,8 +236,18 @@ final class TradingVerb implements Callable<Integer> {
   private Command command() {
     Command.Builder command = Command.newBuilder().setKind(shape.kind).setNumber(request.number());
     for (PositionalParamSpec positional : spec.positionalParameters()) {
-      set(command, Field.valueOf(positional.paramLabel()), positional.getValue());
+      if (positional.getValue() != null) {
+        set(command, Field.valueOf(positional.paramLabel()), positional.getValue());
+      } else if (positive(SHARES) == 0) {
+        throw new ParameterException(
+            spec.commandLine(), "Missing required parameter: 'AMOUNT', or --shares");
+      }
     }
+    String limit = spec.commandLine().getParseResult().matchedOptionValue(LIMIT, null);
+    command
+        .setOrder(positive(ORDER))
+        .setShares(positive(SHARES))
+        .setLimitCents(limit == null ? 0 : cents(limit));
     CommandShape.check(command.build(), SymbolRules.EXCHANGE)
         .ifPresent(
             fault -> {
@@ -189,13 +260,7 @@ final class TradingVerb implements Callable<Integer> {
     switch (field) {
       case USER -> command.setUser(value);
       case SYMBOL -> command.setSymbol(value);
-      case AMOUNT, PRICE -> {
-        try {
-          command.setAmountCents(Money.parseCents(value));
-        } catch (IllegalArgumentException fault) {
-          throw new ParameterException(spec.commandLine(), fault.getMessage(), fault);
-        }
-      }
+      case AMOUNT, PRICE -> command.setAmountCents(cents(value));
     }
   }
 }

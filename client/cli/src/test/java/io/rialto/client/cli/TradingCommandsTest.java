@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rialto.client.scripted.ScriptedLog;
 import io.rialto.client.scripted.ScriptedNode;
+import io.rialto.proto.cluster.Role;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.Reply;
@@ -94,6 +95,27 @@ class TradingCommandsTest {
     assertThat(node.requests).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "commit-buy alice --order 7, 7, 0, 0",
+    "sell alice ABC --shares 3, 0, 3, 0",
+    "set-buy-amount alice ABC 50 --limit 9.5, 0, 0, 950",
+    "set-sell-amount alice ABC --shares 3 --limit 9.5, 0, 3, 950"
+  })
+  void termsAreSentOnlyToFormatSix(String words, long order, long shares, long limitCents) {
+    node.status = node.status.toBuilder().setReady(true).setRole(Role.LEADER).setRowForm(5).build();
+    CommandLineRun refused = run(words.split(" "));
+    assertThat(refused.exitCode()).isNotZero();
+    assertThat(refused.out() + refused.error()).contains("cluster upgrade");
+    assertThat(node.requests).isEmpty();
+
+    node.status = node.status.toBuilder().setRowForm(6).build();
+    assertThat(run(words.split(" ")).exitCode()).isZero();
+    assertThat(node.requests.get(0).getCommand())
+        .extracting(Command::getOrder, Command::getShares, Command::getLimitCents)
+        .containsExactly(order, shares, limitCents);
+  }
+
   @Test
   void aTickerIsSentAndAClustersRefusalOfItIsAUsageError() {
     assertThat(run("quote", "alice", "m&m.ns").out()).contains("buy alice 'M&M.NS' 200");
@@ -108,7 +130,17 @@ class TradingCommandsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"buy alice ABC", "buy", "add alice 5 6", "add alice 5 --nonsense"})
+  @ValueSource(
+      strings = {
+        "buy alice ABC",
+        "buy",
+        "add alice 5 6",
+        "add alice 5 --nonsense",
+        "commit-buy alice --order 0",
+        "buy alice ABC 5 --shares 1",
+        "set-buy-amount alice ABC --shares 1",
+        "set-buy-amount alice ABC 5 --limit 0"
+      })
   void tooLittleOrTooMuchIsAUsageError(String words) {
     CommandLineRun run = run(words.split(" "));
     assertThat(run.exitCode()).isEqualTo(2);
@@ -135,10 +167,11 @@ class TradingCommandsTest {
     assertThat(run.out())
         .isEqualToIgnoringNewLines(
             "{\"command\":\"BUY\",\"user\":\"alice\",\"kind\":\"done\",\"code\":0,\"name\":\"OK\","
-                + "\"message\":\"\",\"logIndex\":12,\"term\":3,\"logTime\":1000,\"number\":8,"
+                + "\"message\":\"\",\"detail\":null,\"logIndex\":12,\"term\":3,\"logTime\":1000,\"number\":8,"
                 + "\"duplicate\":false,\"requestId\":\"id-1\",\"attempts\":1,\"symbol\":\"ABC\","
-                + "\"price\":\"96.20\",\"shares\":2,\"amount\":\"192.40\",\"expiresAt\":61000,"
-                + "\"quoteTime\":null,\"cryptokey\":null,\"needed\":null,\"available\":null,"
+                + "\"price\":\"96.20\",\"shares\":2,\"amount\":\"192.40\",\"order\":null,"
+                + "\"expiresAt\":61000,\"quoteTime\":null,\"sourceTime\":null,"
+                + "\"cryptokey\":null,\"needed\":null,\"available\":null,"
                 + "\"summary\":null}");
     assertThat(run.error()).isEmpty();
   }

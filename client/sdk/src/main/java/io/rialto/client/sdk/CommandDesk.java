@@ -52,6 +52,7 @@ final class CommandDesk implements LeaderLink.Listener {
 
   private final SessionCalls sessionCalls;
   private final Sessions sessions;
+  private final FormatGate formats;
 
   private boolean ticking;
   private long ticks;
@@ -67,6 +68,7 @@ final class CommandDesk implements LeaderLink.Listener {
     this.link = new LeaderLink(wires, this);
     this.sessionCalls = new SessionCalls(wires);
     this.sessions = new Sessions(sessionCalls);
+    this.formats = new FormatGate(wires, this::pump);
     this.sender = new BatchSender(wires, link, queue, sessions);
   }
 
@@ -276,7 +278,16 @@ final class CommandDesk implements LeaderLink.Listener {
   /** Gives sequences to what waits, as far as the window goes. */
   private void admit() {
     while (!waiting.isEmpty() && sessions.takesCommands()) {
-      PendingCommand command = waiting.pollFirstEntry().getValue();
+      PendingCommand command = waiting.firstEntry().getValue();
+      FormatGate.Verdict verdict = formats.judge(command, waiting, sessions.current());
+      if (verdict == FormatGate.Verdict.WAIT) {
+        return;
+      }
+      if (verdict == FormatGate.Verdict.REFUSE) {
+        finish(command, CommandResult.Kind.RETRY, FormatProbe.REFUSAL);
+        continue;
+      }
+      waiting.pollFirstEntry();
       sessions.current().assign(command);
       command.line = lines.computeIfAbsent(command.command.getUser(), user -> new UserLine());
       command.line.append(command);

@@ -54,6 +54,84 @@ public interface Trader {
     return execute(Commands.cancelSell(user));
   }
 
+  /**
+   * Buys exactly this pending order, or is rejected. The id is the reply's {@code order}; 0 means
+   * the newest. Needs storage format 6.
+   */
+  default CommandResult commitBuy(String user, long order) {
+    return execute(Commands.commitBuy(user, order));
+  }
+
+  /**
+   * Drops exactly this pending buy, or is rejected. The id is the reply's {@code order}; 0 means
+   * the newest. Needs storage format 6.
+   */
+  default CommandResult cancelBuy(String user, long order) {
+    return execute(Commands.cancelBuy(user, order));
+  }
+
+  /**
+   * Sells exactly this pending order, or is rejected. The id is the reply's {@code order}; 0 means
+   * the newest. Needs storage format 6.
+   */
+  default CommandResult commitSell(String user, long order) {
+    return execute(Commands.commitSell(user, order));
+  }
+
+  /**
+   * Drops exactly this pending sell, or is rejected. The id is the reply's {@code order}; 0 means
+   * the newest. Needs storage format 6.
+   */
+  default CommandResult cancelSell(String user, long order) {
+    return execute(Commands.cancelSell(user, order));
+  }
+
+  /**
+   * Begins to buy so many shares at the current price, as a pending order. Needs storage format 6.
+   */
+  default CommandResult buyShares(String user, String symbol, long shares) {
+    return execute(Commands.buyShares(user, symbol, shares));
+  }
+
+  /**
+   * Places or replaces the symbol's order to buy for an amount at this price or less, atomically.
+   * Needs storage format 6.
+   */
+  default CommandResult buyLimit(String user, String symbol, long amountCents, long limitCents) {
+    return execute(Commands.buyLimit(user, symbol, amountCents, limitCents));
+  }
+
+  /**
+   * Places or replaces the symbol's order to buy so many shares at this price or less, atomically.
+   * Needs storage format 6.
+   */
+  default CommandResult buySharesLimit(String user, String symbol, long shares, long limitCents) {
+    return execute(Commands.buySharesLimit(user, symbol, shares, limitCents));
+  }
+
+  /**
+   * Begins to sell so many shares at the current price, as a pending order. Needs storage format 6.
+   */
+  default CommandResult sellShares(String user, String symbol, long shares) {
+    return execute(Commands.sellShares(user, symbol, shares));
+  }
+
+  /**
+   * Places or replaces the symbol's order to sell for an amount at this price or more, atomically.
+   * Needs storage format 6.
+   */
+  default CommandResult sellLimit(String user, String symbol, long amountCents, long limitCents) {
+    return execute(Commands.sellLimit(user, symbol, amountCents, limitCents));
+  }
+
+  /**
+   * Places or replaces the symbol's order to sell so many shares at this price or more, atomically.
+   * Needs storage format 6.
+   */
+  default CommandResult sellSharesLimit(String user, String symbol, long shares, long limitCents) {
+    return execute(Commands.sellSharesLimit(user, symbol, shares, limitCents));
+  }
+
   /** Sets money aside for a buy that waits for a price. */
   default CommandResult setBuyAmount(String user, String symbol, long amountCents) {
     return execute(Commands.setBuyAmount(user, symbol, amountCents));

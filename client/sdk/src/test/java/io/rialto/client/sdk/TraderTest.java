@@ -37,6 +37,16 @@ class TraderTest {
     trader.cancelSetSell("alice", "ABC");
     trader.dumpLog("alice", "log.xml");
     trader.dumpLog("log.xml");
+    trader.commitBuy("alice", 7);
+    trader.cancelBuy("alice", 7);
+    trader.commitSell("alice", 7);
+    trader.cancelSell("alice", 7);
+    trader.buyShares("alice", "ABC", 3);
+    trader.sellShares("alice", "ABC", 3);
+    trader.buyLimit("alice", "ABC", 50_00, 10_00);
+    trader.sellLimit("alice", "ABC", 50_00, 10_00);
+    trader.buySharesLimit("alice", "ABC", 3, 10_00);
+    trader.sellSharesLimit("alice", "ABC", 3, 10_00);
     trader.displaySummary("alice");
 
     assertThat(sent).allSatisfy(command -> assertThat(CommandShape.check(command)).isEmpty());

@@ -142,7 +142,7 @@ public final class Ingress implements AutoCloseable {
     trading =
         new TradingService(
             machine, adapter, gate, sequencer, responder, reads, readThreads, options.clock());
-    forwarding = new Forwarding(leaders, connections);
+    forwarding = new Forwarding(leaders, connections, () -> machine.standing().rowForm());
     LoginActivityRecorder notes = new LoginActivityRecorder(sequencer);
     Authentication authentication =
         new Authentication(machine, transport, notes, refusals, callThreads);

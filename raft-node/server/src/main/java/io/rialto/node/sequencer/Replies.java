@@ -46,6 +46,7 @@ public final class Replies {
             .setCryptokey(figures.cryptokey())
             .setSourceTimeMillis(figures.sourceTimeMillis())
             .setDetailValue(figures.detail().number())
+            .setOrder(figures.order())
             .setNeeded(figures.needed())
             .setAvailable(figures.available())
             .setRetryAfterMillis(retryAfterMillis(reply.outcome()));
@@ -162,12 +163,13 @@ public final class Replies {
   }
 
   private static Holding holding(io.rialto.node.machine.trading.Summary.HoldingLine line) {
-    return Holding.newBuilder()
-        .setSymbol(line.symbol())
-        .setShares(line.shares())
-        .setAvailable(line.available())
-        .setReserved(line.reserved())
-        .build();
+    Holding.Builder message =
+        Holding.newBuilder()
+            .setSymbol(line.symbol())
+            .setShares(line.shares())
+            .setAvailable(line.available())
+            .setReserved(line.reserved());
+    return (line.costCents() < 0 ? message : message.setCostCents(line.costCents())).build();
   }
 
   private static PendingOrder pending(io.rialto.node.machine.trading.Summary.PendingLine line) {
@@ -177,6 +179,7 @@ public final class Replies {
         .setPriceCents(line.priceCents())
         .setAmountCents(line.amountCents())
         .setExpiresAtMillis(line.expiresAtMillis())
+        .setOrder(line.order())
         .build();
   }
 

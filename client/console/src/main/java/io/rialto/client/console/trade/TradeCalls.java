@@ -1,5 +1,6 @@
 package io.rialto.client.console.trade;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.rialto.client.cli.ReplyJson;
 import io.rialto.client.console.access.Visitors;
@@ -48,8 +49,25 @@ public final class TradeCalls {
             .setUser(question.text("user"))
             .setSymbol(question.text("symbol"))
             .setFilename(question.text("filename"));
+    String limit = question.text("limit");
+    command
+        .setOrder(count(question, "order"))
+        .setShares(count(question, "shares"))
+        .setLimitCents(limit.isEmpty() ? 0 : Money.parseCents(limit));
     String amount = question.text("amount");
     return (amount.isEmpty() ? command : command.setAmountCents(Money.parseCents(amount))).build();
+  }
+
+  /** 0 if it is absent. One that is unreadable must not become a COMMIT of the newest order. */
+  private static long count(Question question, String field) {
+    JsonNode value = question.body().path(field);
+    if (value.isMissingNode() || value.isNull()) {
+      return 0;
+    }
+    if (!value.asText().matches("[1-9][0-9]{0,17}")) {
+      throw new IllegalArgumentException(field + " is not a whole number from 1");
+    }
+    return Long.parseLong(value.asText());
   }
 
   /** What the audit log has of one user at one log index, as XML. */

@@ -31,7 +31,7 @@ public sealed interface MachineAdapter permits TradingAdapter, PluggedAdapter {
   static MachineAdapter of(ReplicatedMachine machine) {
     return machine.blueprint() instanceof Plugged plugged
         ? new PluggedAdapter(plugged, machine)
-        : new TradingAdapter();
+        : new TradingAdapter(machine);
   }
 
   /** Why a command of a sound shape is kept out of the log; null if it is not. */

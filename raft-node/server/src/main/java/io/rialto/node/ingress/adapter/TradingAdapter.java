@@ -11,10 +11,12 @@ import io.rialto.node.machine.trading.AuditEvent;
 import io.rialto.node.machine.trading.ChangeReader;
 import io.rialto.node.machine.trading.Summary;
 import io.rialto.node.ops.Limits;
+import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.Replies;
 import io.rialto.proto.shape.CommandShape;
+import io.rialto.proto.shape.OrderTerms;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.MachineCall;
 import io.rialto.proto.trading.WatchRequest;
@@ -27,8 +29,17 @@ final class TradingAdapter implements MachineAdapter {
   private static final String NO_CALLS =
       "this cluster's machine is trading, which takes no calls of another one";
 
+  private final ReplicatedMachine machine;
+
+  TradingAdapter(ReplicatedMachine machine) {
+    this.machine = machine;
+  }
+
   @Override
   public Refusal fault(Command command) {
+    if (OrderTerms.areIn(command) && machine.standing().rowForm() < OrderTerms.FORMAT) {
+      return Refusal.unavailable(OrderTerms.NEED_UPGRADE);
+    }
     return command.hasCall() ? Refusal.invalid(NO_CALLS) : null;
   }
 

@@ -18,7 +18,10 @@ import io.rialto.node.raft.Leadership;
 import io.rialto.node.sequencer.Leaders;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.Replies;
+import io.rialto.proto.shape.OrderTerms;
+import io.rialto.proto.trading.CommandBatch;
 import io.rialto.proto.trading.Consistency;
+import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.Leader;
 import io.rialto.proto.trading.QueryRequest;
 import io.rialto.proto.trading.ResolveReply;
@@ -30,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 
 /**
  * Lets a follower take any trading call: it passes the call on to the leader and says so in the
@@ -56,9 +60,12 @@ public final class Forwarding {
 
   private final Leaders leaders;
   private final NodeConnections connections;
+  private final IntSupplier rowForm;
   private final Map<ForwardedCall<?, ?>, String> streams = new ConcurrentHashMap<>();
 
-  public Forwarding(Leaders leaders, NodeConnections connections) {
+  /** {@code rowForm} gives the storage format of this node's applied state. */
+  public Forwarding(Leaders leaders, NodeConnections connections, IntSupplier rowForm) {
+    this.rowForm = rowForm;
     this.leaders = leaders;
     this.connections = connections;
   }
@@ -113,6 +120,7 @@ public final class Forwarding {
             place.channel().newCall(method, CallOptions.DEFAULT),
             toCaller,
             replyWhenLost(method, whenLost),
+            this::veto,
             () -> {
               place.leave();
               made.forEach(streams::remove);
@@ -122,6 +130,19 @@ public final class Forwarding {
       streams.put(forwarded, leader.get().getNodeId());
     }
     return forwarded.start(toLeader);
+  }
+
+  /**
+   * Before format 6 the leader may be of an earlier release, which would drop a command's terms.
+   */
+  private Optional<Refusal> veto(Object message) {
+    boolean hasTerms =
+        message instanceof CommandBatch batch
+            ? batch.getCommandsList().stream().anyMatch(sent -> OrderTerms.areIn(sent.getCommand()))
+            : message instanceof ExecuteRequest request && OrderTerms.areIn(request.getCommand());
+    return hasTerms && rowForm.getAsInt() < OrderTerms.FORMAT
+        ? Optional.of(Refusal.unavailable(OrderTerms.NEED_UPGRADE))
+        : Optional.empty();
   }
 
   /** Nothing has happened: the caller may come again, or go to the leader itself. */

@@ -3,6 +3,7 @@ package io.rialto.node.ingress.reads;
 import com.google.protobuf.ByteString;
 import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.trading.AuditEvent;
+import io.rialto.node.machine.trading.Terms;
 import io.rialto.node.plugged.PluggedAudit;
 import io.rialto.node.plugged.PluggedReply;
 import io.rialto.proto.shape.Money;
@@ -34,6 +35,8 @@ public final class AuditXml {
       write(system);
     } else if (event instanceof AuditEvent.ErrorEvent error) {
       write(error);
+    } else if (event instanceof AuditEvent.CommandTerms terms) {
+      write(terms);
     } else {
       throw new IllegalStateException("an audit event of unknown kind: " + event);
     }
@@ -47,6 +50,19 @@ public final class AuditXml {
     text("filename", event.filename());
     money("funds", event.fundsCents());
     end("userCommand");
+  }
+
+  private void write(AuditEvent.CommandTerms event) {
+    Terms terms = event.terms();
+    String words =
+        (terms.order() == 0 ? "" : " order=" + terms.order())
+            + (terms.shares() == 0 ? "" : " shares=" + terms.shares())
+            + (terms.limitCents() == 0 ? "" : " limit=" + Money.format(terms.limitCents()));
+    begin("debugEvent", event);
+    field("command", event.command().name());
+    field("username", event.user());
+    field("debugMessage", words.strip());
+    end("debugEvent");
   }
 
   private void write(AuditEvent.QuoteServer event) {

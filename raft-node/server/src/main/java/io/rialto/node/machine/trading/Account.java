@@ -170,11 +170,6 @@ final class Account {
     return holdings.of(symbol);
   }
 
-  /** The pending order that a COMMIT or CANCEL means; null if there is none. */
-  PendingOrder newest(Side side) {
-    return pending.newest(side);
-  }
-
   /** The pending order of this side that ends first; null if there is none. */
   PendingOrder oldest(Side side) {
     return pending.oldest(side);
@@ -203,6 +198,16 @@ final class Account {
   /** Amounts and triggers, sorted by symbol; good until the account changes. */
   Collection<StandingOrder> standing(Side side) {
     return standing.all(side);
+  }
+
+  /** The pending order with this id, or the newest for 0; null if there is none. */
+  PendingOrder pending(Side side, long id) {
+    return id == 0 ? pending.newest(side) : pending.named(side, id);
+  }
+
+  /** The id for an order of the current command: its place among all of the user's commands. */
+  long nextOrderId() {
+    return rows.haveSixthForm() ? transactions.recorded() + 1 : 0;
   }
 
   /** How many amounts and triggers there are, of both sides. */
@@ -245,7 +250,9 @@ final class Account {
       case BUY -> {
         heldCents -= order.amountCents();
         cashCents -= order.amountCents();
-        holdings.put(order.symbol(), holding.plus(order.shares()));
+        holdings.put(
+            order.symbol(),
+            holding.plus(order.shares(), order.amountCents(), rows.haveSixthForm()));
         flow.bought(order.shares(), order.amountCents());
       }
       case SELL -> {
@@ -291,7 +298,7 @@ final class Account {
       case BUY -> {
         reservedCents -= order.amountCents();
         cashCents += order.amountCents() - amountCents;
-        holdings.put(order.symbol(), holding.plus(shares));
+        holdings.put(order.symbol(), holding.plus(shares, amountCents, rows.haveSixthForm()));
         flow.bought(shares, amountCents);
       }
       case SELL -> {

@@ -82,7 +82,11 @@ public final class AccountReader {
         (symbol, holding) ->
             lines.add(
                 new Summary.HoldingLine(
-                    symbol, holding.shares(), holding.available(), holding.reserved())));
+                    symbol,
+                    holding.shares(),
+                    holding.available(),
+                    holding.reserved(),
+                    holding.costCents())));
     return lines;
   }
 
@@ -95,7 +99,8 @@ public final class AccountReader {
               order.shares(),
               order.priceCents(),
               order.amountCents(),
-              order.expiresAtMillis()));
+              order.expiresAtMillis(),
+              order.id()));
     }
     return lines;
   }

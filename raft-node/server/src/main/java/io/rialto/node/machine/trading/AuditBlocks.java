@@ -18,6 +18,9 @@ public final class AuditBlocks {
   private static final int SYSTEM_EVENT = 5;
   private static final int ERROR_EVENT = 6;
 
+  /** Since storage format 6. */
+  private static final int COMMAND_TERMS = 7;
+
   private AuditBlocks() {}
 
   /**
@@ -77,6 +80,14 @@ public final class AuditBlocks {
               decoder.text(),
               decoder.number());
       case ERROR_EVENT -> decodeError(decoder, time, server, number, user);
+      case COMMAND_TERMS ->
+          new AuditEvent.CommandTerms(
+              time,
+              server,
+              number,
+              CommandKind.of(decoder.byte1()),
+              user,
+              new Terms(decoder.number(), decoder.number(), decoder.number()));
       default -> throw new IllegalStateException("an audit event of unknown type " + type);
     };
   }
@@ -128,6 +139,15 @@ public final class AuditBlocks {
     }
 
     void command(long number, AuditedUser user, Command command) {
+      Terms terms = command.terms();
+      if (!terms.isEmpty()) {
+        block
+            .begin(COMMAND_TERMS, user.place(), number)
+            .byte1(command.kind().number())
+            .number(terms.order())
+            .number(terms.shares())
+            .number(terms.limitCents());
+      }
       RowEncoder events = block.begin(USER_COMMAND, user.place(), number);
       events.byte1(command.kind().number()).text(command.symbol());
       events.text(command.filename()).number(command.amountCents());

@@ -28,6 +28,16 @@ public sealed interface AuditEvent {
       long fundsCents)
       implements AuditEvent {}
 
+  /** The terms of the command that follows, for which the course's userCommand has no fields. */
+  record CommandTerms(
+      long timestampMillis,
+      String server,
+      long transactionNumber,
+      CommandKind command,
+      String user,
+      Terms terms)
+      implements AuditEvent {}
+
   record QuoteServer(
       long timestampMillis,
       String server,

@@ -11,10 +11,28 @@ import io.rialto.node.machine.chassis.RowEncoder;
  * @param amountCents an amount of money or a trigger's price, in cents; 0 if the command takes none
  * @param filename DUMPLOG's file name, else empty
  * @param number the transaction number that the client gave, 0 if it gave none
+ * @param terms since storage format 6
  */
 public record Command(
-    CommandKind kind, String user, String symbol, long amountCents, String filename, long number)
+    CommandKind kind,
+    String user,
+    String symbol,
+    long amountCents,
+    String filename,
+    long number,
+    Terms terms)
     implements MachineCommand {
+
+  /** One that every storage format has. */
+  public Command(
+      CommandKind kind,
+      String user,
+      String symbol,
+      long amountCents,
+      String filename,
+      long number) {
+    this(kind, user, symbol, amountCents, filename, number, Terms.NONE);
+  }
 
   @Override
   public boolean onlyLooks() {
@@ -29,5 +47,8 @@ public record Command(
         .number(amountCents)
         .text(filename)
         .number(number);
+    if (!terms.isEmpty()) {
+      out.number(terms.order()).number(terms.shares()).number(terms.limitCents());
+    }
   }
 }

@@ -19,6 +19,10 @@ record Execution(Command command, long number, int place, Trail trail) {
     return command.symbol();
   }
 
+  Terms terms() {
+    return command.terms();
+  }
+
   long amountCents() {
     return command.amountCents();
   }

@@ -15,6 +15,7 @@ import io.rialto.node.machine.chassis.RowEncoder;
  *     trigger's price
  * @param sourceTimeMillis the price source's own time of the price; since storage format 6
  * @param detail of a rejection; since storage format 6
+ * @param order the pending order's id; since storage format 6
  */
 public record Figures(
     String symbol,
@@ -27,7 +28,8 @@ public record Figures(
     long needed,
     long available,
     long sourceTimeMillis,
-    Detail detail)
+    Detail detail,
+    long order)
     implements Body {
 
   static final Form FORM = new Stored();
@@ -56,7 +58,8 @@ public record Figures(
         needed,
         available,
         0,
-        Detail.NONE);
+        Detail.NONE,
+        0);
   }
 
   /** Those of a reply; all are 0 if it has none. */
@@ -77,6 +80,11 @@ public record Figures(
   /** The amount, and the shares that a sell trigger reserves. */
   static Answer shares(String symbol, long amountCents, long shares) {
     return Answer.done(new Figures(symbol, 0, shares, amountCents, 0, 0, "", 0, 0));
+  }
+
+  /** A limit order that was placed. */
+  static Answer limit(String symbol, long limitCents, long shares, long amountCents) {
+    return Answer.done(new Figures(symbol, limitCents, shares, amountCents, 0, 0, "", 0, 0));
   }
 
   static Answer price(HeldQuote quote) {
@@ -110,17 +118,17 @@ public record Figures(
 
   /** Rejected, with a detail. */
   static Answer rejected(Outcome outcome, Detail detail, String words) {
-    return Answer.rejected(outcome, words, BLANK.with(0, detail));
+    return Answer.rejected(outcome, words, BLANK.with(0, detail, 0));
   }
 
   /** A priced answer with the source's own time of its price; a rejection stays as it is. */
   static Answer asOf(Answer answer, long sourceTimeMillis) {
     return !answer.isRejected() && answer.body() instanceof Figures figures
-        ? Answer.done(figures.with(sourceTimeMillis, Detail.NONE))
+        ? Answer.done(figures.with(sourceTimeMillis, Detail.NONE, figures.order))
         : answer;
   }
 
-  private Figures with(long sourceTime, Detail why) {
+  private Figures with(long sourceTime, Detail why, long orderId) {
     return new Figures(
         symbol,
         priceCents,
@@ -132,7 +140,8 @@ public record Figures(
         needed,
         available,
         sourceTime,
-        why);
+        why,
+        orderId);
   }
 
   private static Answer order(PendingOrder order, long expiresAtMillis) {
@@ -146,7 +155,10 @@ public record Figures(
             0,
             "",
             0,
-            0));
+            0,
+            0,
+            Detail.NONE,
+            order.id()));
   }
 
   private static final class Stored implements Form {
@@ -188,15 +200,17 @@ public record Figures(
     @Override
     public void writeTail(Body body, RowEncoder out) {
       if (body instanceof Figures figures
-          && (figures.sourceTimeMillis != 0 || figures.detail != Detail.NONE)) {
-        out.number(figures.sourceTimeMillis).byte1(figures.detail.number());
+          && (figures.sourceTimeMillis != 0
+              || figures.detail != Detail.NONE
+              || figures.order != 0)) {
+        out.number(figures.sourceTimeMillis).byte1(figures.detail.number()).number(figures.order);
       }
     }
 
     @Override
     public Body readTail(Body body, RowDecoder in) {
       Figures head = body instanceof Figures figures ? figures : BLANK;
-      return head.with(in.number(), Detail.of(in.byte1()));
+      return head.with(in.number(), Detail.of(in.byte1()), in.number());
     }
   }
 }

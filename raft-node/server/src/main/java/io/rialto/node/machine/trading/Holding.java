@@ -2,6 +2,7 @@ package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.RowDecoder;
 import io.rialto.node.machine.chassis.RowEncoder;
+import java.math.BigInteger;
 
 /**
  * A user's shares of one symbol.
@@ -9,9 +10,13 @@ import io.rialto.node.machine.chassis.RowEncoder;
  * @param shares outside the reserve
  * @param reserved set aside by SET_SELL_TRIGGER
  * @param held the part of {@code shares} that pending sells hold
+ * @param costCents what all of them have cost, by the average cost method, or {@link #COST_UNKNOWN}
  */
-record Holding(long shares, long reserved, long held) {
-  static final Holding NONE = new Holding(0, 0, 0);
+record Holding(long shares, long reserved, long held, long costCents) {
+  /** Some of the shares were bought before storage format 6, or cost more than a balance holds. */
+  static final long COST_UNKNOWN = -1;
+
+  static final Holding NONE = new Holding(0, 0, 0, COST_UNKNOWN);
 
   /** Halts the machine on a balance that no rule can lead to. */
   Holding {
@@ -39,39 +44,61 @@ record Holding(long shares, long reserved, long held) {
     return more <= MachineLimits.SHARES_MAX - total();
   }
 
-  Holding plus(long more) {
-    return new Holding(shares + more, reserved, held);
+  /**
+   * With shares that were bought.
+   *
+   * @param tracksCost whether a new holding gets a cost
+   */
+  Holding plus(long more, long paidCents, boolean tracksCost) {
+    long before = isEmpty() && tracksCost ? 0 : costCents;
+    boolean isKnown =
+        before != COST_UNKNOWN && before + paidCents <= MachineLimits.BALANCE_MAX_CENTS;
+    return new Holding(shares + more, reserved, held, isKnown ? before + paidCents : COST_UNKNOWN);
   }
 
   Holding hold(long count) {
-    return new Holding(shares, reserved, held + count);
+    return new Holding(shares, reserved, held + count, costCents);
   }
 
   Holding release(long count) {
-    return new Holding(shares, reserved, held - count);
+    return new Holding(shares, reserved, held - count, costCents);
   }
 
   Holding reserve(long count) {
-    return new Holding(shares - count, reserved + count, held);
+    return new Holding(shares - count, reserved + count, held, costCents);
   }
 
   Holding unreserve(long count) {
-    return new Holding(shares + count, reserved - count, held);
+    return new Holding(shares + count, reserved - count, held, costCents);
   }
 
   Holding sellHeld(long count) {
-    return new Holding(shares - count, reserved, held - count);
+    return new Holding(shares - count, reserved, held - count, costWithout(count));
   }
 
   Holding sellReserved(long count) {
-    return new Holding(shares, reserved - count, held);
+    return new Holding(shares, reserved - count, held, costWithout(count));
+  }
+
+  /** A sale takes its part of the cost away, rounded down. */
+  private long costWithout(long sold) {
+    if (costCents == COST_UNKNOWN) {
+      return COST_UNKNOWN;
+    }
+    BigInteger part = BigInteger.valueOf(costCents).multiply(BigInteger.valueOf(sold));
+    return costCents - part.divide(BigInteger.valueOf(total())).longValueExact();
   }
 
   byte[] encode() {
-    return encodeInto(new RowEncoder()).toBytes();
+    RowEncoder row = new RowEncoder();
+    return (costCents == COST_UNKNOWN ? withoutCost(row) : encodeInto(row)).toBytes();
   }
 
   RowEncoder encodeInto(RowEncoder encoder) {
+    return withoutCost(encoder).number(costCents + 1);
+  }
+
+  private RowEncoder withoutCost(RowEncoder encoder) {
     return encoder.number(shares).number(reserved).number(held);
   }
 
@@ -83,6 +110,10 @@ record Holding(long shares, long reserved, long held) {
   }
 
   static Holding decodeFrom(RowDecoder decoder) {
-    return new Holding(decoder.number(), decoder.number(), decoder.number());
+    return new Holding(
+        decoder.number(),
+        decoder.number(),
+        decoder.number(),
+        decoder.isAtEnd() ? COST_UNKNOWN : decoder.number() - 1);
   }
 }

@@ -86,6 +86,11 @@ final class LatestTransactions {
     return new LatestTransactions(to, this);
   }
 
+  /** How many commands have named the user. */
+  long recorded() {
+    return recorded;
+  }
+
   /** Adds a command. */
   void add(Summary.TransactionLine line) {
     addStored(encode(line));

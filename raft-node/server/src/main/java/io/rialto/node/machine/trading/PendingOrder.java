@@ -10,6 +10,7 @@ import io.rialto.node.machine.chassis.RowEncoder;
  *     them later orders are newer
  * @param number the command's transaction number
  * @param expiresAtMillis the last millisecond of log time at which the order still counts
+ * @param id unique within the account; 0 for an order from before storage format 6
  */
 record PendingOrder(
     Side side,
@@ -19,9 +20,10 @@ record PendingOrder(
     long shares,
     long priceCents,
     long number,
-    long expiresAtMillis) {
+    long expiresAtMillis,
+    long id) {
 
-  /** What is paid or received; at most the command's amount, so it cannot overflow. */
+  /** What is paid or received; the rules keep it within the cap on balances. */
   long amountCents() {
     return shares * priceCents;
   }
@@ -31,7 +33,8 @@ record PendingOrder(
   }
 
   byte[] encode() {
-    return encodeInto(new RowEncoder()).toBytes();
+    RowEncoder row = encodeInto(new RowEncoder());
+    return (id == 0 ? row : row.number(id)).toBytes();
   }
 
   /** All but what the key says. */
@@ -62,12 +65,13 @@ record PendingOrder(
         decoder.number(),
         decoder.number(),
         decoder.number(),
-        decoder.number());
+        decoder.number(),
+        decoder.isAtEnd() ? 0 : decoder.number());
   }
 
   /** Writes all but the side. */
   void pack(RowEncoder to) {
-    encodeInto(to.number(index).number(place));
+    encodeInto(to.number(index).number(place)).number(id);
   }
 
   static PendingOrder unpack(RowDecoder packed, Side side) {

@@ -25,6 +25,16 @@ final class PendingOrders extends CountedRows<Sides<ArrayDeque<PendingOrder>>> {
     return isEmpty() ? null : held().of(side).peekFirst();
   }
 
+  /** The order with this id; null if there is none. Ids grow with the orders. */
+  PendingOrder named(Side side, long id) {
+    for (PendingOrder order : newestFirst(side)) {
+      if (order.id() <= id) {
+        return order.id() == id ? order : null;
+      }
+    }
+    return null;
+  }
+
   /** The order that ends first; null if there is none. */
   PendingOrder oldest(Side side) {
     return isEmpty() ? null : held().of(side).peekLast();

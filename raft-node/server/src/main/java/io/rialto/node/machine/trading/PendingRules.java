@@ -19,19 +19,18 @@ final class PendingRules {
   }
 
   Answer buy(Account account, Execution execution) {
-    long amount = execution.amountCents();
     HeldQuote quote = quotes.newest(execution.symbol());
     if (quote == null || !quote.isValidAt(execution.moment())) {
       return buyWithoutQuote(account, execution, quote);
     }
-    long shares = amount / quote.priceCents();
-    if (shares < 1) {
-      return Rejections.lessThanOneShare(amount, quote.priceCents());
+    OrderSize size = OrderSize.of(execution, quote.priceCents());
+    if (size.rejection() != null) {
+      return size.rejection();
     }
-    if (account.availableCents() < amount) {
-      return Rejections.insufficientFunds(amount, account.availableCents());
+    if (account.availableCents() < size.amountCents()) {
+      return Rejections.insufficientFunds(size.amountCents(), account.availableCents());
     }
-    return begin(account, execution, Side.BUY, shares, quote.priceCents());
+    return begin(account, execution, Side.BUY, size.shares(), quote.priceCents());
   }
 
   private Answer buyWithoutQuote(Account account, Execution execution, HeldQuote newest) {
@@ -48,10 +47,11 @@ final class PendingRules {
     if (quote == null || !quote.isValidAt(execution.moment())) {
       return Rejections.noValidQuote(execution.symbol(), quote, execution.moment());
     }
-    long shares = execution.amountCents() / quote.priceCents();
-    if (shares < 1) {
-      return Rejections.lessThanOneShare(execution.amountCents(), quote.priceCents());
+    OrderSize size = OrderSize.of(execution, quote.priceCents());
+    if (size.rejection() != null) {
+      return size.rejection();
     }
+    long shares = size.shares();
     long available = account.holding(execution.symbol()).available();
     if (available < shares) {
       return Rejections.insufficientShares(shares, available);
@@ -71,16 +71,17 @@ final class PendingRules {
             shares,
             priceCents,
             execution.number(),
-            moment.logTimeMillis() + MachineLimits.ORDER_LIFE_MILLIS);
+            moment.logTimeMillis() + MachineLimits.ORDER_LIFE_MILLIS,
+            account.nextOrderId());
     account.hold(order);
     expiries.add(order.expiry(account.user()));
     return Figures.begun(order);
   }
 
   Answer commitBuy(Account account, Execution execution) {
-    PendingOrder order = account.newest(Side.BUY);
+    PendingOrder order = account.pending(Side.BUY, execution.terms().order());
     if (order == null) {
-      return Rejections.noPending(Side.BUY);
+      return Rejections.noPending(Side.BUY, execution.terms().order());
     }
     Holding holding = account.holding(order.symbol());
     if (!holding.hasRoomFor(order.shares())) {
@@ -92,9 +93,9 @@ final class PendingRules {
   }
 
   Answer commitSell(Account account, Execution execution) {
-    PendingOrder order = account.newest(Side.SELL);
+    PendingOrder order = account.pending(Side.SELL, execution.terms().order());
     if (order == null) {
-      return Rejections.noPending(Side.SELL);
+      return Rejections.noPending(Side.SELL, execution.terms().order());
     }
     if (!account.hasRoomFor(order.amountCents())) {
       return Rejections.balanceLimit(account, order.amountCents());
@@ -109,10 +110,10 @@ final class PendingRules {
     expiries.remove(order.expiry(account.user()));
   }
 
-  Answer cancel(Account account, Side side) {
-    PendingOrder order = account.newest(side);
+  Answer cancel(Account account, Side side, long id) {
+    PendingOrder order = account.pending(side, id);
     if (order == null) {
-      return Rejections.noPending(side);
+      return Rejections.noPending(side, id);
     }
     account.release(order);
     expiries.remove(order.expiry(account.user()));

@@ -61,6 +61,24 @@ final class Rejections {
             + MachineLimits.SHARES_MAX);
   }
 
+  static Answer tooValuable(long shares, long priceCents) {
+    return Answer.rejected(
+        Outcome.BALANCE_LIMIT,
+        shares
+            + " shares at "
+            + Cents.text(priceCents)
+            + " would pass "
+            + Cents.text(MachineLimits.BALANCE_MAX_CENTS));
+  }
+
+  /** {@code id} is the order that the command named; 0 if it meant the newest. */
+  static Answer noPending(Side side, long id) {
+    Answer none = noPending(side);
+    return id == 0
+        ? none
+        : Answer.rejected(none.outcome(), "no " + side + " with order id " + id + " is pending");
+  }
+
   static Answer noPending(Side side) {
     return switch (side) {
       case BUY ->

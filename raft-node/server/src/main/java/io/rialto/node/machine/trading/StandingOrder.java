@@ -8,7 +8,7 @@ import io.rialto.node.machine.chassis.RowEncoder;
  *
  * @param amountCents for a buy also what is reserved
  * @param triggerCents the trigger's price; 0 while only the amount is set
- * @param shares reserved by an armed sell; else 0
+ * @param shares reserved by an armed sell, or to be bought by a limit order in shares; else 0
  * @param number transaction number of the command that armed it last
  * @param armedIndex log index of that command, and {@code armedPlace} its place in that entry
  */

@@ -58,7 +58,7 @@ final class StandingRules {
     if (amount == null) {
       return Rejections.noAmount(Side.BUY, execution.symbol());
     }
-    arm(account, amount, 0, execution);
+    arm(account, amount, execution.amountCents(), 0, execution);
     return Figures.amount(execution.symbol(), execution.amountCents());
   }
 
@@ -76,8 +76,48 @@ final class StandingRules {
     if (available < shares) {
       return Rejections.insufficientShares(shares, available);
     }
-    arm(account, amount, shares, execution);
+    arm(account, amount, execution.amountCents(), shares, execution);
     return Figures.shares(execution.symbol(), execution.amountCents(), shares);
+  }
+
+  /** An amount and its trigger in one step: every rule is asked before anything is replaced. */
+  Answer placeLimit(Account account, Side side, Execution execution) {
+    String symbol = execution.symbol();
+    long limitCents = execution.terms().limitCents();
+    StandingOrder earlier = account.standing(side, symbol);
+    OrderSize size = OrderSize.of(execution, limitCents);
+    Answer rejection =
+        size.rejection() != null ? size.rejection() : shortage(account, side, symbol, size);
+    if (rejection != null) {
+      return rejection;
+    }
+    if (earlier != null) {
+      drop(account, earlier, execution);
+    } else if (isFull(account)) {
+      return Rejections.tooManyStandingOrders();
+    }
+    StandingOrder amount = StandingOrder.unarmed(side, symbol, size.amountCents());
+    account.place(amount);
+    if (side == Side.BUY) {
+      execution.trail().cashRemoved(execution.number(), account, size.amountCents());
+    }
+    // A buy by amount gets as many shares as the price of its firing allows.
+    long shares = side == Side.BUY ? execution.terms().shares() : size.shares();
+    arm(account, amount, limitCents, shares, execution);
+    return Figures.limit(symbol, limitCents, shares, size.amountCents());
+  }
+
+  /** What an earlier order here has reserved counts as available. Null if there is enough. */
+  private static Answer shortage(Account account, Side side, String symbol, OrderSize size) {
+    StandingOrder earlier = account.standing(side, symbol);
+    if (side == Side.SELL) {
+      long shares = availableShares(account, symbol, earlier);
+      return shares < size.shares() ? Rejections.insufficientShares(size.shares(), shares) : null;
+    }
+    long cents = account.availableCents() + (earlier == null ? 0 : earlier.amountCents());
+    return cents < size.amountCents()
+        ? Rejections.insufficientFunds(size.amountCents(), cents)
+        : null;
   }
 
   Answer cancel(Account account, Side side, Execution execution) {
@@ -141,14 +181,15 @@ final class StandingRules {
     return account.holding(symbol).available() + (earlier == null ? 0 : earlier.shares());
   }
 
-  private void arm(Account account, StandingOrder amount, long shares, Execution execution) {
+  private void arm(
+      Account account, StandingOrder amount, long triggerCents, long shares, Execution execution) {
     Moment moment = execution.moment();
     StandingOrder armed =
         new StandingOrder(
             amount.side(),
             amount.symbol(),
             amount.amountCents(),
-            execution.amountCents(),
+            triggerCents,
             shares,
             execution.number(),
             moment.index(),
@@ -205,7 +246,7 @@ final class StandingRules {
 
   /** Not if the reserve buys no share at this price or the shares would pass their cap. */
   private static long fireBuy(Account account, StandingOrder order, long priceCents) {
-    long shares = order.amountCents() / priceCents;
+    long shares = order.shares() > 0 ? order.shares() : order.amountCents() / priceCents;
     if (shares < 1 || !account.holding(order.symbol()).hasRoomFor(shares)) {
       return 0;
     }

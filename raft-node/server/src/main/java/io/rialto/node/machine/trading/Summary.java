@@ -27,10 +27,28 @@ public record Summary(
     return result.shown() instanceof Summary summary ? summary : null;
   }
 
-  public record HoldingLine(String symbol, long shares, long available, long reserved) {}
+  /** {@code costCents} is negative if it is not known. */
+  public record HoldingLine(
+      String symbol, long shares, long available, long reserved, long costCents) {
+    /** Without a cost. */
+    public HoldingLine(String symbol, long shares, long available, long reserved) {
+      this(symbol, shares, available, reserved, Holding.COST_UNKNOWN);
+    }
+  }
 
   public record PendingLine(
-      String symbol, long shares, long priceCents, long amountCents, long expiresAtMillis) {}
+      String symbol,
+      long shares,
+      long priceCents,
+      long amountCents,
+      long expiresAtMillis,
+      long order) {
+    /** Without an id. */
+    public PendingLine(
+        String symbol, long shares, long priceCents, long amountCents, long expiresAtMillis) {
+      this(symbol, shares, priceCents, amountCents, expiresAtMillis, 0);
+    }
+  }
 
   /** {@code triggerCents} and {@code shares} are 0 while only the amount is set. */
   public record StandingLine(String symbol, long amountCents, long triggerCents, long shares) {}

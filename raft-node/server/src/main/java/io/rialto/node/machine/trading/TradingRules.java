@@ -79,14 +79,20 @@ final class TradingRules {
       case QUOTE -> priced(execution, quote(execution));
       case BUY -> priced(execution, pending.buy(account, execution));
       case COMMIT_BUY -> pending.commitBuy(account, execution);
-      case CANCEL_BUY -> pending.cancel(account, Side.BUY);
+      case CANCEL_BUY -> pending.cancel(account, Side.BUY, execution.terms().order());
       case SELL -> priced(execution, pending.sell(account, execution));
       case COMMIT_SELL -> pending.commitSell(account, execution);
-      case CANCEL_SELL -> pending.cancel(account, Side.SELL);
-      case SET_BUY_AMOUNT -> standing.setBuyAmount(account, execution);
+      case CANCEL_SELL -> pending.cancel(account, Side.SELL, execution.terms().order());
+      case SET_BUY_AMOUNT ->
+          execution.terms().isEmpty()
+              ? standing.setBuyAmount(account, execution)
+              : standing.placeLimit(account, Side.BUY, execution);
       case SET_BUY_TRIGGER -> standing.setBuyTrigger(account, execution);
       case CANCEL_SET_BUY -> standing.cancel(account, Side.BUY, execution);
-      case SET_SELL_AMOUNT -> standing.setSellAmount(account, execution);
+      case SET_SELL_AMOUNT ->
+          execution.terms().isEmpty()
+              ? standing.setSellAmount(account, execution)
+              : standing.placeLimit(account, Side.SELL, execution);
       case SET_SELL_TRIGGER -> standing.setSellTrigger(account, execution);
       case CANCEL_SET_SELL -> standing.cancel(account, Side.SELL, execution);
       // The log and the summary themselves are read from the state, by whoever answers.

@@ -3,6 +3,7 @@ package io.rialto.node.machine.trading;
 import io.rialto.node.machine.chassis.Keys;
 import io.rialto.node.machine.chassis.RowDecoder;
 import io.rialto.node.machine.chassis.RowSink;
+import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.machine.chassis.Table;
 
@@ -46,5 +47,10 @@ record UserRows(String user, StateReader reader, RowSink sink) {
   IllegalStateException disagree(String what, long present, long counted) {
     return new IllegalStateException(
         user + " has " + present + " " + what + ", and by the account's row " + counted);
+  }
+
+  /** Whether orders get ids and holdings a cost; it changes their rows, so from format 6 on. */
+  boolean haveSixthForm() {
+    return (reader instanceof Rows rows ? rows.form() : Rows.formOf(reader)) >= Rows.SIXTH_FORM;
   }
 }

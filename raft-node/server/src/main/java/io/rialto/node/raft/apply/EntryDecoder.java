@@ -13,11 +13,13 @@ import io.rialto.node.machine.trading.Detail;
 import io.rialto.node.machine.trading.MissingQuote;
 import io.rialto.node.machine.trading.Quote;
 import io.rialto.node.machine.trading.SymbolSetting;
+import io.rialto.node.machine.trading.Terms;
 import io.rialto.node.plugged.PluggedCommand;
 import io.rialto.proto.log.JarPart;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.log.LoggedOperation;
 import io.rialto.proto.log.LoggedQuote;
+import io.rialto.proto.shape.OrderTerms;
 import io.rialto.proto.trading.SessionCommand;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -29,6 +31,9 @@ import java.util.Map;
 public final class EntryDecoder {
   /** Since storage format 6; entries of earlier versions mean the same in it. */
   private static final int NEWEST_VERSION = 3;
+
+  /** The first in which commands have {@link Terms}. */
+  private static final int TERMS_VERSION = 3;
 
   /** So many symbols are shared; the names of others are kept by each who needs them. */
   private static final int SYMBOLS_MAX = 4_096;
@@ -71,7 +76,7 @@ public final class EntryDecoder {
         logged.getServer(),
         logged.getStampMillis(),
         facts,
-        new Operations(index, logged.getOperationsList()));
+        new Operations(index, logged.getOperationsList(), logged.getFormatVersion()));
   }
 
   private static CodePart code(JarPart logged) {
@@ -94,7 +99,10 @@ public final class EntryDecoder {
     private final long index;
     private final List<LoggedOperation> logged;
 
-    Operations(long index, List<LoggedOperation> logged) {
+    private final int version;
+
+    Operations(long index, List<LoggedOperation> logged, int version) {
+      this.version = version;
       this.index = index;
       this.logged = logged;
     }
@@ -102,7 +110,7 @@ public final class EntryDecoder {
     @Override
     public Operation get(int place) {
       try {
-        return operation(index, logged.get(place));
+        return operation(index, logged.get(place), version);
       } catch (IllegalArgumentException unknown) {
         throw new IllegalStateException(
             "entry " + index + " has an operation of unknown kind: " + unknown.getMessage(),
@@ -131,21 +139,22 @@ public final class EntryDecoder {
         quote.getSignature().toByteArray());
   }
 
-  private Operation operation(long index, LoggedOperation logged) {
-    Operation asked = asked(index, logged);
+  private Operation operation(long index, LoggedOperation logged, int version) {
+    Operation asked = asked(index, logged, version);
     return logged.getCallerVersion() == 0
         ? asked
         : new Operation.ByUser(logged.getCaller(), logged.getCallerVersion(), asked);
   }
 
-  private Operation asked(long index, LoggedOperation logged) {
+  private Operation asked(long index, LoggedOperation logged, int version) {
     return switch (logged.getOperationCase()) {
-      case SESSION_COMMAND -> sessionCommand(logged.getSessionCommand(), logged.getCaller());
+      case SESSION_COMMAND ->
+          sessionCommand(logged.getSessionCommand(), logged.getCaller(), version);
       case REQUEST_COMMAND ->
           new Operation.RequestCommand(
               logged.getRequestCommand().getRequestId(),
               logged.getCaller(),
-              command(logged.getRequestCommand().getCommand()));
+              command(logged.getRequestCommand().getCommand(), version));
       case OPEN_SESSION -> new Operation.OpenSession();
       case RESOLVE ->
           new Operation.Resolve(
@@ -170,17 +179,18 @@ public final class EntryDecoder {
     };
   }
 
-  private Operation sessionCommand(SessionCommand logged, String caller) {
+  private Operation sessionCommand(SessionCommand logged, String caller, int version) {
     return new Operation.SessionCommand(
         logged.getSession(),
         logged.getSequence(),
         logged.getLowestUnanswered(),
         logged.getPredecessor(),
         caller,
-        command(logged.getCommand()));
+        command(logged.getCommand(), version));
   }
 
-  private MachineCommand command(io.rialto.proto.trading.Command logged) {
+  /** In an earlier version's entry, terms are unknown fields, which its replicas ignored. */
+  private MachineCommand command(io.rialto.proto.trading.Command logged, int version) {
     if (logged.hasCall()) {
       return new PluggedCommand(logged.getUser(), logged.getNumber(), logged.getCall());
     }
@@ -190,7 +200,10 @@ public final class EntryDecoder {
         shared(logged.getSymbol()),
         logged.getAmountCents(),
         logged.getFilename(),
-        logged.getNumber());
+        logged.getNumber(),
+        version >= TERMS_VERSION && OrderTerms.areIn(logged)
+            ? new Terms(logged.getOrder(), logged.getShares(), logged.getLimitCents())
+            : Terms.NONE);
   }
 
   /**

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.rialto.client.sdk.Commands;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.ingress.TestStream;
 import io.rialto.node.machine.trading.AuditEvent;
@@ -188,6 +189,21 @@ class AuditDumpTest {
     assertThat(elements(xml.toString())).hasSize(4_012);
     validate(xml.toString());
     validate(dump("bob", 0));
+  }
+
+  @Test
+  void aCommandsTermsStandBeforeItInAValidDump() throws Exception {
+    node.execute(add("alice", 100_000_00));
+    long order = node.execute(Commands.buyShares("alice", "ABC", 3)).getOrder();
+    node.execute(Commands.commitBuy("alice", order));
+    node.execute(Commands.sellSharesLimit("alice", "ABC", 2, 9_000_00));
+
+    String xml = dump("alice", 0);
+
+    assertThat(xml)
+        .containsSubsequence(">shares=3<", ">order=" + order + "<", ">shares=2 limit=9000.00<");
+    assertThat(elements(xml)).containsSequence("debugEvent", "userCommand");
+    validate(xml);
   }
 
   /** Against the project's schema, and the course's where that is at hand. */

@@ -29,12 +29,16 @@ class InvariantsTest {
 
   @Test
   void sharesThatCannotBeHaltTheMachine() {
-    assertThatThrownBy(() -> new Holding(-1, 0, 0)).isInstanceOf(IllegalStateException.class);
-    assertThatThrownBy(() -> new Holding(5, -1, 0)).isInstanceOf(IllegalStateException.class);
-    assertThatThrownBy(() -> new Holding(5, 0, 6)).isInstanceOf(IllegalStateException.class);
-    assertThatThrownBy(() -> new Holding(MachineLimits.SHARES_MAX, 1, 0))
+    assertThatThrownBy(() -> new Holding(-1, 0, 0, Holding.COST_UNKNOWN))
         .isInstanceOf(IllegalStateException.class);
-    assertThat(new Holding(MachineLimits.SHARES_MAX, 0, 0).hasRoomFor(0)).isTrue();
+    assertThatThrownBy(() -> new Holding(5, -1, 0, Holding.COST_UNKNOWN))
+        .isInstanceOf(IllegalStateException.class);
+    assertThatThrownBy(() -> new Holding(5, 0, 6, Holding.COST_UNKNOWN))
+        .isInstanceOf(IllegalStateException.class);
+    assertThatThrownBy(() -> new Holding(MachineLimits.SHARES_MAX, 1, 0, Holding.COST_UNKNOWN))
+        .isInstanceOf(IllegalStateException.class);
+    assertThat(new Holding(MachineLimits.SHARES_MAX, 0, 0, Holding.COST_UNKNOWN).hasRoomFor(0))
+        .isTrue();
   }
 
   @Test

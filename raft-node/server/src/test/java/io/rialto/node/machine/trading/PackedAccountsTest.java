@@ -30,7 +30,7 @@ class PackedAccountsTest {
     alice.hold(second);
     for (int index = 3; index < 6; index++) {
       alice.hold(order(Side.BUY, index, "Z"));
-      alice.commit(alice.newest(Side.BUY));
+      alice.commit(alice.pending(Side.BUY, 0));
     }
     alice.hold(order(Side.SELL, 6, "Z"));
     alice.hold(order(Side.SELL, 7, "Z"));
@@ -47,7 +47,7 @@ class PackedAccountsTest {
     // There are no rows: all of it comes from what was packed.
     Account back = packed.take(user("alice"));
     assertThat(AccountReader.summary(back)).isEqualTo(before);
-    assertThat(back.newest(Side.BUY)).isEqualTo(second);
+    assertThat(back.pending(Side.BUY, 0)).isEqualTo(second);
     assertThat(back.oldest(Side.BUY)).isEqualTo(first);
     assertThat(back.pending(Side.SELL))
         .containsExactly(order(Side.SELL, 7, "Z"), order(Side.SELL, 6, "Z"));
@@ -156,7 +156,7 @@ class PackedAccountsTest {
 
   private static PendingOrder order(Side side, long index, String symbol) {
     int place = (int) index + 300;
-    return new PendingOrder(side, index, place, symbol, 10, 1_00, index * 5, 60_000 + index);
+    return new PendingOrder(side, index, place, symbol, 10, 1_00, index * 5, 60_000 + index, 0);
   }
 
   private static Summary.TransactionLine line(int number) {

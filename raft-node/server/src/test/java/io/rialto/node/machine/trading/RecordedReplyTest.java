@@ -41,7 +41,7 @@ class RecordedReplyTest {
         Figures.shares("ABC", CENTS, SHARES),
         Figures.price(new HeldQuote("ABC", CENTS, TIME_MILLIS, "k".repeat(128), 0)),
         Figures.begun(
-            new PendingOrder(Side.BUY, INDEX, 256, "ABC", SHARES, 8_191, NUMBER, TIME_MILLIS)),
+            new PendingOrder(Side.BUY, INDEX, 256, "ABC", SHARES, 8_191, NUMBER, TIME_MILLIS, 0)),
         Rejections.permissionDenied(USER, USER),
         Rejections.permissionDenied(USER, ""),
         Rejections.unknownUser(USER),
@@ -50,7 +50,7 @@ class RecordedReplyTest {
         Rejections.lessThanOneShare(CENTS, CENTS),
         Rejections.balanceLimit(
             Account.create(new UserRows(USER, new InMemoryState(), RowSink.NOWHERE)), CENTS),
-        Rejections.sharesLimit(new Holding(SHARES, 0, 0), SHARES),
+        Rejections.sharesLimit(new Holding(SHARES, 0, 0, Holding.COST_UNKNOWN), SHARES),
         Figures.asOf(
             Figures.price(new HeldQuote("S".repeat(20), CENTS, TIME_MILLIS, "k".repeat(56), 0)),
             TIME_MILLIS),

@@ -185,9 +185,15 @@ public class RowsUpgradeTest {
         account.block(line(line));
       }
       put(Table.ACCOUNTS, TradingKeys.account(user), account);
-      put(Table.HOLDINGS, TradingKeys.holding(user, "B"), raw(new Holding(2, 0, 0).encode()));
-      put(Table.HOLDINGS, TradingKeys.holding(user, "ABC"), raw(new Holding(7, 0, 0).encode()));
-      PendingOrder order = new PendingOrder(Side.BUY, 80, 1, "B", 3, 10, 5, NOW + 1);
+      put(
+          Table.HOLDINGS,
+          TradingKeys.holding(user, "B"),
+          raw(new Holding(2, 0, 0, Holding.COST_UNKNOWN).encode()));
+      put(
+          Table.HOLDINGS,
+          TradingKeys.holding(user, "ABC"),
+          raw(new Holding(7, 0, 0, Holding.COST_UNKNOWN).encode()));
+      PendingOrder order = new PendingOrder(Side.BUY, 80, 1, "B", 3, 10, 5, NOW + 1, 0);
       put(Table.PENDING, TradingKeys.pending(user, order), raw(order.encode()));
       for (Side side : Side.values()) {
         put(

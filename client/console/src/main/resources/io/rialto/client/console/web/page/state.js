@@ -21,7 +21,8 @@
  *   proof: Proof | null }} Playground
  * @typedef {{ isClosed: boolean, allowsSignUp: boolean, user: string, role: string }} Who
  * @typedef {{ symbol: string, shares: number, available: number, reserved: number }} Holding
- * @typedef {{ symbol: string, shares: number, price: string, amount: string, expiresAt: number }} Pending
+ * @typedef {{ symbol: string, shares: number, price: string, amount: string, expiresAt: number,
+ *   order?: number }} Pending
  * @typedef {{ symbol: string, amount: string, trigger: string | null, shares?: number }} Standing
  * @typedef {{ logIndex: number, logTime: number, command: string, symbol: string, amount: string,
  *   result: string }} Transaction

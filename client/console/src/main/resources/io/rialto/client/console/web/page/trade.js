@@ -161,14 +161,15 @@ function held() {
 const used = new Set();
 
 /**
- * Confirms or drops the latest order of a side. Clicked twice it would take the one before it, too.
+ * Confirms or drops an order: by its id, or before storage format 6 the latest of its side.
  *
  * @param {string} key of the order
  * @param {string} command
+ * @param {Pending} order
  */
-async function use(key, command) {
+async function use(key, command, { order }) {
   used.add(key);
-  const answer = await send({ user: state.person, command });
+  const answer = await send({ user: state.person, command, ...(order ? { order: String(order) } : {}) });
   if (answer?.kind !== "done") used.delete(key);
   change({});
 }
@@ -191,12 +192,12 @@ function heldOrder(side, order, place, count) {
     <strong class="countdown">${left === 0 ? "over" : `${left} s`}</strong>
     ${place > 0
       ? ""
-      : html`<button class="main" ?disabled=${left === 0 || isUsed} @click=${() => use(key, `COMMIT_${side}`)}>
+      : html`<button class="main" ?disabled=${left === 0 || isUsed} @click=${() => use(key, `COMMIT_${side}`, order)}>
             Confirm
           </button>
           ${left === 0
             ? html`<button @click=${() => send(again)}>Again</button>`
-            : html`<button ?disabled=${isUsed} @click=${() => use(key, `CANCEL_${side}`)}>Drop</button>`}`}
+            : html`<button ?disabled=${isUsed} @click=${() => use(key, `CANCEL_${side}`, order)}>Drop</button>`}`}
   </p>`;
 }
 
