@@ -25,6 +25,9 @@ record ProviderError(int status, String words, boolean isExplained) {
   private static final int UNPROCESSABLE = 422;
   private static final int TOO_MANY_REQUESTS = 429;
 
+  /** Words alone may advertise a daily limit that has not been reached. */
+  private static final long GUESSED_PAUSE_MILLIS_MAX = 15 * RequestBudget.MINUTE_MILLIS;
+
   private static final Pattern NO_ERROR = Pattern.compile("|0|200|false|null|ok|success|\\[]|\\{}");
   private static final Pattern ERROR_STATUS = Pattern.compile("[45][0-9][0-9]");
   private static final Pattern LIMIT =
@@ -35,7 +38,7 @@ record ProviderError(int status, String words, boolean isExplained) {
       Pattern.compile("have access|subscription|premium|\\bplan\\b");
   private static final Pattern SYMBOL = Pattern.compile("symbol|ticker|not found|invalid api call");
   private static final Pattern DAY = Pattern.compile("\\b(day|daily)\\b");
-  private static final Pattern SHORT_WINDOW = Pattern.compile("minute|second");
+  private static final Pattern SHORT_WINDOW = Pattern.compile("minute|second|sparingly|spreading");
 
   /** The error in a reply for a symbol; empty if there is none. */
   static Optional<ProviderError> in(int httpStatus, JsonNode body, HttpApi api, String symbol) {
@@ -92,9 +95,13 @@ record ProviderError(int status, String words, boolean isExplained) {
     };
   }
 
-  /** Whether a rate limit is the day's. */
-  boolean isDailyLimit() {
-    return says(DAY) && !says(SHORT_WINDOW);
+  /** How long a rate limit lasts whose end no header gives. */
+  long windowMillis(long nowMillis) {
+    if (!says(DAY) || says(SHORT_WINDOW)) {
+      return RequestBudget.MINUTE_MILLIS;
+    }
+    long restOfDay = RequestBudget.untilTomorrow(nowMillis);
+    return status == OK ? Math.min(restOfDay, GUESSED_PAUSE_MILLIS_MAX) : restOfDay;
   }
 
   private Optional<HitFault> byWords() {

@@ -165,10 +165,7 @@ record ReplyReader(HttpApi api, Optional<Duration> ageMax) {
         .firstValue("Retry-After")
         .flatMap(value -> retryAfterMillis(value.strip(), nowMillis))
         .or(() -> reset)
-        .orElse(
-            error.isDailyLimit()
-                ? RequestBudget.untilTomorrow(nowMillis)
-                : RequestBudget.MINUTE_MILLIS);
+        .orElse(error.windowMillis(nowMillis));
   }
 
   private static Optional<Long> retryAfterMillis(String value, long nowMillis) {

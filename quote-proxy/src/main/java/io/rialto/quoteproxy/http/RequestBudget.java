@@ -105,15 +105,17 @@ public final class RequestBudget {
   }
 
   static String rateLimited(long millis) {
-    return "the price source's rate limit is reached; requests resume in " + seconds(millis);
+    return "the price source's rate limit is reached; requests resume in " + duration(millis);
   }
 
   static long untilTomorrow(long nowMillis) {
     return DAY_MILLIS - nowMillis % DAY_MILLIS;
   }
 
-  private static String seconds(long millis) {
-    return (millis + SECOND_MILLIS - 1) / SECOND_MILLIS + " s";
+  private static String duration(long millis) {
+    return millis > 2 * MINUTE_MILLIS
+        ? (millis + MINUTE_MILLIS - 1) / MINUTE_MILLIS + " min"
+        : (millis + SECOND_MILLIS - 1) / SECOND_MILLIS + " s";
   }
 
   private static void require(String window, long waitMillis, boolean isBackground)
@@ -125,7 +127,7 @@ public final class RequestBudget {
       throw SourceException.paused(
               window
                   + " budget of price requests is used up; the next is possible in "
-                  + seconds(waitMillis))
+                  + duration(waitMillis))
           .lasting(waitMillis + jitter);
     }
   }

@@ -126,7 +126,14 @@ class PriceFeedCasesTest extends HttpProxyTrial {
                 200,
                 "{'Note':'Our standard API call frequency is 5 calls per minute and 500 calls per day.'}"),
             60_000),
-        arguments("alpha", reply(200, "{'Information':'" + repeatsKey + "'}"), REST_OF_DAY));
+        arguments("alpha", reply(200, "{'Information':'" + repeatsKey + "'}"), 900_000),
+        arguments(
+            "alpha",
+            reply(
+                200,
+                "{'Information':'Please consider spreading out your requests more sparingly,"
+                    + " or lift the rate limit (25 requests per day).'}"),
+            60_000));
   }
 
   @ParameterizedTest

@@ -201,13 +201,13 @@ final class ReplayVerb implements Callable<Integer> {
         place.options(user).withDeadline(Duration.ofSeconds(Math.max(1, patienceSeconds)));
     try (RialtoClient client = connector.apply(nodes);
         ReplayView view = new ReplayView(style(total), error, total)) {
-      Optional<String> unfit =
-          strict ? StrictSymbols.refusal(file, client, nodes.endpoints()) : Optional.empty();
+      ClusterSymbols symbols = new ClusterSymbols(client, nodes.endpoints());
+      Optional<MalformedLine> unfit = strict ? symbols.firstRefused(file) : Optional.empty();
       if (unfit.isPresent()) {
         error.println("malformed " + unfit.get() + System.lineSeparator() + "nothing was sent");
         return ExitCodes.USAGE;
       }
-      return print(new Replayer(client, source, options, view).run());
+      return print(new Replayer(client, symbols.checked(source), options, view).run());
     } catch (IOException fault) {
       error.println("replay: stopped reading in the middle: " + Messages.of(fault));
       return ExitCodes.INCOMPLETE;

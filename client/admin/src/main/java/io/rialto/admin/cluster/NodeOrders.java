@@ -221,7 +221,9 @@ public final class NodeOrders implements AutoCloseable {
     try {
       return order.get(ClusterLimits.ORDER_MAX.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
-      throw new ClusterException(failure + ": " + e.getCause().getMessage(), e);
+      String why = String.valueOf(e.getCause().getMessage());
+      boolean isDenied = why.contains("PERMISSION_DENIED") || why.contains("UNAUTHENTICATED");
+      throw new ClusterException((isDenied ? "nothing was changed" : failure) + ": " + why, e);
     } catch (TimeoutException e) {
       throw new ClusterException(failure + " in time", e);
     }

@@ -102,7 +102,7 @@ final class SummaryText {
       String line =
           String.format(
               Locale.ROOT,
-              "    %s  %-16s %-4s %16s  %s",
+              "    %s  %-16s %-8s %16s  %s",
               Moments.time(each.getLogTimeMillis()),
               each.getCommand(),
               each.getSymbol(),

@@ -341,7 +341,8 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
       call(flight);
       return;
     }
-    if (flight.pauseMillis > 0 && flight.pauseMillis >= leftMillis(flight)) {
+    // A command that waited out the pause here could pass its client's deadline, and end unknown.
+    if (flight.pauseMillis > 0 && (!flight.isRefresh || flight.pauseMillis >= leftMillis(flight))) {
       QuoteFailure paused =
           QuoteFailure.newBuilder().setRetryAfterMillis(flight.pauseMillis).build();
       giveUp(flight, new QuoteUnavailableException(fault, Reason.PAUSED, paused));

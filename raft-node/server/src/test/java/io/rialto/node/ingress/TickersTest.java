@@ -26,6 +26,8 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Long symbols, and a price source's final answers, through a node's port. */
 class TickersTest {
@@ -148,14 +150,15 @@ class TickersTest {
     assertThat(node.machine.log()).allMatch(entry -> entry.getMissingQuotesCount() == 0);
   }
 
-  @Test
-  void aProxyThatPausesBeyondTheDeadlineIsAskedOnce() {
+  @ParameterizedTest
+  @CsvSource({"2000, 2000", "40000, 5000"})
+  void aProxysPauseIsPassedToTheClientAtOnce(long pauseMillis, int retryAfterMillis) {
     startOnExchange();
     node.proxy.fail(
-        Status.UNAVAILABLE, QuoteFailure.newBuilder().setRetryAfterMillis(40_000).build());
+        Status.UNAVAILABLE, QuoteFailure.newBuilder().setRetryAfterMillis(pauseMillis).build());
     Reply reply = node.execute(quote("alice", "AAPL"));
     assertThat(reply.getCode()).isEqualTo(ResultCode.QUOTE_UNAVAILABLE);
-    assertThat(reply.getRetryAfterMillis()).isEqualTo(5_000);
+    assertThat(reply.getRetryAfterMillis()).isEqualTo(retryAfterMillis);
     assertThat(node.proxy.requestsFor("AAPL")).isOne();
   }
 

@@ -174,7 +174,7 @@ final class ClusterUpVerb implements Callable<Integer> {
       Programs programs = Programs.below(Checkout.root());
       prices.checkIfComplete(programs);
       ProcessCluster cluster = lay(programs, line -> ClusterChoice.say(error, line));
-      prices.applyTo(cluster, programs);
+      prices.applyTo(cluster, programs, line -> ClusterChoice.say(error, line));
       prepare(new HealthPorts(cluster.directory()));
       cluster.setNodeOptions(nodeOptions());
       if (emptied != null) {

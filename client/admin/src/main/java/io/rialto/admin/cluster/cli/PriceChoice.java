@@ -5,6 +5,7 @@ import io.rialto.admin.cluster.NodeStatuses;
 import io.rialto.admin.cluster.PriceSettings;
 import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.Programs;
+import io.rialto.admin.cluster.SimulatedPrices;
 import io.rialto.admin.cluster.StoredCluster;
 import io.rialto.proto.cluster.NodeStatus;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
 /** The options of {@code cluster up} that it passes on to the quote proxy, and remembers. */
@@ -132,11 +134,15 @@ final class PriceChoice {
   }
 
   /** A source replaces all earlier options; without one, those given are merged into them. */
-  void applyTo(ProcessCluster cluster, Programs programs) throws IOException, InterruptedException {
+  void applyTo(ProcessCluster cluster, Programs programs, Consumer<String> progress)
+      throws IOException, InterruptedException {
     PriceSettings settings =
         isComplete() ? new PriceSettings(given) : PriceSettings.of(cluster.file()).with(given);
     if (!isComplete()) {
       settings.check(programs);
+    }
+    if (!settings.isSimulator()) {
+      SimulatedPrices.awaitExpiry(cluster.file(), progress);
     }
     if (!given.isEmpty()) {
       settings.save(cluster.file());
@@ -166,9 +172,9 @@ final class PriceChoice {
       for (NodeStatus node : statuses.all().values()) {
         if (!node.getPriceSource().isEmpty()) {
           throw new ClusterException(
-              "this cluster has traded at real prices: start it with --prices "
+              "this cluster has traded at real prices, and was stopped again: start it with --prices "
                   + node.getPriceSource()
-                  + " and its options. With --prices simulator, simulated prices fire its triggers");
+                  + " and its options. Avoid --prices simulator, whose prices would fire its triggers");
         }
       }
     }

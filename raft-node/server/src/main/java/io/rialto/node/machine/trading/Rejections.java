@@ -114,7 +114,7 @@ final class Rejections {
           case UNKNOWN_SYMBOL ->
               "unknown symbol " + symbol + ": the price source has no price for it";
           case UNSUPPORTED_SYMBOL -> "the price source, or its plan, does not cover " + symbol;
-          case FOREIGN_CURRENCY -> symbol + " is not priced in US dollars";
+          case FOREIGN_CURRENCY -> symbol + " is not known to be priced in US dollars";
           case PRICE_BELOW_ONE_CENT -> "the price of " + symbol + " is below one cent";
           case STALE_PRICE ->
               "the latest price of " + symbol + " is too old; the market may be closed";

@@ -8,6 +8,10 @@ import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Symbols;
+import io.rialto.workloads.MalformedLine;
+import io.rialto.workloads.WorkloadCommand;
+import io.rialto.workloads.WorkloadReader;
+import io.rialto.workloads.WorkloadSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class StrictSymbolsTest {
+class ClusterSymbolsTest {
   @Test
   void aTickerIsMalformedOnlyForAClusterWithTheCoursesSymbols(@TempDir Path folder)
       throws IOException {
@@ -26,12 +30,18 @@ class StrictSymbolsTest {
         RialtoClient client = RialtoClient.connect(ClientOptions.of(List.of(node.endpoint())))) {
       List<String> endpoints = List.of(node.endpoint());
       node.status = NodeStatus.newBuilder().setReady(true).build();
-      assertThat(StrictSymbols.refusal(letters, client, endpoints)).isEmpty();
-      assertThat(StrictSymbols.refusal(tickers, client, endpoints))
-          .contains("line 2: symbol \"BRK.B\" is not 1 to 3 ASCII letters");
+      ClusterSymbols course = new ClusterSymbols(client, endpoints);
+      assertThat(course.firstRefused(letters)).isEmpty();
+      assertThat(course.firstRefused(tickers).orElseThrow().toString())
+          .startsWith("line 2: symbol \"BRK.B\" is not 1 to 3 ASCII letters");
+      try (WorkloadSource lines = course.checked(WorkloadReader.open(tickers))) {
+        assertThat(lines.next()).isInstanceOf(WorkloadCommand.class);
+        assertThat(lines.next()).isInstanceOf(MalformedLine.class);
+        assertThat(lines.next()).isNull();
+      }
 
       node.status = node.status.toBuilder().setSymbols(Symbols.EXCHANGE).build();
-      assertThat(StrictSymbols.refusal(tickers, client, endpoints)).isEmpty();
+      assertThat(new ClusterSymbols(client, endpoints).firstRefused(tickers)).isEmpty();
     }
   }
 }
