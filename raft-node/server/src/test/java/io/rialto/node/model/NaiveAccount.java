@@ -49,6 +49,11 @@ final class NaiveAccount {
   /** Every command that was executed for the user, oldest first. */
   final List<TransactionLine> transactions = new ArrayList<>();
 
+  /** By symbol, of the holdings whose cost is known. */
+  private final Map<String, BigInteger> costs = new TreeMap<>();
+
+  boolean tracksCosts;
+
   NaiveAccount(String user) {
     this.user = user;
   }
@@ -57,6 +62,8 @@ final class NaiveAccount {
   NaiveAccount copy() {
     NaiveAccount copy = new NaiveAccount(user);
     copy.movements.addAll(movements);
+    copy.costs.putAll(costs);
+    copy.tracksCosts = tracksCosts;
     shareMovements.forEach(
         (symbol, moved) -> copy.shareMovements.put(symbol, new ArrayList<>(moved)));
     copy.pendingBuys.addAll(pendingBuys);
@@ -89,7 +96,25 @@ final class NaiveAccount {
     return cashCents() - pendingBuys.stream().mapToLong(PendingOrder::worthCents).sum();
   }
 
-  void moveShares(String symbol, long shares) {
+  /** Trading rules, "Cost basis". */
+  void buyShares(String symbol, long shares, long paidCents) {
+    if (tracksCosts && ownedShares(symbol) == 0) {
+      costs.put(symbol, BigInteger.ZERO);
+    }
+    costs.computeIfPresent(symbol, (key, cost) -> cost.add(BigInteger.valueOf(paidCents)));
+    costs.values().removeIf(cost -> cost.compareTo(MONEY_MAX) > 0);
+    moveShares(symbol, shares);
+  }
+
+  void sellShares(String symbol, long shares) {
+    BigInteger owned = BigInteger.valueOf(ownedShares(symbol));
+    costs.computeIfPresent(
+        symbol,
+        (key, cost) -> cost.subtract(cost.multiply(BigInteger.valueOf(shares)).divide(owned)));
+    moveShares(symbol, -shares);
+  }
+
+  private void moveShares(String symbol, long shares) {
     shareMovements.computeIfAbsent(symbol, key -> new ArrayList<>()).add(shares);
   }
 
@@ -146,7 +171,13 @@ final class NaiveAccount {
       long owned = ownedShares(symbol);
       long reserved = reservedShares(symbol);
       if (owned != 0) {
-        lines.add(new HoldingLine(symbol, owned - reserved, availableShares(symbol), reserved));
+        lines.add(
+            new HoldingLine(
+                symbol,
+                owned - reserved,
+                availableShares(symbol),
+                reserved,
+                costs.containsKey(symbol) ? costs.get(symbol).longValueExact() : -1));
       }
     }
     return lines;

@@ -37,7 +37,7 @@ final class NaiveFiring {
     long paid = shares * price;
     account.standingBuys.remove(order.symbol());
     account.movements.add(-paid);
-    account.moveShares(order.symbol(), shares);
+    account.buyShares(order.symbol(), shares, paid);
     long number = order.arming().number();
     audit.system(number, SET_BUY_TRIGGER, order.user(), order.symbol(), paid);
     audit.cash(number, order.user(), true, order.amountCents() - paid);
@@ -54,7 +54,7 @@ final class NaiveFiring {
     long received = proceeds.longValueExact();
     account.standingSells.remove(order.symbol());
     account.movements.add(received);
-    account.moveShares(order.symbol(), -order.arming().shares());
+    account.sellShares(order.symbol(), order.arming().shares());
     long number = order.arming().number();
     audit.system(number, SET_SELL_TRIGGER, order.user(), order.symbol(), received);
     audit.cash(number, order.user(), true, received);

@@ -84,6 +84,9 @@ final class NaiveModel {
     if (entry.life() != null) {
       sessions.begin(entry.life());
     }
+    if (entry.rowForm() >= 6) {
+      rules.beginFormatSix();
+    }
     sessions.pass(now);
     rules.pass(now, audit);
     settlement.pass(now, audit);

@@ -24,10 +24,17 @@ final class NaiveRules {
   final Map<String, NaiveAccount> accounts = new TreeMap<>();
   private final NaiveQuotes quotes = new NaiveQuotes();
   private long now;
+  private boolean isFormatSix;
   private NaiveAudit audit;
 
   NaiveQuotes quotes() {
     return quotes;
+  }
+
+  /** From now on orders get ids, and new holdings a cost. */
+  void beginFormatSix() {
+    isFormatSix = true;
+    accounts.values().forEach(account -> account.tracksCosts = true);
   }
 
   /** A new entry: log time passes. */
@@ -63,6 +70,7 @@ final class NaiveRules {
     NaiveAccount account = accounts.get(command.user());
     if (account == null && command.kind() == CommandKind.ADD) {
       account = new NaiveAccount(command.user());
+      account.tracksCosts = isFormatSix;
     }
     if (account == null && !wholeLog) {
       return Answer.rejected(Outcome.UNKNOWN_USER);
@@ -144,7 +152,8 @@ final class NaiveRules {
             quote.priceCents(),
             number,
             now,
-            place);
+            place,
+            isFormatSix ? accounts.get(command.user()).transactions.size() + 1 : 0);
     pending(command.user(), command.kind() == BUY).add(order);
     return Answer.opened(order);
   }
@@ -159,7 +168,7 @@ final class NaiveRules {
     }
     account.pendingBuys.remove(order);
     account.movements.add(-order.worthCents());
-    account.moveShares(order.symbol(), order.shares());
+    account.buyShares(order.symbol(), order.shares(), order.worthCents());
     audit.cash(number, order.user(), false, order.worthCents());
     return Answer.closed(order);
   }
@@ -174,7 +183,7 @@ final class NaiveRules {
     }
     account.pendingSells.remove(order);
     account.movements.add(order.worthCents());
-    account.moveShares(order.symbol(), -order.shares());
+    account.sellShares(order.symbol(), order.shares());
     audit.cash(number, order.user(), true, order.worthCents());
     return Answer.closed(order);
   }

@@ -19,7 +19,8 @@ record PendingOrder(
     long priceCents,
     long number,
     long since,
-    Place place) {
+    Place place,
+    long id) {
 
   /** Trading rules, "Sixty seconds": 60,000 ms inclusive. */
   static final long LIFE_MILLIS = 60_000;
@@ -35,6 +36,6 @@ record PendingOrder(
   }
 
   PendingLine line() {
-    return new PendingLine(symbol, shares, priceCents, worthCents(), since + LIFE_MILLIS);
+    return new PendingLine(symbol, shares, priceCents, worthCents(), since + LIFE_MILLIS, id);
   }
 }

@@ -2,6 +2,7 @@ package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.Outcome;
+import java.util.Collections;
 import java.util.Map;
 
 /**
@@ -14,7 +15,7 @@ final class TradingRules {
   private final QuoteBoard quotes;
   private final PendingRules pending;
   private final StandingRules standing;
-  private Map<String, Detail> missingQuotes = Map.of();
+  private Map<String, Detail> missingQuotes = Collections.emptySortedMap();
   private boolean tellsSourceTime;
 
   TradingRules(Accounts accounts, QuoteBoard quotes, PendingRules pending, StandingRules standing) {
