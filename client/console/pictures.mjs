@@ -10,7 +10,7 @@ const browser = await chromium.launch({ executablePath: "/usr/bin/chromium", arg
  * @param {(page: import("playwright-core").Page) => Promise<void>} act what is to be seen
  */
 async function picture(name, part, act) {
-  const page = await browser.newPage({ viewport: { width: 1200, height: 640 }, deviceScaleFactor: 1 });
+  const page = await browser.newPage({ viewport: { width: 1280, height: 640 }, deviceScaleFactor: 1 });
   await page.goto(address + part);
   await act(page);
   await page.screenshot({ path: `${folder}/${name}.png`, fullPage: true });
@@ -25,21 +25,30 @@ await picture("console-break", "#break", async (page) => {
   await page.waitForSelector(".claims .holds", { timeout: 120_000 });
 });
 await picture("console-trade", "#trade/alice", async (page) => {
-  /** @param {string} form @param {string} field @param {string} text */
-  const fill = (form, field, text) => page.fill(`form[name=${form}] input[name=${field}]`, text);
-  await fill("add", "amount", "10,000.50");
+  /** @param {string} side @param {string} symbol @param {string} shares @param {string} [limit] */
+  const review = async (side, symbol, shares, limit) => {
+    await page.check(`[name=side][value=${side}]`);
+    await page.check(`[name=type][value=${limit ? "limit" : "market"}]`);
+    await page.fill(".ticket [name=symbol]", symbol);
+    await page.fill("[name=quantity]", shares);
+    if (limit) await page.fill("[name=limit]", limit);
+    await page.click(".ticket form button.main");
+    await page.waitForSelector(".review");
+  };
+  await page.fill("form[name=add] input", "100,000");
   await page.click("form[name=add] button");
-  await page.waitForSelector("#available");
-  for (const isFirst of [true, false]) {
-    await fill("buy", "symbol", "ABC");
-    await fill("buy", "amount", "4,000");
-    await page.click("form[name=buy] button");
-    await page.waitForSelector(".countdown");
-    if (isFirst) await page.click(".held button.main");
-    await page.waitForSelector(".holdings");
+  for (const symbol of ["NVDA", "AMZN", "KO"]) await page.getByLabel(`Quote ${symbol}`).click();
+  for (const [symbol, shares, limit] of [["MSFT", "40"], ["KO", "12"], ["AMZN", "10", "0.95"]]) {
+    await review("BUY", symbol, shares, limit);
+    await page.click(".review button.main");
   }
-  await fill("sell", "symbol", "ABC");
-  await fill("sell", "amount", "1,000");
+  // A quote lasts a minute, so the chart gets a point no sooner.
+  for (let minute = 0; minute < 2; minute++) {
+    await page.waitForTimeout(61_000);
+    for (const symbol of ["MSFT", "KO", "AAPL"]) await page.getByLabel(`Quote ${symbol}`).click();
+  }
+  await review("BUY", "MSFT", "15");
+  await page.waitForSelector(".review button.main[aria-disabled=false]");
 });
 await picture("console-cluster", "", async (page) => {
   await page.waitForSelector("tbody tr");

@@ -171,17 +171,15 @@ class ConsoleIT {
     page.getByText("Trade", new Page.GetByTextOptions().setExact(true)).click();
     page.locator("input[name=person]").fill("carol");
     press("Open");
-    page.locator("form[name=add] input[name=amount]").fill("10000");
-    press("Add");
+    TradingScreen screen = new TradingScreen(page);
+    screen.deposit("10000");
     shows(page.locator("#available"), "10,000.00");
-    page.locator("form[name=buy] input[name=symbol]").fill("m&m-b/c:1.x");
-    page.locator("form[name=buy] input[name=amount]").fill("20,000");
-    shows(page.locator("form[name=buy] .hint"), "10,000.00 is available.");
-    page.locator("form[name=buy] input[name=amount]").fill("6,000");
-    page.locator("form[name=buy] button").click();
+    screen.fill("Buy", "Market", "m&m-b/c:1.x", "USD", "20,000");
+    shows(screen.ticket(), "Your buying power is 10,000.00.");
+    screen.fill("Buy", "Market", "m&m-b/c:1.x", "USD", "6,000");
+    screen.review();
     shows(page.locator(".countdown"), " s");
-    shows(page.locator(".answers"), "The price is as of");
-    press("Confirm");
+    screen.confirm();
     shows(page.locator(".holdings"), "M&M-B/C:1.X");
   }
 

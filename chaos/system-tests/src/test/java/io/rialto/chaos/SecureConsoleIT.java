@@ -115,6 +115,7 @@ class SecureConsoleIT {
       assertThat(cookie.httpOnly && cookie.secure).isTrue();
       assertThat(page.evaluate("document.cookie")).isEqualTo("");
       assertThat(page.locator(".environment")).hasText("production");
+      page.locator(".menu summary").click();
       press(page, "Log out");
       assertThat(page.locator(".log-in")).isVisible();
       assertThat(context.cookies()).isEmpty();
@@ -131,7 +132,7 @@ class SecureConsoleIT {
       form.locator("input[name=password]").fill(PASSWORD);
       form.locator("button").click();
       page.locator("form[name=add] input[name=amount]").fill("12.50");
-      press(page, "Add");
+      press(page, "Deposit");
       assertThat(page.locator("#available")).hasText("12.50");
       assertThat(page.locator("nav")).not().containsText("Orders");
       assertThat(page.locator("input[name=person]")).hasCount(0);
@@ -144,6 +145,66 @@ class SecureConsoleIT {
     }
   }
 
+  private static Page signUp(BrowserContext context, String user, String password) {
+    Page page = open(context);
+    page.getByText("New here").click();
+    Locator form = page.locator(".log-in details form").first();
+    form.locator("input[name=user]").fill(user);
+    form.locator("input[name=password]").fill(password);
+    form.locator("button").click();
+    assertThat(page.locator(".menu")).containsText(user);
+    return page;
+  }
+
+  @Test
+  void aLoginThatEndsUnderThePageIsNamed() {
+    try (BrowserContext context = visitor()) {
+      Page page = signUp(context, "gil", PASSWORD);
+      assertThat(page.locator("#available")).isVisible();
+
+      cli.ok("users", "change", "gil", "--disable");
+
+      assertThat(page.locator(".log-in")).containsText("Your login has ended.");
+      assertThat(page.locator("header")).not().containsText("gil");
+    }
+  }
+
+  @Test
+  void aViewerReadsOtherAccountsAndCannotTradeThere() {
+    cli.ok("add", "hal", "44");
+    try (BrowserContext context = visitor()) {
+      Page page = signUp(context, "vera", PASSWORD);
+      cli.ok("users", "change", "vera", "--role", "viewer");
+      page.navigate(server.address() + "#trade/hal");
+      page.reload();
+
+      assertThat(page.locator("#available")).hasText("44.00");
+      assertThat(page.locator(".summary")).containsText("read only");
+      assertThat(page.locator(".ticket")).hasCount(0);
+    }
+  }
+
+  @Test
+  void aPasswordIsChangedAndTakenAsTyped() throws IOException {
+    try (BrowserContext context = visitor()) {
+      Page page = signUp(context, "ida", PASSWORD);
+      page.locator(".menu summary").click();
+      page.getByRole(AriaRole.LINK).getByText("Change password").click();
+      page.getByLabel("Current password").fill(PASSWORD);
+      page.getByLabel("New password").fill("blue horse 77 ");
+      assertThat(Chromium.faults(page)).isEmpty();
+      press(page, "Change password");
+      assertThat(page.locator("#available")).isVisible();
+    }
+    try (BrowserContext context = visitor()) {
+      Page page = open(context);
+      logIn(page, "ida", "blue horse 77");
+      assertThat(page.getByRole(AriaRole.ALERT)).containsText("do not belong together");
+      logIn(page, "ida", "blue horse 77 ");
+      assertThat(page.locator(".menu")).containsText("ida");
+    }
+  }
+
   @Test
   void withoutAMajorityALogInStillOpensTheAccountForReading()
       throws IOException, InterruptedException {
@@ -153,7 +214,7 @@ class SecureConsoleIT {
       page.locator("input[name=person]").fill("fay");
       press(page, "Open");
       page.locator("form[name=add] input[name=amount]").fill("33");
-      press(page, "Add");
+      press(page, "Deposit");
       assertThat(page.locator("#available")).hasText("33.00");
       cli.ok("cluster", "kill", "n1");
       cli.ok("cluster", "kill", "n2");

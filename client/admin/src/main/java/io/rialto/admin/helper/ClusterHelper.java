@@ -11,6 +11,7 @@ import io.rialto.admin.cluster.Programs;
 import io.rialto.client.cli.Checkout;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,8 @@ import java.util.Optional;
  * What others do to the cluster meanwhile it reads anew each time. Thread-safe.
  */
 final class ClusterHelper implements HelperPort.Orders, AutoCloseable {
+  /** A busy leader can miss one status request; the page waits somewhat longer than this. */
+  private static final Duration LEADER_PATIENCE = Duration.ofSeconds(5);
 
   private final Path directory;
   private final Programs programs;
@@ -78,9 +81,12 @@ final class ClusterHelper implements HelperPort.Orders, AutoCloseable {
     if (choice.equals("leader") || choice.equals("majority")) {
       Optional<String> leader;
       try (NodeStatuses statuses = new NodeStatuses(cluster.file())) {
-        leader = statuses.readyLeader();
+        leader = statuses.awaitReadyLeader(LEADER_PATIENCE);
       }
-      killed.add(leader.orElseThrow(() -> new ClusterException("no node leads now")));
+      killed.add(
+          leader.orElseThrow(
+              () ->
+                  new ClusterException("nothing was killed: no node said in time that it leads")));
     } else {
       killed.add(choice);
     }

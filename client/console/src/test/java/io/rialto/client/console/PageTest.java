@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.WebSocketRoute;
 import io.rialto.client.browser.Chromium;
 import io.rialto.client.console.ops.ConsoleOptions;
 import io.rialto.client.console.view.Nodes;
@@ -13,6 +14,7 @@ import io.rialto.client.scripted.ScriptedNode;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.QuoteFigures;
 import io.rialto.proto.cluster.Role;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -21,6 +23,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -75,8 +78,13 @@ class PageTest {
    * @param others where the cluster's other consoles are
    */
   private ConsoleServer serve(int port, String... others) throws IOException {
+    return serve(List.of(node.endpoint()), port, others);
+  }
+
+  private static ConsoleServer serve(List<String> nodes, int port, String... others)
+      throws IOException {
     return new ConsoleServer(
-        ClientOptions.of(List.of(node.endpoint())),
+        ClientOptions.of(nodes),
         new ConsoleOptions(
             new InetSocketAddress("127.0.0.1", port),
             null,
@@ -111,6 +119,77 @@ class PageTest {
       node.status = leading("n1").addMembers(first).build();
     }
     assertThat(page.locator("tbody th")).containsText(new String[] {"n1"});
+  }
+
+  @Test
+  void aNodeThatWasDownBeforeTheConsoleStartedIsNamedByItsId() throws IOException {
+    try (Socket unused = new Socket()) {
+      unused.bind(new InetSocketAddress("127.0.0.1", 0));
+      String down = "127.0.0.1:" + unused.getLocalPort();
+      node.status =
+          leading("n1")
+              .addMembers(Member.newBuilder().setNodeId("n1").setEndpoint(node.endpoint()))
+              .addMembers(Member.newBuilder().setNodeId("n2").setEndpoint(down))
+              .build();
+      server.close();
+      server = serve(List.of(node.endpoint(), down), 0);
+      page.navigate(server.address());
+
+      assertThat(page.locator(".verdict")).containsText("Start n2 first");
+    }
+  }
+
+  @Test
+  void everyTabSaysWhenNoPricesArrive() {
+    node.status = leading("n1").setQuotes(QuoteFigures.newBuilder().setFailing(true)).build();
+    assertThat(page.locator(".verdict")).containsText("No prices arrive.");
+    page.navigate(server.address() + "#trade");
+    assertThat(page.locator("#outage")).containsText("No prices");
+
+    node.status = leading("n1").build();
+    assertThat(page.locator("#outage")).hasCount(0);
+  }
+
+  @Test
+  void anOlderStateOfTheAccountIsNotShownUnlessTheClusterWasRestored() {
+    List<WebSocketRoute> feeds = new ArrayList<>();
+    page.routeWebSocket(Pattern.compile("/account"), feeds::add);
+    page.navigate("about:blank");
+    page.navigate(server.address() + "#trade/gus");
+    page.waitForCondition(() -> !feeds.isEmpty());
+
+    feeds.get(0).send(account(7, 10, "1000.00", "1.00"));
+    assertThat(page.locator("#available")).hasText("1,000.00");
+    feeds.get(0).send(account(7, 4, "100.00", "2.00"));
+    assertThat(page.locator(".watchlist")).containsText("2.00");
+    assertThat(page.locator("#available")).hasText("1,000.00");
+    feeds.get(0).send(account(8, 4, "100.00", "2.00"));
+    assertThat(page.locator("#available")).hasText("100.00");
+  }
+
+  /** The quote is always newer, and shows that the page has taken the message in. */
+  private static String account(int life, int logIndex, String cash, String price) {
+    return """
+        {"life": "%1$s", "logIndex": %2$s, "logTime": 1, "beginsAnew": true,
+         "quotes": [{"symbol": "KO", "price": "%4$s", "time": %4$s}],
+         "accounts": [{"cash": "%3$s", "available": "%3$s", "reserved": "0.00", "holdings": []}]}
+        """
+        .formatted(life, logIndex, cash, price);
+  }
+
+  @Test
+  void exportedTextCannotRunAsAFormula() {
+    Object csv =
+        page.evaluate(
+            """
+        async () => (await import("/activity.js")).csv('=1+"x"', [
+          { time: 0, kind: "Bought", symbol: "^DJI", shares: 2, amount: "4000.50", detail: "\\t@a,b" }])
+        """);
+
+    assertThat(csv.toString().lines())
+        .containsExactly(
+            "time,account,activity,symbol,shares,price,amount,detail",
+            "1970-01-01T00:00:00.000Z,\"'=1+\"\"x\"\"\",Bought,\"^DJI\",2,2000.25,4000.50,\"'\t@a,b\"");
   }
 
   @Test

@@ -52,6 +52,7 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
   private int refreshesOutstanding;
   private int preferredPlace;
 
+  private final QuoteOutage outage = new QuoteOutage();
   private final LongAdder received = new LongAdder();
   private final LongAdder fetched = new LongAdder();
   private final LongAdder refused = new LongAdder();
@@ -64,9 +65,11 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
    * @param failed prices that were not there by the deadline
    * @param clocksApart answers of quote proxies whose clock is far from log time
    * @param fetched of those received, the ones that no proxy had in its cache
+   * @param isFailing whether the latest requests all failed
    */
-  public record Figures(long received, long refused, long failed, long clocksApart, long fetched) {
-    public static final Figures NONE = new Figures(0, 0, 0, 0, 0);
+  public record Figures(
+      long received, long refused, long failed, long clocksApart, long fetched, boolean isFailing) {
+    public static final Figures NONE = new Figures(0, 0, 0, 0, 0, false);
   }
 
   /** One symbol being asked for. */
@@ -154,7 +157,12 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
 
   public Figures figures() {
     return new Figures(
-        received.sum(), refused.sum(), failed.sum(), clockAlarm.noticed(), fetched.sum());
+        received.sum(),
+        refused.sum(),
+        failed.sum(),
+        clockAlarm.noticed(),
+        fetched.sum(),
+        outage.isOn(nanos.getAsLong()));
   }
 
   /** Abandons what is under way: those futures fail. */
@@ -306,6 +314,7 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
       return;
     }
     received.increment();
+    outage.answered();
     if (!quote.getCached()) {
       fetched.increment();
     }
@@ -318,6 +327,7 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
     failed.increment();
     String description = status.getDescription();
     if (status.getCode() == Status.Code.NOT_FOUND && QuoteFailures.isFinal(said)) {
+      outage.answered();
       giveUp(flight, new QuoteUnavailableException(description, Reason.REJECTED, said));
       return;
     }
@@ -332,6 +342,10 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
   }
 
   private void tryNext(Flight flight, String fault, long pauseMillis) {
+    // A refresh that has to wait for the budget says nothing about commands' prices.
+    if (!flight.isRefresh || pauseMillis == 0) {
+      outage.failed(nanos.getAsLong());
+    }
     boolean beginsRound = flight.tries % proxies.size() == 0;
     flight.pauseMillis = beginsRound ? pauseMillis : Math.min(pauseMillis, flight.pauseMillis);
     flight.lastFault = fault;

@@ -71,6 +71,7 @@ public final class AccountFeed implements Session.Listener.AutoDemanding {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("logIndex", reply.getLogIndex());
     json.put("logTime", reply.getLogTimeMillis());
+    json.put("life", Long.toUnsignedString(reply.getClusterLife()));
     json.put("beginsAnew", reply.getBeginsAnew());
     ArrayNode accounts = json.putArray("accounts");
     reply

@@ -17,8 +17,8 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * The audit log as a file to keep: {@code /audit-log.xml?user=NAME&up-to=INDEX}; without a user
- * everybody's. It passes through no faster than the browser takes it.
+ * The audit log as a file to keep: {@code /audit-log.xml?user=NAME&from=INDEX&up-to=INDEX}; without
+ * a user everybody's. It passes through no faster than the browser takes it.
  */
 public final class AuditLogFile implements Request.Handler {
 
@@ -33,8 +33,8 @@ public final class AuditLogFile implements Request.Handler {
   @Override
   public boolean handle(Request request, Response response, Callback callback) {
     String user = Query.text(request, "user");
-    String upTo = Query.text(request, "up-to");
-    long upToLogIndex = upTo.matches("\\d{1,18}") ? Long.parseLong(upTo) : 0;
+    long fromLogIndex = logIndex(request, "from");
+    long upToLogIndex = logIndex(request, "up-to");
     response
         .getHeaders()
         .put(HttpHeader.CONTENT_TYPE, "application/xml")
@@ -45,7 +45,7 @@ public final class AuditLogFile implements Request.Handler {
           .sendForLong(
               cookie.token(request),
               client -> {
-                write(client, user, upToLogIndex, response, callback);
+                write(client, user, fromLogIndex, upToLogIndex, response, callback);
                 return null;
               })
           .exceptionally(
@@ -61,13 +61,23 @@ public final class AuditLogFile implements Request.Handler {
     return true;
   }
 
+  private static long logIndex(Request request, String name) {
+    String text = Query.text(request, name);
+    return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
+  }
+
   private static void write(
-      RialtoClient client, String user, long upToLogIndex, Response response, Callback callback)
+      RialtoClient client,
+      String user,
+      long fromLogIndex,
+      long upToLogIndex,
+      Response response,
+      Callback callback)
       throws IOException {
     // Closed in the end only: that says that it is whole.
     OutputStream out = Content.Sink.asOutputStream(response);
     try {
-      client.dumpLog(user, upToLogIndex, out);
+      client.dumpLog(user, fromLogIndex, upToLogIndex, out);
     } catch (RejectedException refused) {
       PlainText.refuse(HttpStatus.FORBIDDEN_403, refused.getMessage(), response, callback);
       return;

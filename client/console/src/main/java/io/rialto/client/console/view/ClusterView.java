@@ -31,6 +31,10 @@ public record ClusterView(long timeMillis, List<NodeView> nodes) {
         .max(Comparator.comparingLong(node -> node.latest().getTerm()));
   }
 
+  boolean hasPrices() {
+    return leader().filter(node -> node.latest().getQuotes().getFailing()).isEmpty();
+  }
+
   long serving() {
     return nodes.stream().filter(NodeView::serves).count();
   }

@@ -3,8 +3,11 @@ package io.rialto.client.console.view;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.Symbols;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -75,6 +78,11 @@ public final class Frames {
   private ObjectNode frame(ClusterView cluster, Map<String, Set<String>> over) {
     ObjectNode frame = JsonNodeFactory.instance.objectNode();
     frame.put("timeMillis", cluster.timeMillis());
+    List<NodeStatus> statuses = cluster.nodes().stream().map(NodeView::latest).toList();
+    frame.put("storageFormat", statuses.stream().mapToInt(NodeStatus::getRowForm).max().orElse(0));
+    boolean isExchange = statuses.stream().anyMatch(node -> node.getSymbols() == Symbols.EXCHANGE);
+    frame.put("symbols", isExchange ? "exchange" : "course");
+    frame.put("hasPrices", cluster.hasPrices());
     Verdict verdict = Verdict.of(cluster, over, remedy);
     frame
         .putObject("verdict")

@@ -133,6 +133,9 @@ public final class NodePoller implements AutoCloseable {
     NodeView newcomer = NodeView.unheard(member.getNodeId(), member.getEndpoint());
     if (nodes.putIfAbsent(member.getEndpoint(), newcomer) == null) {
       newcomerMillis = System.currentTimeMillis();
+    } else if (nodes.get(member.getEndpoint()).id().equals(member.getEndpoint())) {
+      // It has been silent since the console started, so only its address was known.
+      nodes.put(member.getEndpoint(), newcomer);
     }
     nodes
         .entrySet()

@@ -117,6 +117,13 @@ record Verdict(Level level, String text, String help) {
 
   /** What had better be looked at while all nodes do their part. */
   private static Optional<Verdict> trouble(ClusterView cluster, Map<String, Set<String>> over) {
+    if (!cluster.hasPrices()) {
+      return Optional.of(
+          new Verdict(
+              Level.WARNING,
+              "No prices arrive.",
+              "Check the quote proxy and its source: ./rialto cluster status"));
+    }
     Optional<Verdict> broken =
         cluster.brokenWays().stream()
             .findFirst()

@@ -24,20 +24,31 @@ public final class PageFiles {
   private static final List<String> MODULES =
       List.of(
           "account.js",
+          "activity.js",
+          "all-commands.js",
           "amounts.js",
           "break.js",
           "chart.js",
           "cluster.js",
           "commands.js",
           "console.js",
+          "estimate.js",
           "figures.js",
+          "gesture.js",
           "host.js",
+          "ledger.js",
           "link.js",
           "log-in.js",
           "machines.js",
+          "open-orders.js",
           "orders.js",
+          "positions.js",
+          "review.js",
           "state.js",
-          "trade.js");
+          "table.js",
+          "ticket.js",
+          "trade.js",
+          "watchlist.js");
 
   private record PageFile(String type, ByteBuffer content, ByteBuffer packed) {}
 
@@ -46,6 +57,7 @@ public final class PageFiles {
   public PageFiles() throws IOException {
     put("/", "text/html; charset=utf-8", "page/index.html");
     put("/console.css", STYLE, "page/console.css");
+    put("/trade.css", STYLE, "page/trade.css");
     put("/icon.svg", "image/svg+xml", "page/icon.svg");
     put("/exit-codes.md", "text/plain; charset=utf-8", "runbook/exit-codes.md");
     for (String module : MODULES) {

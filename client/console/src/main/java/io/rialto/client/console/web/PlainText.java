@@ -12,6 +12,10 @@ public final class PlainText {
 
   /** Ends the response; returns true, as handlers do that have answered. */
   public static boolean refuse(int status, String why, Response response, Callback callback) {
+    // Jetty closes a connection whose request is unread; unannounced, the client would reuse it.
+    if (!response.getRequest().consumeAvailable()) {
+      response.getHeaders().put(HttpHeader.CONNECTION, "close");
+    }
     response.setStatus(status);
     response.getHeaders().remove(HttpHeader.CONTENT_DISPOSITION);
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, "text/plain; charset=utf-8");

@@ -379,6 +379,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
         .setFailed(quotes.failed())
         .setClocksApart(quotes.clocksApart())
         .setFetched(quotes.fetched())
+        .setFailing(quotes.isFailing())
         .build();
   }
 

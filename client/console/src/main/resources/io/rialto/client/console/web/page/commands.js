@@ -33,13 +33,14 @@ export const nameOf = (kind) => COMMANDS.find((command) => command.kind === kind
 /** @param {Answer} answer @returns {string} what became of it */
 export function words(answer) {
   if (answer.kind === "done") return done(answer);
-  return answer.kind === "retry" ? `${nameOf(answer.command)}: nobody could do that. Nothing happened.` : refused(answer);
+  return answer.kind === "retry" ? `Nothing happened: ${answer.message.replace(/^[A-Z_]+: /u, "")}.` : refused(answer);
 }
 
 /** @param {Answer} answer */
 function done({ command, symbol, shares, price, amount, sourceTime }) {
   const asOf = sourceTime ? ` The price is as of ${new Date(sourceTime).toLocaleString("en-GB")}.` : "";
   const order = `${whole(shares ?? 0)} ${symbol} at ${money(price)}, ${money(amount)} in all`;
+  const size = shares ? `${whole(shares)} ${symbol}` : `${symbol} for ${money(amount)}`;
   switch (command) {
     case "ADD":
       return `${money(amount)} added.`;
@@ -54,18 +55,18 @@ function done({ command, symbol, shares, price, amount, sourceTime }) {
       return `Sold ${order}.`;
     case "CANCEL_BUY":
     case "CANCEL_SELL":
-      return `Dropped: ${order}.`;
+      return `Canceled: ${order}.`;
     case "SET_BUY_AMOUNT":
-      return `${money(amount)} set aside to buy ${symbol}.`;
+      return price ? `Order placed: buy ${size} at ${money(price)} or less.` : `${money(amount)} set aside to buy ${symbol}.`;
     case "SET_BUY_TRIGGER":
       return `Buys ${symbol} once one costs ${money(amount)} or less.`;
     case "SET_SELL_AMOUNT":
-      return `${money(amount)} worth of ${symbol} are to be sold.`;
+      return price ? `Order placed: sell ${size} at ${money(price)} or more.` : `${money(amount)} worth of ${symbol} are to be sold.`;
     case "SET_SELL_TRIGGER":
       return `Sells ${whole(shares ?? 0)} ${symbol} once one costs ${money(amount)} or more.`;
     case "CANCEL_SET_BUY":
     case "CANCEL_SET_SELL":
-      return `The order for ${symbol} is taken back.`;
+      return `The order for ${symbol} is canceled.`;
     case "DUMPLOG":
       return "The audit log up to here is yours to keep.";
     default:
@@ -82,14 +83,14 @@ function refused({ name, detail, needed, available, symbol, user, message }) {
     case "INSUFFICIENT_SHARES":
       return `That takes ${whole(Number(needed))} ${symbol}, and ${whole(Number(available))} are there.`;
     case "LESS_THAN_ONE_SHARE":
-      return `One ${symbol} costs more than that.`;
+      return `Rejected: ${message.replace(`${name}: `, "")}.`;
     case "BALANCE_LIMIT":
     case "SHARES_LIMIT":
       return "An account holds no more than that.";
     case "NO_PENDING_BUY":
-      return "There is no purchase to confirm or drop: a price is held for a minute.";
+      return "Nothing was done: the buy order has expired, or was already confirmed or canceled.";
     case "NO_PENDING_SELL":
-      return "There is no sale to confirm or drop: a price is held for a minute.";
+      return "Nothing was done: the sell order has expired, or was already confirmed or canceled.";
     case "NO_BUY_AMOUNT":
       return `No money is set aside to buy ${symbol}.`;
     case "NO_SELL_AMOUNT":

@@ -1,10 +1,10 @@
 // Puts the page together: what is heard, and which part is shown.
 import { html, render } from "./lit-html.js";
-import { isCounting, open } from "./account.js";
+import { isCounting, onRefusal, open } from "./account.js";
 import { orders } from "./break.js";
 import { cluster } from "./cluster.js";
 import { follow, learn, place } from "./link.js";
-import { learnWho, logOut, personInAddress } from "./log-in.js";
+import { changePassword, learnWho, logOut, personInAddress, seesAllAccounts } from "./log-in.js";
 import { change, isOperator, state, whenChanged } from "./state.js";
 import { trade } from "./trade.js";
 
@@ -16,7 +16,7 @@ const TICK_MILLIS = 250;
 
 const COLOURS = 6;
 
-const PARTS = new Map([["trade", trade], ["break", orders]]);
+const PARTS = new Map([["trade", trade], ["break", orders], ["password", changePassword]]);
 
 const main = /** @type {HTMLElement} */ (document.getElementById("main"));
 const header = /** @type {HTMLElement} */ (document.getElementById("header"));
@@ -41,7 +41,7 @@ function choose() {
   const [view] = location.hash.slice(1).split("/");
   const person = personInAddress();
   change({ view });
-  if (person !== "" && person !== state.person && !state.who?.isClosed) open(person);
+  if (person !== "" && person !== state.person && (!state.who?.isClosed || seesAllAccounts())) open(person);
 }
 
 /** @param {string} view @param {string} name */
@@ -61,13 +61,30 @@ function head() {
     <p id="link" class=${isLive ? "" : "lost"} role="status">
       ${isLive ? html`live ${elsewhere}` : "The console does not answer: this is how things were. Trying again."}
     </p>
-    ${who?.isClosed && who.user !== ""
-      ? html`<p>${who.user} <button class="plain" @click=${logOut}>Log out</button></p>`
-      : ""}
+    ${who?.isClosed ? userMenu(who.user) : ""} ${outage()}
     ${about.isOpenToAll
       ? html`<p class="alarm" role="alert">Anybody who opens this page can do everything in this cluster.</p>`
       : ""}
   `;
+}
+
+/** @param {string} user empty for an anonymous visitor */
+function userMenu(user) {
+  if (user === "") return html`<a href="#trade">Log in</a>`;
+  return html`<details class="menu">
+    <summary>${user}</summary>
+    <div class="panel"><a href="#password">Change password</a> <button class="plain" @click=${logOut}>Log out</button></div>
+  </details>`;
+}
+
+function outage() {
+  const now = state.frames.at(-1);
+  if (now?.verdict.level === "trouble") {
+    return html`<p id="outage" class="alarm" role="alert">No quorum: orders cannot be placed, and figures may be out of date.</p>`;
+  }
+  return now?.hasPrices === false
+    ? html`<p id="outage" class="alarm" role="alert">No prices: market orders and quotes fail, and limit orders wait.</p>`
+    : "";
 }
 
 function show() {
@@ -88,6 +105,7 @@ async function identify() {
 main.replaceChildren();
 header.replaceChildren();
 whenChanged(show);
+onRefusal(() => void learnWho().catch(() => {}));
 window.addEventListener("hashchange", choose);
 choose();
 // Before the socket: a login that the console knows does not compete with anonymous visitors for it.

@@ -1,11 +1,14 @@
 // Who the viewer is: logs in and out, signs up, and sets a password with a code.
 import { html } from "./lit-html.js";
-import { open } from "./account.js";
+import { open, userFault } from "./account.js";
 import { ask, place } from "./link.js";
 import { change, say, state, submitted } from "./state.js";
 
 const REFUSALS = new Map([
   ["WRONG_PASSWORD", "That name and that password do not belong together."],
+  ...["UNAVAILABLE", "NOT_LEADER", "UNKNOWN_OUTCOME"].map(
+    (name) => /** @type {const} */ ([name, "The cluster does not answer now. Try again later."]),
+  ),
   ["USER_EXISTS", "That name is taken."],
   ["PERMISSION_DENIED", "An administrator has to make that user."],
 ]);
@@ -17,9 +20,12 @@ export const personInAddress = () => decodeURIComponent(location.hash.split("/")
 export async function learnWho() {
   const who = await ask("who", {});
   const isOther = who.user !== state.who?.user;
+  if (isOther && who.user === "" && state.who !== null) say("log-in", "Your login has ended. Log in again.");
   change({ who });
-  if (who.isClosed && isOther) open((who.role === "administrator" && personInAddress()) || who.user);
+  if (who.isClosed && isOther) open((seesAllAccounts() && personInAddress()) || who.user);
 }
+
+export const seesAllAccounts = () => ["viewer", "operator", "administrator"].includes(state.who?.role ?? "");
 
 /**
  * @param {string} call
@@ -27,14 +33,16 @@ export async function learnWho() {
  */
 const entry = (call) => async (event) => {
   const fields = submitted(event);
+  say("log-in", userFault(fields.user));
+  if (userFault(fields.user) !== "") return;
   try {
-    say("log-in", "");
     const { name, message } = await ask(call, { ...fields, remember: fields.remember === "on" });
     if (name !== "OK") {
-      say("log-in", REFUSALS.get(name) ?? message);
+      say("log-in", (name === "WRONG_PASSWORD" && fields.code ? "That code is wrong, used or expired." : REFUSALS.get(name)) ?? message);
       return;
     }
     // Connections show who they belong to when they are made.
+    if (state.view === "password") location.hash = "trade";
     location.reload();
   } catch {
     say("log-in", "Nobody answers now. Try again.");
@@ -63,7 +71,7 @@ export function logIn() {
   if (place() !== location.origin) {
     return html`<p>This page's own console is gone. <a href=${`${place()}/#trade`}>Go to the one that answers</a>, and log in there.</p>`;
   }
-  return html`<section class="log-in" aria-labelledby="log-in">
+  return html`<section class="panel log-in" aria-labelledby="log-in">
     <h2 id="log-in">Log in to trade</h2>
     <p class="fault" role="alert">${state.said["log-in"] ?? ""}</p>
     <form @submit=${entry("log-in")}>
@@ -80,7 +88,8 @@ export function logIn() {
         </details>`
       : ""}
     <details>
-      <summary>A code from an administrator</summary>
+      <summary>Forgot your password, or have a code?</summary>
+      <p class="faint">An administrator can give you a reset code.</p>
       <form @submit=${entry("password")}>
         ${nameField()}
         <label>Code <input name="code" autocomplete="one-time-code" spellcheck="false" required></label>
@@ -88,5 +97,19 @@ export function logIn() {
         <button>Set it, and log in</button>
       </form>
     </details>
+  </section>`;
+}
+
+export function changePassword() {
+  if (!state.who?.user) return logIn();
+  return html`<section class="panel log-in" aria-labelledby="log-in">
+    <h2 id="log-in">Change your password</h2>
+    <p class="fault" role="alert">${state.said["log-in"] ?? ""}</p>
+    <form @submit=${entry("password")}>
+      <input type="hidden" name="user" autocomplete="username" value=${state.who.user}>
+      <label>Current password <input name="formerPassword" type="password" autocomplete="current-password" required></label>
+      ${passwordField("New password, 8 characters or more", "new-password")} ${rememberField()}
+      <button class="main">Change password</button>
+    </form>
   </section>`;
 }

@@ -23,7 +23,7 @@ export function machines() {
                 <th scope="row" title="Machine id: ${machine.id}">
                   ${machine.name}
                   <span class="faint">
-                    ${machine.answers ? "" : `unreachable for ${age(Date.now() - machine.heardMillis)}`}
+                    ${machine.answers ? "" : `unreachable for ${age((state.frames.at(-1)?.timeMillis ?? 0) - machine.heardMillis)}`}
                   </span>
                 </th>
                 ${hostCells(machine.host, state.machines.map((then) => past(then, machine.id)))}

@@ -1,4 +1,6 @@
 // Sends commands, and stays with each until it is known what became of it.
+import { html } from "./lit-html.js";
+import { words } from "./commands.js";
 import { Refused, ask } from "./link.js";
 import { change, state } from "./state.js";
 
@@ -21,19 +23,43 @@ function note(id, news) {
   change({ sent: state.sent.map((each) => (each.id === id ? { ...each, ...news } : each)) });
 }
 
+/** Plain HTTP has no `crypto.randomUUID`. */
+export const newRequestId = () =>
+  [...crypto.getRandomValues(new Uint8Array(16))].map((byte) => byte.toString(16).padStart(2, "0")).join("");
+
+/** @param {string} origin */
+const latest = (origin) => state.sent.find((each) => each.origin === origin && each.order.user === state.person);
+
+/** @param {string} origin */
+export const isSending = (origin) => latest(origin)?.isOver === false;
+
+/** Stops showing an outcome. @param {string} origin */
+export const forget = (origin) => change({ sent: state.sent.filter((each) => each.origin !== origin || !each.isOver) });
+
+/** What became of the latest command from a part of the page. @param {string} origin */
+export function outcome(origin, hidesSuccess = false) {
+  const sent = latest(origin);
+  let text = "";
+  if (sent && !(hidesSuccess && sent.answer?.kind === "done")) text = sent.answer ? words(sent.answer) : sent.trouble || "Sending…";
+  return html`<p class="outcome ${sent?.answer?.kind ?? "waits"}" role="status">${text}</p>`;
+}
+
 /**
  * Sends one command. An answer that is lost on the way is asked for again under the same request id, at whichever
  * console and node: it happens once.
  *
  * @param {Record<string, string>} order the command and its fields
+ * @param {string} origin the part of the page that shows the outcome
+ * @param {string} id the request id
  * @returns {Promise<Answer | null>} null if it was no command at all, or nobody can tell what became of it
  */
-export async function send(order) {
-  const id = crypto.randomUUID();
+export async function send(order, origin, id = newRequestId()) {
   const begun = Date.now();
   // From then on a try that did nothing says nothing of the one before.
   let wasLost = false;
-  change({ sent: [{ id, order, answer: null, trouble: "", isOver: false, event: null }, ...state.sent].slice(0, SHOWN) });
+  const own = state.sent.filter((each) => each.origin === origin && each.id !== id).slice(0, SHOWN - 1);
+  const others = state.sent.filter((each) => each.origin !== origin);
+  change({ sent: [{ id, order, origin, answer: null, trouble: "", isOver: false, event: null }, ...own, ...others] });
   while (Date.now() - begun < KNOWN_MILLIS) {
     try {
       /** @type {Answer} */
@@ -52,7 +78,7 @@ export async function send(order) {
       }
       wasLost = true;
     }
-    note(id, { trouble: wasLost ? "Being settled." : "Nobody answers now. Trying again." });
+    note(id, { trouble: wasLost ? "No reply yet. Asking what became of it." : "The cluster cannot do this now. Trying again." });
     await pause(AGAIN_MILLIS);
   }
   note(id, { trouble: "It is not known what became of it: the account shows it once the nodes answer.", isOver: true });
@@ -61,6 +87,10 @@ export async function send(order) {
 
 /** Shows what the audit log has of a command. @param {string} id @param {string} user @param {number} logIndex */
 export async function showEvent(id, user, logIndex) {
+  if (state.sent.find((each) => each.id === id)?.event) {
+    note(id, { event: null });
+    return;
+  }
   const { xml } = await ask("event", { user, logIndex });
   const events = new DOMParser().parseFromString(xml, "application/xml").documentElement.children;
   note(id, {

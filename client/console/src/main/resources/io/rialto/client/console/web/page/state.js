@@ -9,7 +9,7 @@
  *   logIndex: number, lag: number, hash: string, waits: string, host: Host }} Node
  * @typedef {{ id: string, name: string, answers: boolean, heardMillis: number, host: Host }} Machine
  * @typedef {{ timeMillis: number, text: string }} Happening
- * @typedef {{ timeMillis: number, nodes: Node[],
+ * @typedef {{ timeMillis: number, nodes: Node[], storageFormat: number, symbols: string, hasPrices: boolean,
  *   verdict: { level: string, text: string, help: string },
  *   service: { commandsPerSecond: number, halfMillis: number | null, mostMillis: number | null,
  *     successionMillis: number | null, pricesFetched: number } }} Frame
@@ -20,23 +20,31 @@
  * @typedef {{ members: { id: string, isRunning: boolean, isPaused: boolean, isNode: boolean }[],
  *   proof: Proof | null }} Playground
  * @typedef {{ isClosed: boolean, allowsSignUp: boolean, user: string, role: string }} Who
- * @typedef {{ symbol: string, shares: number, available: number, reserved: number }} Holding
+ * @typedef {{ symbol: string, shares: number, available: number, reserved: number, cost: string | null }} Holding
  * @typedef {{ symbol: string, shares: number, price: string, amount: string, expiresAt: number,
- *   order?: number }} Pending
+ *   order: number | null }} Pending
  * @typedef {{ symbol: string, amount: string, trigger: string | null, shares?: number }} Standing
  * @typedef {{ logIndex: number, logTime: number, command: string, symbol: string, amount: string,
  *   result: string }} Transaction
- * @typedef {{ user: string, cash: string, available: string, reserved: string, holdings: Holding[],
+ * @typedef {{ user: string, logIndex: number, cash: string, available: string, reserved: string, holdings: Holding[],
  *   pendingBuys: Pending[], pendingSells: Pending[], buyTriggers: Standing[], sellTriggers: Standing[],
  *   transactions: Transaction[] }} Account
- * @typedef {{ price: string, time: number }} Quote
+ * @typedef {{ price: string, time: number, fetchedAt: number }} Quote
+ * @typedef {{ side: string, type: string, unit: string, symbol: string, quantity: string, limit: string }} Ticket
+ * @typedef {{ requestId: string, side: string, pending: Pending, logIndex: number }} MarketReview
+ * @typedef {{ requestId: string, side: string, symbol: string, size: Record<string, string>, limit: string,
+ *   total: string }} LimitReview
+ * @typedef {MarketReview | LimitReview} Review
  * @typedef {{ command: string, name: string, kind: string, message: string, logIndex: number | null,
- *   detail?: string | null, sourceTime?: number | null,
+ *   detail?: string | null, sourceTime?: number | null, order: number | null, expiresAt: number | null,
  *   symbol: string | null, price: string | null, shares: number | null, amount: string | null,
  *   needed: string | number | null, available: string | number | null, user: string | null }} Answer
  * @typedef {{ id: string, order: Record<string, string>, answer: Answer | null, trouble: string, isOver: boolean,
- *   event: string[][] | null }} Sent
+ *   origin: string, event: string[][] | null }} Sent
  */
+
+/** @type {Ticket} */
+export const NEW_TICKET = { side: "BUY", type: "market", unit: "shares", symbol: "", quantity: "", limit: "" };
 
 export const state = {
   /** The last minute, the latest last. @type {Frame[]} */
@@ -62,6 +70,14 @@ export const state = {
   isAccountThere: false,
   /** Why it may not be shown. */
   refusal: "",
+  /** The cluster incarnation, and the newest of its log indexes that was shown. */
+  life: "",
+  logIndex: 0,
+  ticket: NEW_TICKET,
+  /** The order that awaits Confirm. @type {Review | null} */
+  review: null,
+  /** Whether a click now may be the second half of a double click. */
+  isSettling: false,
   /** The cluster's own time, and when it was heard by this page's clock. */
   logTime: 0,
   heardAt: 0,
@@ -109,7 +125,9 @@ export function say(form, words) {
 export function submitted(event) {
   event.preventDefault();
   const form = /** @type {HTMLFormElement} */ (event.target);
-  return Object.fromEntries([...new FormData(form)].map(([name, value]) => [name, String(value).trim()]));
+  return Object.fromEntries(
+    [...new FormData(form)].map(([name, value]) => [name, /password/iu.test(name) ? String(value) : String(value).trim()]),
+  );
 }
 
 /** Keeps what is being typed, for what is said meanwhile. @param {Event} event */
@@ -117,12 +135,6 @@ export function typing(event) {
   const form = /** @type {HTMLFormElement} */ (event.currentTarget);
   const fields = Object.fromEntries([...new FormData(form)].map(([name, value]) => [name, String(value).trim()]));
   change({ typed: { ...state.typed, [form.name]: fields } });
-}
-
-/** Makes a form empty for the next order. @param {HTMLFormElement} form */
-export function clear(form) {
-  form.reset();
-  change({ typed: { ...state.typed, [form.name]: {} } });
 }
 
 /** Whether the viewer may give orders to the cluster. */

@@ -1,0 +1,237 @@
+package io.rialto.chaos;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static io.rialto.chaos.TradingScreen.button;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import com.microsoft.playwright.options.ColorScheme;
+import io.rialto.client.browser.Chromium;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What is confirmed on the trading screen is what happens, in a real browser and cluster. */
+@Tag("full")
+class TradingScreenIT {
+  private static final double PATIENCE_MILLIS = 60_000;
+
+  private static Chromium chromium;
+  private static LinkedCheckout checkout;
+  private static InProcessCli cli;
+  private static String address;
+
+  private final List<String> complaints = new ArrayList<>();
+  private final List<Page> pages = new ArrayList<>();
+
+  @BeforeAll
+  static void start() throws IOException, InterruptedException {
+    chromium = Chromium.start();
+    PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MILLIS);
+    checkout = LinkedCheckout.make();
+    cli = new InProcessCli(checkout);
+    String said = checkout.ok("rialto", "cluster", "up", "--delay-scale", "0").strip();
+    address = said.substring(said.lastIndexOf("http"));
+  }
+
+  @AfterAll
+  static void stop() throws IOException, InterruptedException {
+    if (checkout != null) {
+      checkout.ok("rialto", "cluster", "down");
+    }
+    if (chromium != null) {
+      chromium.close();
+    }
+  }
+
+  @AfterEach
+  void closePages() {
+    pages.forEach(Page::close);
+    assertThat(complaints).isEmpty();
+  }
+
+  /** As over plain HTTP under a host name, where there is no {@code randomUUID}. */
+  private TradingScreen open(String user) {
+    Page page = chromium.browser().newPage();
+    pages.add(page);
+    page.setDefaultTimeout(PATIENCE_MILLIS);
+    page.onPageError(complaints::add);
+    page.addInitScript("delete Crypto.prototype.randomUUID;" + RandomTrading.WITNESS);
+    page.navigate(address + "#trade/" + user);
+    return new TradingScreen(page);
+  }
+
+  private TradingScreen funded(String user) {
+    TradingScreen screen = open(user);
+    screen.deposit("10,000,000");
+    return screen;
+  }
+
+  @Test
+  void randomClicksInTwoTabsFillExactlyWhatWasConfirmed() throws IOException {
+    List<TradingScreen> tabs = List.of(funded("randy"), open("randy"));
+    RandomTrading.SYMBOLS.forEach(symbol -> tabs.get(0).buy(symbol, 300));
+    RandomTrading trading = new RandomTrading(tabs, 46);
+    List<String> killed = new ArrayList<>();
+
+    trading.run(
+        53,
+        step -> {
+          if (step % 25 == 10) {
+            trading.finishOrder(tabs.get(step % 2));
+            cli.ok("cluster", "pause", "quote-simulator");
+            try {
+              trading.beginSlowOrder(tabs.get(step % 2));
+              tabs.get(1 - step % 2)
+                  .page()
+                  .locator(".review .main")
+                  .evaluateAll("([confirm]) => confirm?.click()");
+            } finally {
+              cli.ok("cluster", "resume", "quote-simulator");
+            }
+          } else if (step == 40) {
+            killed.add(
+                cli.ok("cluster", "kill", "leader").replaceFirst("(?s).*?\\b(n[123])\\b.*", "$1"));
+          }
+        });
+
+    cli.ok("cluster", "restart", killed.get(0));
+    cli.ok("dumplog", checkout.path("randy.xml").toString(), "--user", "randy");
+    trading.check(checkout.read("randy.xml"));
+  }
+
+  @Test
+  void confirmTakesItsOwnOrderAndADoubleClickNoOther() {
+    TradingScreen first = funded("two");
+    first.fill("Buy", "Market", "ABC", "Shares", "1");
+    first.doubleClick(button(first.ticket(), "Review"), 200);
+    assertThat(first.page().locator(".review h3")).hasText("Buy 1 ABC");
+    cli.ok("buy", "two", "NEW", "--shares", "41");
+
+    first.doubleClick(button(first.ticket(), "Confirm"), 200);
+
+    assertThat(first.page().locator(".holdings tbody th")).hasText(new String[] {"ABC"});
+    assertThat(first.page().locator(".open-orders tbody th")).hasText(new String[] {"Buy NEW"});
+    assertThat(first.page().locator(".activity tbody tr").first()).containsText("Bought ABC");
+    button(first.page().locator(".open-orders"), "Cancel buy of 41 NEW").click();
+    assertThat(first.page().locator(".open-orders")).containsText("No open orders.");
+  }
+
+  @Test
+  void aDoubleClickDepositsOnce() {
+    TradingScreen screen = open("dee");
+    Page page = screen.page();
+    page.getByLabel("Amount to deposit").fill("100");
+    screen.doubleClick(button(page.locator(".summary"), "Deposit"), 120);
+    page.getByText("All commands").click();
+    page.locator("form[name=all] [name=amount]").fill("10");
+    screen.doubleClick(button(page.locator("form[name=all]"), "Send"), 300);
+    screen.deposit("1");
+
+    assertThat(page.locator("#available")).hasText("111.00");
+  }
+
+  @Test
+  void aLimitOrderWarnsBeforeItReplacesOrExecutesAndItsFillIsListed() throws IOException {
+    TradingScreen screen = funded("lim");
+    Page page = screen.page();
+    screen.buy("LIM", 121);
+    screen.fillLimit("Sell", "LIM", "100", "9,000");
+    screen.review();
+    screen.confirm();
+    assertThat(page.locator(".open-orders")).containsText("≥ 9,000.00");
+
+    screen.fillLimit("Sell", "LIM", "160", "8,000");
+    assertThat(screen.ticket()).containsText("You can sell 121 LIM.");
+    assertThat(button(screen.ticket(), "Review")).isDisabled();
+    screen.fillLimit("Sell", "LIM", "1", "0.01");
+    button(screen.ticket(), "Sell all 121").click();
+    screen.review();
+    assertThat(page.locator(".review .caution"))
+        .containsText(new String[] {"would execute at once", "replaces your sell order"});
+    screen.confirm();
+
+    Locator newest = page.locator(".activity tbody tr").first();
+    assertThat(newest).containsText("Sold LIM");
+    assertThat(newest.locator("[data-heading=Shares]")).hasText("121");
+    assertThat(page.locator(".holdings")).containsText("No positions yet.");
+    assertThat(
+            Files.readString(
+                page.waitForDownload(() -> page.getByText("Export CSV").click()).path()))
+        .containsSubsequence("Deposit", "Bought,\"LIM\",121,", "Sold,\"LIM\",121,");
+  }
+
+  @Test
+  void theAccountNeverGoesBackWhileNodesReplay() {
+    TradingScreen screen = open("gus");
+    Page page = screen.page();
+    screen.deposit("100");
+    screen.deposit("900");
+    assertThat(page.locator("#available")).hasText("1,000.00");
+    page.evaluate(
+        """
+        () => {
+          window.seen = new Set();
+          new MutationObserver(() => seen.add(document.querySelector("#available")?.textContent ?? "nothing"))
+            .observe(document.body, { subtree: true, childList: true, characterData: true });
+        }
+        """);
+
+    List.of("n1", "n2").forEach(node -> cli.ok("cluster", "kill", node));
+    try {
+      assertThat(page.locator("#outage")).containsText("No quorum");
+    } finally {
+      List.of("n1", "n2").forEach(node -> cli.ok("cluster", "restart", node));
+    }
+    assertThat(page.locator("#outage")).hasCount(0);
+    screen.deposit("1");
+
+    assertThat(page.locator("#available")).hasText("1,001.00");
+    assertThat(page.evaluate("() => [...seen].join()")).isEqualTo("1,000.00,1,001.00");
+  }
+
+  @Test
+  void aNameThatIsNoUserIdIsExplainedAndLeavingTheFieldOpensAnother() {
+    Page page = funded("dora").page();
+    page.locator("[name=person]").fill("Mary Ann");
+    assertThat(page.locator("form[name=whose]")).containsText("without a space or comma");
+
+    page.locator("[name=person]").fill("bob");
+    page.locator("[name=person]").blur();
+
+    assertThat(page.locator(".summary h2")).hasText("bob");
+  }
+
+  @Test
+  void onAPhoneConfirmIsInSightAndEveryStateIsAccessible() throws IOException {
+    TradingScreen screen = open("pho");
+    Page page = screen.page();
+    page.setViewportSize(360, 740);
+    assertThat(page.locator(".next")).isVisible();
+    assertThat(Chromium.faults(page)).isEmpty();
+    screen.deposit("1,000,000");
+    screen.buy("BRK.B", 3);
+    screen.fill("Sell", "Market", "BRK.B", "Shares", "1");
+    assertThat(button(screen.ticket(), "Review")).isEnabled();
+    screen.ticket().locator("[name=quantity]").press("Enter");
+
+    assertThat(button(screen.ticket(), "Confirm")).isInViewport();
+    assertThat(button(screen.ticket(), "Confirm")).isEnabled();
+    for (ColorScheme scheme : List.of(ColorScheme.LIGHT, ColorScheme.DARK)) {
+      page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
+      assertThat(Chromium.faults(page)).isEmpty();
+    }
+    assertThat(page.evaluate("document.documentElement.scrollWidth")).isEqualTo(360);
+    page.keyboard().press("Tab");
+    page.keyboard().press("Enter");
+    assertThat(screen.ticket()).containsText("Sold 1 BRK.B");
+  }
+}

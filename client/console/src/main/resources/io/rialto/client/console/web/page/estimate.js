@@ -1,0 +1,105 @@
+// What the order in the ticket would do, by the account and the last price.
+import { hasOrderTerms, logTime, pendingOf, standingOf } from "./account.js";
+import { cents, money, moneyOfCents, parseAmount } from "./amounts.js";
+import { age, whole } from "./figures.js";
+import { state } from "./state.js";
+
+/**
+ * @typedef {import("./state.js").Ticket} Ticket
+ * @typedef {{ fault: string, isComplete: boolean, size: Record<string, string>, limit: string, shares: number | null,
+ *   total: bigint | null, basis: string, warnings: string[] }} Estimate
+ */
+
+const QUOTE_MILLIS = 60_000;
+
+/** @param {string} symbol in upper case @returns {string} why the cluster would refuse it; empty if it would not */
+export function symbolFault(symbol) {
+  if (state.frames.at(-1)?.symbols === "course") return /^[A-Z]{0,3}$/u.test(symbol) ? "" : "A symbol has 1 to 3 letters.";
+  return /^([A-Z0-9^][A-Z0-9.\-:/^&]{0,19})?$/u.test(symbol) ? "" : "A symbol has up to 20 letters, digits and . - : / ^ &";
+}
+
+/** The order that a limit order would replace. @param {Ticket} ticket */
+const earlier = ({ type, side, symbol }) =>
+  type === "limit" ? standingOf(side).find((order) => order.symbol === symbol) : undefined;
+
+/** @param {Ticket} ticket */
+export const sellable = (ticket) =>
+  (state.account?.holdings.find(({ symbol }) => symbol === ticket.symbol)?.available ?? 0) + (earlier(ticket)?.shares ?? 0);
+
+/** @param {Ticket} ticket */
+export const isInShares = (ticket) => ticket.unit === "shares" && hasOrderTerms();
+
+/** @param {string} typed @returns {{ amount: string, fault: string }} */
+function parseShares(typed) {
+  const digits = /^\d{1,3}(,\d{3})+$/u.test(typed) ? typed.replaceAll(",", "") : typed;
+  return /^([1-9]\d{0,11})?$/u.test(digits) ? { amount: digits, fault: "" } : { amount: "", fault: "Shares are a whole number from 1." };
+}
+
+/** @param {Ticket} ticket @returns {Estimate} */
+export function estimate(ticket) {
+  const isLimit = ticket.type === "limit";
+  const inShares = isInShares(ticket);
+  const size = (inShares ? parseShares : parseAmount)(ticket.quantity.trim());
+  const limit = parseAmount(isLimit ? ticket.limit : "");
+  const quote = state.quotes.get(ticket.symbol);
+  const price = cents((isLimit ? limit.amount : quote?.price) || "0");
+  let shares = null;
+  if (size.amount !== "" && inShares) shares = Number(size.amount);
+  else if (size.amount !== "" && price > 0) shares = Math.floor(cents(size.amount) / price);
+  const total = shares !== null && price > 0 ? BigInt(shares) * BigInt(price) : null;
+  const isComplete = ticket.symbol !== "" && size.amount !== "" && (!isLimit || limit.amount !== "");
+  // An expired quote is only a guess: the order fetches a new one.
+  const isFirm = isLimit || logTime() - (quote?.fetchedAt ?? 0) < QUOTE_MILLIS;
+  const firmTotal = isFirm ? total : null;
+  const needed = inShares || size.amount === "" ? firmTotal : BigInt(cents(size.amount));
+  const lack = isComplete ? shortage(ticket, isFirm || inShares ? shares : null, needed, price) : "";
+  return {
+    fault: symbolFault(ticket.symbol) || size.fault || limit.fault || lack,
+    isComplete,
+    size: { [inShares ? "shares" : "amount"]: size.amount },
+    limit: limit.amount,
+    shares,
+    total,
+    basis: isLimit || !quote ? "" : `at ${money(quote.price)}, ${age(logTime() - quote.time)} ago`,
+    warnings: isComplete && isLimit ? warnings(ticket, price) : [],
+  };
+}
+
+/**
+ * Why the order would certainly be rejected; empty if it might not be.
+ *
+ * @param {Ticket} ticket
+ * @param {number | null} shares
+ * @param {bigint | null} needed cents
+ * @param {number} price cents
+ */
+function shortage(ticket, shares, needed, price) {
+  const { account } = state;
+  if (account === null) return "Deposit money first.";
+  if (ticket.type === "market" && !hasOrderTerms() && pendingOf(ticket.side).length > 0) {
+    return "Confirm or cancel the pending order first.";
+  }
+  if (shares === 0) return `One share of ${ticket.symbol} costs ${moneyOfCents(BigInt(price))}.`;
+  if (ticket.side === "SELL") {
+    return (shares ?? 1) > sellable(ticket) ? `You can sell ${whole(sellable(ticket))} ${ticket.symbol}.` : "";
+  }
+  const power = BigInt(cents(account.available) + cents(earlier(ticket)?.amount ?? "0"));
+  return needed !== null && needed > power ? `Your buying power is ${moneyOfCents(power)}.` : "";
+}
+
+/** @param {Ticket} ticket @param {number} limit cents */
+export function warnings(ticket, limit) {
+  const found = [];
+  const quote = state.quotes.get(ticket.symbol);
+  if (quote === undefined) {
+    found.push(`${ticket.symbol} has no price yet, so this order may execute at once.`);
+  } else if (ticket.side === "BUY" ? cents(quote.price) <= limit : cents(quote.price) >= limit) {
+    found.push(`The last price is ${money(quote.price)}, so this order would execute at once. It is not a stop order.`);
+  }
+  const replaced = earlier(ticket);
+  if (replaced) {
+    const at = replaced.trigger === null ? "" : ` at ${money(replaced.trigger)}`;
+    found.push(`It replaces your ${ticket.side.toLowerCase()} order for ${money(replaced.amount)} of ${ticket.symbol}${at}.`);
+  }
+  return found;
+}

@@ -1,0 +1,118 @@
+// The last step of an order. Confirm sends what this panel shows, under one request id.
+import { html } from "./lit-html.js";
+import { hasOrderTerms, pendingOf, secondsLeft } from "./account.js";
+import { cents, money } from "./amounts.js";
+import { warnings } from "./estimate.js";
+import { whole } from "./figures.js";
+import { action, settle } from "./gesture.js";
+import { isSending, newRequestId, send } from "./orders.js";
+import { change, state } from "./state.js";
+
+/**
+ * @typedef {import("./state.js").Pending} Pending
+ * @typedef {import("./state.js").Review} Review
+ * @typedef {import("./state.js").MarketReview} MarketReview
+ * @typedef {import("./state.js").LimitReview} LimitReview
+ */
+
+/** @param {Omit<MarketReview, "requestId"> | Omit<LimitReview, "requestId">} review */
+export function showReview(review) {
+  settle();
+  change({ review: { ...review, requestId: newRequestId() } });
+  requestAnimationFrame(() => document.getElementById("review")?.focus());
+}
+
+/** An order without an id can be meant only while it is the only one of its side. @param {string} side @param {Pending} order */
+export function isAddressable(side, order) {
+  const pending = pendingOf(side);
+  return Boolean(order.order) || (pending.length === 1 && pending[0].expiresAt === order.expiresAt);
+}
+
+/** @param {string} verb @param {string} side @param {Pending} order @returns {Record<string, string>} */
+export const ending = (verb, side, { order }) => ({
+  command: `${verb}_${side}`,
+  user: state.person,
+  ...(order ? { order: String(order) } : {}),
+});
+
+/** @param {Review} review @param {boolean} isDone whether the ticket is emptied for the next order */
+function close(review, isDone) {
+  if (state.review !== review) return;
+  settle();
+  change({ review: null, ticket: isDone ? { ...state.ticket, quantity: "", limit: "" } : state.ticket });
+  requestAnimationFrame(() => document.getElementById("ticket")?.focus({ preventScroll: true }));
+}
+
+/** @param {Review} review @param {Record<string, string>} command */
+async function confirm(review, command) {
+  const answer = await send(command, "ticket", review.requestId);
+  if (answer?.kind !== "retry") close(review, answer?.kind !== "rejected");
+}
+
+/** Before storage format 6 it takes two commands. @param {LimitReview} review */
+async function placeLimit(review) {
+  const { side, symbol, size, limit } = review;
+  const base = { user: state.person, symbol };
+  if (hasOrderTerms()) {
+    await confirm(review, { ...base, ...size, limit, command: `SET_${side}_AMOUNT` });
+  } else if ((await send({ ...base, ...size, command: `SET_${side}_AMOUNT` }, "ticket"))?.kind === "done") {
+    await confirm(review, { ...base, amount: limit, command: `SET_${side}_TRIGGER` });
+  }
+}
+
+/** @param {Review} review */
+export const reviewPanel = (review) => ("pending" in review ? market(review) : limitOrder(review));
+
+/** @param {MarketReview} review */
+function market(review) {
+  const { side, pending, logIndex } = review;
+  const left = secondsLeft(pending);
+  const isListed = pendingOf(side).some(({ order, expiresAt }) => order === pending.order && expiresAt === pending.expiresAt);
+  const isOver = left === 0 || (state.logIndex >= logIndex && !isListed);
+  const isOff = isOver || !isAddressable(side, pending);
+  const drop = async () => {
+    if (!isOff) await send(ending("CANCEL", side, pending), "ticket");
+    close(review, false);
+  };
+  const end = left === 0 ? "This price has expired." : "This order is no longer pending.";
+  return panel(
+    side,
+    `${whole(pending.shares)} ${pending.symbol}`,
+    [["Price", money(pending.price)], ["Total", money(pending.amount)]],
+    html`<p class="countdown">${isOver && !isSending("ticket") ? end : `This price holds for ${left} s.`}</p>
+      <progress max="60" value=${isOver ? 0 : left} aria-label="Seconds left"></progress>`,
+    { isOff, act: () => confirm(review, ending("COMMIT", side, pending)), drop, dropText: isOff ? "Back" : "Cancel" },
+  );
+}
+
+/** @param {LimitReview} review */
+function limitOrder(review) {
+  const { side, symbol, size, limit, total } = review;
+  return panel(
+    side,
+    size.shares ? `${whole(Number(size.shares))} ${symbol}` : `${symbol} for ${money(size.amount)}`,
+    [["Limit", `${money(limit)} or ${side === "BUY" ? "less" : "more"}`], ["Total at the limit", total]],
+    warnings({ ...state.ticket, side, symbol, type: "limit" }, cents(limit)).map((text) => html`<p class="caution">${text}</p>`),
+    { isOff: false, act: () => placeLimit(review), drop: () => close(review, false), dropText: "Back" },
+  );
+}
+
+/**
+ * @param {string} side
+ * @param {string} what
+ * @param {string[][]} lines
+ * @param {unknown} notes
+ * @param {{ isOff: boolean, act: () => unknown, drop: () => unknown, dropText: string }} buttons
+ */
+function panel(side, what, lines, notes, { isOff, act, drop, dropText }) {
+  const isBusy = isSending("ticket");
+  const kind = side.toLowerCase();
+  return html`<div class="review">
+    <h3 id="review" class=${kind} tabindex="-1">${side === "BUY" ? "Buy" : "Sell"} ${what}</h3>
+    <dl class="lines">${lines.map(([name, text]) => html`<div><dt>${name}</dt><dd>${text}</dd></div>`)}</dl>
+    ${notes}
+    <div class="buttons">
+      ${action("Confirm", act, { isOff: isOff || isBusy, kind: `main ${kind}` })} ${action(dropText, drop, { isOff: isBusy })}
+    </div>
+  </div>`;
+}
