@@ -15,10 +15,15 @@ import io.rialto.client.browser.Chromium;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.console.ConsoleServer;
 import io.rialto.client.console.ops.ConsoleOptions;
+import io.rialto.client.console.ops.ReverseProxy;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -225,6 +230,61 @@ class SecureConsoleIT {
     } finally {
       cli.ok("cluster", "restart", "n1");
       cli.ok("cluster", "restart", "n2");
+    }
+  }
+
+  @Test
+  void pageLoginAndAgentWorkBehindNginxUnderASubPath() throws Exception {
+    Path folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "nginx-");
+    CertificateMaker.makeForConsole(folder, List.of("127.0.0.1"));
+    int port;
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      port = free.getLocalPort();
+    }
+    String url = "https://127.0.0.1:" + port + "/rialto";
+    ConsoleOptions options =
+        new ConsoleOptions(
+            new InetSocketAddress("127.0.0.1", 0),
+            null,
+            false,
+            List.of(),
+            "",
+            null,
+            folder.resolve("machine-keys"),
+            List.of(),
+            ReverseProxy.of(url, List.of("127.0.0.1")));
+    try (ConsoleServer behind =
+            new ConsoleServer(ClusterFile.load(checkout.path("cluster")).clientOptions(), options);
+        DocumentedNginx nginx =
+            new DocumentedNginx(folder, port, URI.create(behind.address()).getPort());
+        BrowserContext context = visitor()) {
+      Page page = context.newPage();
+      List<String> missing = new ArrayList<>();
+      page.onResponse(
+          response -> {
+            if (response.status() >= 400) {
+              missing.add(response.url());
+            }
+          });
+      page.navigate(url + "#trade/nina");
+      logIn(page, "root", rootPassword);
+      new TradingScreen(page).deposit("7");
+      assertThat(page.locator("#available")).hasText("7.00");
+      assertThat(context.cookies()).singleElement().matches(cookie -> cookie.secure);
+
+      page.navigate(url + "/#");
+      press(page, "Add a machine");
+      ProcessBuilder agent =
+          new ProcessBuilder("sh", "-c", page.locator("#invitation").textContent());
+      agent.environment().put("CURL_CA_BUNDLE", folder.resolve("console.crt").toString());
+      Process shell = agent.inheritIO().start();
+      try {
+        assertThat(page.locator("caption").nth(1)).hasText("Other machines");
+      } finally {
+        shell.descendants().forEach(ProcessHandle::destroyForcibly);
+        shell.destroyForcibly().waitFor();
+      }
+      assertThat(missing).isEmpty();
     }
   }
 

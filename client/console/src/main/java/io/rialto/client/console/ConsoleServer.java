@@ -92,14 +92,16 @@ public final class ConsoleServer implements AutoCloseable {
     MachineDesk machines = new MachineDesk();
     broadcast = new Broadcast(options, access, playground, machines, viewers, history);
     poller = new NodePoller(nodes, cluster.endpoints(), broadcast::beat);
-    cookie = new LogInCookie(() -> broadcast.latest().clusterId(), options.certificate() != null);
+    cookie = new LogInCookie(() -> broadcast.latest().clusterId(), options.isReachedByTls());
     TlsFolder certificate =
         options.certificate() == null ? null : new TlsFolder(options.certificate());
     reports =
         new MachineReports(
             machines,
             MachineKeys.of(options.machineKeys()),
-            new AgentScript(certificate == null ? "" : certificate.consolePin()),
+            new AgentScript(
+                certificate == null || options.proxy().isUsed() ? "" : certificate.consolePin()),
+            options.proxy().publicUrl(),
             options.others());
     QueuedThreadPool threads = new QueuedThreadPool(ConsoleLimits.THREADS_MAX, 1);
     threads.setName("rialto-console");

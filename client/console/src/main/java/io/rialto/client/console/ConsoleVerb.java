@@ -4,6 +4,7 @@ import io.rialto.client.cli.ClusterPlace;
 import io.rialto.client.cli.Home;
 import io.rialto.client.console.access.AccessCalls;
 import io.rialto.client.console.ops.ConsoleOptions;
+import io.rialto.client.console.ops.ReverseProxy;
 import io.rialto.client.sdk.AccessClient;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.metrics.CertificateMetrics;
@@ -82,6 +83,24 @@ public final class ConsoleVerb implements Callable<Integer> {
   private List<String> allowedHosts = List.of();
 
   @Option(
+      names = "--public-url",
+      paramLabel = "URL",
+      description =
+          "The address under which browsers reach the console through a reverse proxy, such"
+              + " as https://example.com/rialto. The proxy must remove the path.")
+  private String publicUrl = "";
+
+  @Option(
+      names = "--trusted-proxies",
+      paramLabel = "IP",
+      split = ",",
+      splitSynopsisLabel = ",",
+      description =
+          "The reverse proxies whose X-Forwarded-For header names the visitor, for limits"
+              + " per address. Nobody else's counts.")
+  private List<String> trustedProxies = List.of();
+
+  @Option(
       names = "--others",
       paramLabel = "URL",
       split = ",",
@@ -125,17 +144,18 @@ public final class ConsoleVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    ConsoleOptions options =
-        new ConsoleOptions(
-            new InetSocketAddress(host, port),
-            certificate,
-            isOpen,
-            others.stream().map(other -> other.replaceFirst("/+$", "")).toList(),
-            environment,
-            helper,
-            machineKeys,
-            allowedHosts);
     try {
+      ConsoleOptions options =
+          new ConsoleOptions(
+              new InetSocketAddress(host, port),
+              certificate,
+              isOpen,
+              others.stream().map(other -> other.replaceFirst("/+$", "")).toList(),
+              environment,
+              helper,
+              machineKeys,
+              allowedHosts,
+              ReverseProxy.of(publicUrl, trustedProxies));
       if (options.listen().isUnresolved()) {
         return complain("there is no address " + host);
       }
@@ -144,14 +164,19 @@ public final class ConsoleVerb implements Callable<Integer> {
             host + " is this computer's own loopback: name the address that others reach");
       }
       ClientOptions cluster = place.options();
-      if (!options.isOnLoopback() && !isOpen) {
-        requireLocks(cluster);
+      if ((!options.isOnLoopback() || options.proxy().isUsed()) && !isOpen) {
+        requireLocks(cluster, options);
       }
       try (ConsoleServer server = new ConsoleServer(cluster, options)) {
         if (health != null) {
           serveHealth(server);
         }
-        spec.commandLine().getOut().println(server.address());
+        spec.commandLine()
+            .getOut()
+            .println(
+                options.proxy().isUsed()
+                    ? options.proxy().publicUrl() + "/ through " + server.address()
+                    : server.address());
         spec.commandLine().getOut().flush();
         new CountDownLatch(1).await();
         return ExitCode.OK;
@@ -177,8 +202,12 @@ public final class ConsoleVerb implements Callable<Integer> {
   }
 
   /** Beyond this computer: nobody on the way listens, and nobody acts without a log-in. */
-  private void requireLocks(ClientOptions cluster) throws IOException {
-    if (certificate == null) {
+  private void requireLocks(ClientOptions cluster, ConsoleOptions options) throws IOException {
+    if (options.proxy().isUsed() && !options.proxy().endsTls()) {
+      throw new IOException(
+          "passwords would travel in plain text: use an https --public-url, or --open");
+    }
+    if (certificate == null && !options.isOnLoopback()) {
       throw new IOException(
           "other computers' browsers need --certificate: ./rialto certs DIR --console "
               + host

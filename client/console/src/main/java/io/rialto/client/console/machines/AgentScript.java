@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 public final class AgentScript {
 
   /** Nothing in it means anything to a shell. */
-  private static final Pattern ADDRESS = Pattern.compile("https?://[A-Za-z0-9.:\\[\\]-]+");
+  private static final Pattern ADDRESS =
+      Pattern.compile("https?://[A-Za-z0-9.:\\[\\]-]+(/[A-Za-z0-9._-]+)*");
 
   private final String template;
   private final String pin;

@@ -31,13 +31,20 @@ public final class MachineReports {
   private final MachineDesk desk;
   private final MachineKeys keys;
   private final AgentScript script;
+  private final String publicUrl;
   private final List<String> others;
 
   /**
+   * @param publicUrl this console's behind a reverse proxy; empty without one
    * @param others the cluster's other consoles, which are told, too
    */
   public MachineReports(
-      MachineDesk desk, MachineKeys keys, AgentScript script, List<String> others) {
+      MachineDesk desk,
+      MachineKeys keys,
+      AgentScript script,
+      String publicUrl,
+      List<String> others) {
+    this.publicUrl = publicUrl;
     this.desk = desk;
     this.keys = keys;
     this.script = script;
@@ -50,7 +57,8 @@ public final class MachineReports {
    * @param address of this console, as its visitor knows it
    */
   public String invite(String address) {
-    return script.line(address, keys.invitation(System.currentTimeMillis()));
+    return script.line(
+        publicUrl.isEmpty() ? address : publicUrl, keys.invitation(System.currentTimeMillis()));
   }
 
   /** By their paths. {@link #admit} comes before the script. */
@@ -95,7 +103,9 @@ public final class MachineReports {
   private boolean sendScript(Request request, Response response, Callback callback) {
     List<String> addresses = new ArrayList<>();
     addresses.add(
-        request.getHttpURI().getScheme() + "://" + request.getHeaders().get(HttpHeader.HOST));
+        publicUrl.isEmpty()
+            ? request.getHttpURI().getScheme() + "://" + request.getHeaders().get(HttpHeader.HOST)
+            : publicUrl);
     addresses.addAll(others);
     response
         .getHeaders()

@@ -20,6 +20,7 @@ import java.util.Set;
  * @param machineKeys the file with the secret by which the cluster's consoles know machines; made
  *     if it is not there
  * @param allowedHosts further host names under which browsers may ask for the page
+ * @param proxy through which they do
  */
 public record ConsoleOptions(
     InetSocketAddress listen,
@@ -29,7 +30,35 @@ public record ConsoleOptions(
     String environment,
     Path helper,
     Path machineKeys,
-    List<String> allowedHosts) {
+    List<String> allowedHosts,
+    ReverseProxy proxy) {
+
+  /** Without a reverse proxy. */
+  public ConsoleOptions(
+      InetSocketAddress listen,
+      Path certificate,
+      boolean isOpen,
+      List<String> others,
+      String environment,
+      Path helper,
+      Path machineKeys,
+      List<String> allowedHosts) {
+    this(
+        listen,
+        certificate,
+        isOpen,
+        others,
+        environment,
+        helper,
+        machineKeys,
+        allowedHosts,
+        ReverseProxy.NONE);
+  }
+
+  /** Whether browsers speak TLS, with the console or with its proxy. */
+  public boolean isReachedByTls() {
+    return proxy.isUsed() ? proxy.endsTls() : certificate != null;
+  }
 
   /** For this computer's browsers. */
   public static ConsoleOptions onLoopback(int port, Path machineKeys) {

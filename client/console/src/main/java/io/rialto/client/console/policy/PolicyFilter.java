@@ -60,7 +60,8 @@ public final class PolicyFilter extends Handler.Abstract {
     }
     if (route != Route.MACHINE && request.getLength() > route.bodyBytesMax) {
       refusals.add(Reason.TOO_LARGE);
-      return PlainText.refuse(HttpStatus.PAYLOAD_TOO_LARGE_413, TOO_LARGE, response, callback);
+      return PlainText.refuseAndDrain(
+          HttpStatus.PAYLOAD_TOO_LARGE_413, TOO_LARGE, response, callback);
     }
     if (!limiter.tryAcquire(route, permit(request, response), credentials.isOpen())) {
       refusals.add(Reason.CONCURRENCY);

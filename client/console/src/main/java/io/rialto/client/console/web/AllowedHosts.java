@@ -26,9 +26,16 @@ final class AllowedHosts {
     this.options = options;
     names.add(name(options.listen().getHostString()));
     options.allowedHosts().forEach(host -> listed.add(listed(host)));
-    if (!options.isOnLoopback()) {
-      options.others().forEach(other -> names.add(name(other.replaceFirst("^https?://", ""))));
+    if (options.proxy().isUsed()) {
+      names.add(hostOf(options.proxy().publicUrl()));
     }
+    if (!options.isOnLoopback()) {
+      options.others().forEach(other -> names.add(hostOf(other)));
+    }
+  }
+
+  private static String hostOf(String url) {
+    return name(url.replaceFirst("^https?://", "").replaceFirst("/.*", ""));
   }
 
   boolean contains(String hostHeader) {

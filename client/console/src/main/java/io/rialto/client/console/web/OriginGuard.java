@@ -3,6 +3,8 @@ package io.rialto.client.console.web;
 import io.rialto.client.console.ops.ConsoleOptions;
 import io.rialto.client.console.ops.Refusals;
 import io.rialto.client.console.ops.Refusals.Reason;
+import io.rialto.client.console.ops.ReverseProxy;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.eclipse.jetty.http.HttpFields;
@@ -30,6 +32,7 @@ public final class OriginGuard extends Handler.Wrapper {
   private final ConsoleOptions options;
   private final AllowedHosts hosts;
   private final Refusals refusals;
+  private final List<String> otherOrigins;
   private final String policy;
 
   public OriginGuard(ConsoleOptions options, Refusals refusals, Handler inside) {
@@ -37,8 +40,9 @@ public final class OriginGuard extends Handler.Wrapper {
     this.options = options;
     this.refusals = refusals;
     hosts = new AllowedHosts(options);
+    otherOrigins = options.others().stream().map(ReverseProxy::origin).toList();
     String others =
-        options.others().stream()
+        otherOrigins.stream()
             .map(other -> " " + other + " " + other.replaceFirst("http", "ws"))
             .collect(Collectors.joining());
     policy =
@@ -59,8 +63,9 @@ public final class OriginGuard extends Handler.Wrapper {
           response,
           callback);
     }
-    boolean isOwn = origin == null || origin.equals(options.scheme() + "://" + host);
-    if (!isOwn && !options.others().contains(origin)) {
+    boolean isOwn =
+        origin == null || origin.equals(options.scheme() + "://" + host) || isPublic(origin);
+    if (!isOwn && !otherOrigins.contains(origin)) {
       refusals.add(Reason.ORIGIN);
       return PlainText.refuse(
           HttpStatus.FORBIDDEN_403, "not from another site", response, callback);
@@ -87,6 +92,12 @@ public final class OriginGuard extends Handler.Wrapper {
       callback.succeeded();
       return true;
     }
+    RemoteAddress.resolve(request, options.proxy());
     return super.handle(request, response, callback);
+  }
+
+  private boolean isPublic(String origin) {
+    return options.proxy().isUsed()
+        && origin.equals(ReverseProxy.origin(options.proxy().publicUrl()));
   }
 }

@@ -2,11 +2,14 @@ package io.rialto.client.console.web;
 
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /** Answers in a line of text, as programs show it: why something is not done. */
 public final class PlainText {
+
+  private static final int DRAINED_BYTES_MAX = 65_536;
 
   private PlainText() {}
 
@@ -16,6 +19,26 @@ public final class PlainText {
     if (!response.getRequest().consumeAvailable()) {
       response.getHeaders().put(HttpHeader.CONNECTION, "close");
     }
+    return write(status, why, response, callback);
+  }
+
+  /**
+   * The same, and then discards a short body: closing on unread bytes resets the connection, and a
+   * client that is still sending would lose the answer.
+   */
+  public static boolean refuseAndDrain(
+      int status, String why, Response response, Callback callback) {
+    Request request = response.getRequest();
+    return request.getLength() > DRAINED_BYTES_MAX
+        ? refuse(status, why, response, callback)
+        : write(
+            status,
+            why,
+            response,
+            Callback.from(() -> Content.Source.consumeAll(request, callback), callback::failed));
+  }
+
+  private static boolean write(int status, String why, Response response, Callback callback) {
     response.setStatus(status);
     response.getHeaders().remove(HttpHeader.CONTENT_DISPOSITION);
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, "text/plain; charset=utf-8");

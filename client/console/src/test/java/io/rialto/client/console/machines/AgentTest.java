@@ -38,7 +38,7 @@ class AgentTest {
     MachineDesk desk = new MachineDesk();
     MachineReports reports =
         new MachineReports(
-            desk, MachineKeys.of(folder.resolve("keys")), new AgentScript(""), List.of());
+            desk, MachineKeys.of(folder.resolve("keys")), new AgentScript(""), "", List.of());
     Server server = new Server(new InetSocketAddress("127.0.0.1", 0));
     server.setHandler(
         new Handler.Wrapper(new Router(reports.routes())) {

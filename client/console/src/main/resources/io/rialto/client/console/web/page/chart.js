@@ -61,9 +61,9 @@ function loadLibrary() {
   library ??= new Promise((done, failed) => {
     const style = document.createElement("link");
     style.rel = "stylesheet";
-    style.href = "/uplot.css";
+    style.href = "uplot.css";
     const script = document.createElement("script");
-    script.src = "/uplot.js";
+    script.src = "uplot.js";
     script.addEventListener("load", () => done(/** @type {any} */ (window).uPlot));
     script.addEventListener("error", failed);
     document.head.append(style, script);

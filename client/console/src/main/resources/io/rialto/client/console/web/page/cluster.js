@@ -56,7 +56,7 @@ export function cluster() {
 
 /** What tells an exit code has its page beside it. @param {string} text */
 function withRunbook(text) {
-  return text.includes("exit code") ? html`${text} <a href="/exit-codes.md" target="_blank">Runbook</a>` : text;
+  return text.includes("exit code") ? html`${text} <a href="exit-codes.md" target="_blank">Runbook</a>` : text;
 }
 
 /** @param {Frame} now */

@@ -3,7 +3,7 @@ import { html, render } from "./lit-html.js";
 import { isCounting, onRefusal, open } from "./account.js";
 import { orders } from "./break.js";
 import { cluster } from "./cluster.js";
-import { follow, learn, place } from "./link.js";
+import { HOME, follow, learn, place } from "./link.js";
 import { changePassword, learnWho, logOut, personInAddress, seesAllAccounts } from "./log-in.js";
 import { change, isOperator, state, whenChanged } from "./state.js";
 import { trade } from "./trade.js";
@@ -51,7 +51,7 @@ const tab = (view, name) =>
 function head() {
   const { about, isLive, who } = state;
   const colour = [...about.environment].reduce((sum, letter) => sum + letter.charCodeAt(0), 0) % COLOURS;
-  const elsewhere = place() === location.origin ? "" : html`<a href=${place()}>by another console</a>`;
+  const elsewhere = place() === HOME ? "" : html`<a href=${place()}>by another console</a>`;
   return html`
     <h1>Rialto</h1>
     ${about.environment === "" ? "" : html`<strong class="environment colour-${colour}">${about.environment}</strong>`}

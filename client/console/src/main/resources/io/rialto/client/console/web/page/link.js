@@ -8,7 +8,10 @@ const SILENCE_MILLIS = 4_000;
 /** Consoles give up on the nodes sooner. */
 const ANSWER_MILLIS = 12_000;
 
-let current = location.origin;
+/** This page's own console, with the path under which a reverse proxy serves it. */
+export const HOME = new URL(".", location.href).href.slice(0, -1);
+
+let current = HOME;
 /** @type {string[]} */
 let others = [];
 
@@ -26,8 +29,8 @@ export const place = () => current;
 /** @param {string} failed a console that gave no answer */
 function turnFrom(failed) {
   if (failed === current) {
-    const ring = [location.origin, ...others.filter((other) => other !== location.origin)];
-    current = ring[(ring.indexOf(current) + 1) % ring.length] ?? location.origin;
+    const ring = [HOME, ...others.filter((other) => other !== HOME)];
+    current = ring[(ring.indexOf(current) + 1) % ring.length] ?? HOME;
   }
 }
 

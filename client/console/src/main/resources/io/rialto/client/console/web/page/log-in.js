@@ -1,7 +1,7 @@
 // Who the viewer is: logs in and out, signs up, and sets a password with a code.
 import { html } from "./lit-html.js";
 import { open, userFault } from "./account.js";
-import { ask, place } from "./link.js";
+import { HOME, ask, place } from "./link.js";
 import { change, say, state, submitted } from "./state.js";
 
 const REFUSALS = new Map([
@@ -68,7 +68,7 @@ const passwordField = (label, kind) =>
 const rememberField = () => html`<label class="check"><input type="checkbox" name="remember"> Remember me</label>`;
 
 export function logIn() {
-  if (place() !== location.origin) {
+  if (place() !== HOME) {
     return html`<p>This page's own console is gone. <a href=${`${place()}/#trade`}>Go to the one that answers</a>, and log in there.</p>`;
   }
   return html`<section class="panel log-in" aria-labelledby="log-in">
