@@ -13,7 +13,8 @@ async function picture(name, part, act) {
   const page = await browser.newPage({ viewport: { width: 1280, height: 640 }, deviceScaleFactor: 1 });
   await page.goto(address + part);
   await act(page);
-  await page.screenshot({ path: `${folder}/${name}.png`, fullPage: true });
+  const clip = { x: 0, y: 0, width: 1280, height: 1050 };
+  await page.screenshot({ path: `${folder}/${name}.png`, fullPage: true, clip });
   await page.close();
 }
 

@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -180,12 +181,57 @@ class SecureConsoleIT {
     try (BrowserContext context = visitor()) {
       Page page = signUp(context, "vera", PASSWORD);
       cli.ok("users", "change", "vera", "--role", "viewer");
-      page.navigate(server.address() + "#trade/hal");
-      page.reload();
+      logIn(page, "vera", PASSWORD);
+      page.locator("input[name=person]").fill("HA");
+      press(page, "Search");
+      page.locator(".found").getByText("hal").click();
 
       assertThat(page.locator("#available")).hasText("44.00");
       assertThat(page.locator(".summary")).containsText("read only");
       assertThat(page.locator(".ticket")).hasCount(0);
+    }
+  }
+
+  @Test
+  void anAdministratorAddsChangesAndDisablesAUser() throws IOException {
+    try (BrowserContext context = visitor();
+        BrowserContext joes = visitor()) {
+      Page page = open(context);
+      logIn(page, "root", rootPassword);
+      page.locator("nav").getByText("Users").click();
+      page.getByPlaceholder("New user").fill("joe");
+      press(page, "Add user");
+      press(page, "Make premium joe");
+      page.getByLabel("Change the role of joe").click();
+      page.getByLabel("Role of joe", new Page.GetByLabelOptions().setExact(true))
+          .selectOption("viewer");
+      press(page, "Save");
+      Locator row =
+          page.locator(".users tbody tr").filter(new Locator.FilterOptions().setHasText("joe"));
+      assertThat(row.locator("td"))
+          .containsText(new Pattern[] {Pattern.compile("^\\s*viewer"), Pattern.compile("premium")});
+      press(page, "Reset code for joe");
+      assertThat(page.locator(".users .outcome")).containsText("valid for one hour");
+      assertThat(page.locator(".access-log")).containsText("Reset code issued");
+      assertThat(Chromium.faults(page)).isEmpty();
+
+      Page joe = open(joes);
+      joe.getByText("Forgot your password").click();
+      Locator form = joe.locator(".log-in form").last();
+      form.locator("[name=user]").fill("joe");
+      form.locator("[name=password]").fill(PASSWORD);
+      form.locator("[name=code]").fill("wrong");
+      form.locator("button").click();
+      assertThat(joe.getByRole(AriaRole.ALERT)).containsText("That code is wrong");
+      form.locator("[name=code]")
+          .fill(page.locator(".users .outcome").textContent().replaceFirst(".*: ", ""));
+      form.locator("button").click();
+      assertThat(joe.locator(".menu")).containsText("joe");
+      assertThat(joe.locator("nav")).not().containsText("Users");
+
+      press(page, "Disable joe");
+      assertThat(row).containsText("disabled");
+      assertThat(joe.locator(".log-in")).isVisible();
     }
   }
 

@@ -35,7 +35,8 @@ public final class AccessChanges {
         });
   }
 
-  static AccessReply addUser(AccessClient client, PutUserRequest request) {
+  /** Adds a user; a repeated attempt that finds its own user counts as done. */
+  public static AccessReply addUser(AccessClient client, PutUserRequest request) {
     return settle(
         client,
         AccessGrpc.getPutUserMethod(),

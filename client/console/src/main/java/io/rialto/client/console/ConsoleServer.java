@@ -2,6 +2,7 @@ package io.rialto.client.console;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.rialto.client.console.access.AccessCalls;
+import io.rialto.client.console.access.UserCalls;
 import io.rialto.client.console.access.Visitors;
 import io.rialto.client.console.machines.AgentScript;
 import io.rialto.client.console.machines.MachineDesk;
@@ -150,6 +151,7 @@ public final class ConsoleServer implements AutoCloseable {
 
   private Map<String, Call> calls() {
     Map<String, Call> calls = new HashMap<>(access.all());
+    calls.putAll(new UserCalls(visitors).all());
     calls.putAll(new TradeCalls(visitors).all());
     calls.putAll(new OrderCalls(visitors, broadcast::latest).all());
     calls.putAll(playground.all());

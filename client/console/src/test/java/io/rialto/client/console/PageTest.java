@@ -12,6 +12,7 @@ import io.rialto.client.console.view.Nodes;
 import io.rialto.client.scripted.ScriptedLog;
 import io.rialto.client.scripted.ScriptedNode;
 import io.rialto.client.sdk.ClientOptions;
+import io.rialto.proto.cluster.BackupFigures;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.QuoteFigures;
@@ -137,6 +138,25 @@ class PageTest {
 
       assertThat(page.locator(".verdict")).containsText("Start n2 first");
     }
+  }
+
+  @Test
+  void itShowsTheLastBackupAndARestartDoesNotLowerThePricesFetched() {
+    BackupFigures backup =
+        BackupFigures.newBuilder()
+            .setTimeMillis(System.currentTimeMillis() - 3 * 3_600_000)
+            .build();
+    node.status =
+        leading("n1")
+            .setBackups(backup)
+            .setQuotes(QuoteFigures.newBuilder().setFetched(949))
+            .build();
+    assertThat(page.locator("#backup")).containsText("3 hours ago");
+    assertThat(page.locator(".service")).containsText("949 47.45");
+
+    node.status = leading("n1").setQuotes(QuoteFigures.newBuilder().setFetched(1)).build();
+
+    assertThat(page.locator(".service")).containsText("950 47.50");
   }
 
   @Test

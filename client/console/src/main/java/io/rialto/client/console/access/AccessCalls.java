@@ -160,7 +160,7 @@ public final class AccessCalls {
     return role == Role.ROLE_UNSPECIFIED ? "" : role.name().toLowerCase(Locale.ROOT);
   }
 
-  private static ObjectNode outcome(ResultCode code, String message) {
+  static ObjectNode outcome(ResultCode code, String message) {
     return JsonNodeFactory.instance.objectNode().put("name", code.name()).put("message", message);
   }
 

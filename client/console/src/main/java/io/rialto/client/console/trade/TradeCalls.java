@@ -1,7 +1,9 @@
 package io.rialto.client.console.trade;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.client.cli.ReplyJson;
 import io.rialto.client.console.access.Visitors;
 import io.rialto.client.console.ops.ConsoleLimits;
@@ -11,13 +13,17 @@ import io.rialto.client.console.web.PageCalls.Question;
 import io.rialto.proto.shape.Money;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
+import io.rialto.proto.trading.Consistency;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Commands that viewers send, and what the audit log says of them. Thread-safe. */
 public final class TradeCalls {
+
+  private static final int FOUND_MAX = 20;
 
   private final Visitors visitors;
 
@@ -27,7 +33,7 @@ public final class TradeCalls {
 
   /** By their names. */
   public Map<String, Call> all() {
-    return Map.of("command", this::command, "event", this::event);
+    return Map.of("command", this::command, "event", this::event, "accounts", this::search);
   }
 
   /**
@@ -68,6 +74,29 @@ public final class TradeCalls {
       throw new IllegalArgumentException(field + " is not a whole number from 1");
     }
     return Long.parseLong(value.asText());
+  }
+
+  /** The first accounts whose names contain a text, and how many there are. */
+  private CompletableFuture<Answer> search(Question question) {
+    String search = question.text("search").toLowerCase(Locale.ROOT);
+    return visitors.sendForLong(
+        question.token(),
+        client -> {
+          ObjectNode json = JsonNodeFactory.instance.objectNode().put("count", 0);
+          ArrayNode users = json.putArray("users");
+          client.summaries(
+              Consistency.STALE,
+              reply -> {
+                String user = reply.getSummary().getUser();
+                if (reply.hasSummary() && user.toLowerCase(Locale.ROOT).contains(search)) {
+                  json.put("count", json.get("count").asInt() + 1);
+                  if (users.size() < FOUND_MAX) {
+                    users.add(user);
+                  }
+                }
+              });
+          return Answer.of(json);
+        });
   }
 
   /** What the audit log has of one user at one log index, as XML. */

@@ -3,9 +3,12 @@ package io.rialto.client.console.view;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.proto.cluster.BackupFigures;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Symbols;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -20,6 +23,8 @@ public final class Frames {
 
   private final Events events = new Events();
   private final OverloadDetector overload = new OverloadDetector();
+  private final Map<String, Long> fetchedByNode = new HashMap<>();
+  private long fetchedBeforeRestarts;
   private final History history;
   private final Function<String, String> remedy;
 
@@ -83,6 +88,20 @@ public final class Frames {
     boolean isExchange = statuses.stream().anyMatch(node -> node.getSymbols() == Symbols.EXCHANGE);
     frame.put("symbols", isExchange ? "exchange" : "course");
     frame.put("hasPrices", cluster.hasPrices());
+    frame.put(
+        "pricesReceived",
+        cluster.leader().map(node -> node.latest().getQuotes().getReceived()).orElse(0L));
+    frame.put(
+        "hasRealPrices", statuses.stream().anyMatch(node -> !node.getPriceSource().isEmpty()));
+    statuses.stream()
+        .map(NodeStatus::getBackups)
+        .max(Comparator.comparingLong(BackupFigures::getTimeMillis))
+        .ifPresent(
+            backup ->
+                frame
+                    .putObject("backup")
+                    .put("timeMillis", backup.getTimeMillis())
+                    .put("alarm", backup.getAlarm()));
     Verdict verdict = Verdict.of(cluster, over, remedy);
     frame
         .putObject("verdict")
@@ -90,9 +109,20 @@ public final class Frames {
         .put("text", verdict.text())
         .put("help", verdict.help());
     putService(frame.putObject("service"), Service.of(cluster), cluster.timeMillis());
+    frame.withObjectProperty("service").put("pricesFetched", pricesFetched(cluster));
     ArrayNode nodes = frame.putArray("nodes");
     cluster.nodes().forEach(node -> putNode(nodes.addObject(), node, cluster, over));
     return frame;
+  }
+
+  /** A node counts from 0 again when it restarts, but what its prices have cost stays spent. */
+  private long pricesFetched(ClusterView cluster) {
+    for (NodeView node : cluster.nodes()) {
+      long fetched = node.latest().getQuotes().getFetched();
+      Long before = fetchedByNode.put(node.id(), fetched);
+      fetchedBeforeRestarts += before != null && before > fetched ? before : 0;
+    }
+    return fetchedBeforeRestarts + fetchedByNode.values().stream().mapToLong(Long::longValue).sum();
   }
 
   private void putService(ObjectNode json, Service service, long timeMillis) {
@@ -106,7 +136,6 @@ public final class Frames {
           history.add(timeMillis, name, "", figure);
         });
     json.put("successionMillis", service.successionMillis());
-    json.put("pricesFetched", service.pricesFetched());
   }
 
   private static Double known(double figure) {

@@ -12,14 +12,9 @@ import io.rialto.proto.shape.AnswerTimes;
  * @param mostMillis 99 of 100 were answered within; NaN if there was none
  * @param successionMillis from the loss of the leader before until the present one was ready; null
  *     if nobody was lost, as after a start
- * @param pricesFetched from the legacy source, since the nodes were started
  */
 record Service(
-    double commandsPerSecond,
-    double halfMillis,
-    double mostMillis,
-    Long successionMillis,
-    long pricesFetched) {
+    double commandsPerSecond, double halfMillis, double mostMillis, Long successionMillis) {
 
   private static final double MILLIS_PER_SECOND = 1_000;
   private static final double MICROS_PER_MILLI = 1_000;
@@ -45,8 +40,7 @@ record Service(
         perSecond,
         AnswerTimes.micros(byTime, HALF) / MICROS_PER_MILLI,
         AnswerTimes.micros(byTime, MOST) / MICROS_PER_MILLI,
-        cluster.leader().map(Service::successionMillis).orElse(null),
-        cluster.nodes().stream().mapToLong(node -> node.latest().getQuotes().getFetched()).sum());
+        cluster.leader().map(Service::successionMillis).orElse(null));
   }
 
   /** How long a leader took after the one before was lost; null if nobody was. */

@@ -48,6 +48,7 @@ public final class PageFiles {
           "table.js",
           "ticket.js",
           "trade.js",
+          "users.js",
           "watchlist.js");
 
   private record PageFile(String type, ByteBuffer content, ByteBuffer packed) {}

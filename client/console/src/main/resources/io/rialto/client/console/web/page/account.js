@@ -103,5 +103,5 @@ export const isCounting = () => pendingOf("BUY").length + pendingOf("SELL").leng
 /** Whether the cluster takes order ids, shares and atomic limit orders. */
 export const hasOrderTerms = () => (state.frames.at(-1)?.storageFormat ?? 0) >= 6;
 
-/** Viewers and operators can look at other accounts, but not act for them. */
+/** Viewers can look at other accounts, but not act for them. */
 export const mayTrade = () => state.who?.role === "administrator" || state.who?.user === state.person;

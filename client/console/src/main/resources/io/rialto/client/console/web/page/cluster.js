@@ -68,15 +68,24 @@ function verdict({ verdict: { level, text, help } }) {
   </section>`;
 }
 
-/** @param {Frame} now */
-function service({ service: now }) {
+/** @param {Frame} frame */
+function service(frame) {
+  const { service: now, backup } = frame;
+  const proxy = frame.pricesReceived > 0 ? "answers" : "not asked yet";
   const cost = (now.pricesFetched * PRICE_CENTS) / 100;
   return html`<dl class="service">
     <div><dt>${past("commandsPerSecond", "Commands a second")}</dt><dd>${whole(now.commandsPerSecond)}</dd></div>
     <div><dt>${past("halfMillis", "Half answered within")}</dt><dd>${duration(now.halfMillis)}</dd></div>
     <div><dt>${past("mostMillis", "99 of 100 within")}</dt><dd>${duration(now.mostMillis)}</dd></div>
     <div><dt>Last change of leader</dt><dd>${duration(now.successionMillis)}</dd></div>
-    <div><dt>Prices fetched, and their cost</dt><dd>${whole(now.pricesFetched)} <small>${cost.toFixed(2)}</small></dd></div>
+    <div><dt>Prices fetched, and their cost</dt><dd>${whole(now.pricesFetched)} <small>${frame.hasRealPrices ? "" : cost.toFixed(2)}</small></dd></div>
+    <div><dt>Quote proxy</dt><dd id="proxy">${frame.hasPrices ? proxy : html`<span class="fault">no prices</span>`}</dd></div>
+    <div>
+      <dt>Last backup</dt>
+      <dd id="backup">
+        ${backup?.timeMillis ? `${age(frame.timeMillis - backup.timeMillis)} ago` : "none"} <small class="fault">${backup?.alarm}</small>
+      </dd>
+    </div>
   </dl>`;
 }
 
@@ -88,13 +97,21 @@ function row(node, now) {
   const minute = state.frames.map((frame) => frame.nodes.find(({ id }) => id === node.id));
   return html`<tr class=${node.serves ? "" : "missing"}>
     <th scope="row">${node.id}<span class="faint">${node.endpoint === node.id ? "" : node.endpoint}</span></th>
-    <td data-heading="Does">${does(node, now)}</td>
+    <td data-heading="Does"><span class=${standing(node)}>${does(node, now)}</span></td>
     <td data-heading="Log index" class="number">
       ${whole(node.logIndex)}<span class="faint">${node.lag > LAG_SHOWN ? `${whole(node.lag)} behind` : ""}</span>
     </td>
     <td data-heading="State">${sameness(node)}</td>
-    ${hostCells(node.host, minute.map((then) => (then?.answers ? then.host : undefined)))}
+    ${node.answers
+      ? hostCells(node.host, minute.map((then) => (then?.answers ? then.host : undefined)))
+      : html`<td colspan="5" class="faint">no figures</td>`}
   </tr>`;
+}
+
+/** @param {Node} node */
+function standing({ answers, role }) {
+  if (!answers) return "badge down";
+  return role === "leader" ? "badge" : "";
 }
 
 /**

@@ -7,6 +7,7 @@ import { HOME, follow, learn, place } from "./link.js";
 import { changePassword, learnWho, logOut, personInAddress, seesAllAccounts } from "./log-in.js";
 import { change, isOperator, state, whenChanged } from "./state.js";
 import { trade } from "./trade.js";
+import { users } from "./users.js";
 
 const MINUTE = 60;
 const AGAIN_MILLIS = 2_000;
@@ -16,7 +17,7 @@ const TICK_MILLIS = 250;
 
 const COLOURS = 6;
 
-const PARTS = new Map([["trade", trade], ["break", orders], ["password", changePassword]]);
+const PARTS = new Map([["trade", trade], ["break", orders], ["password", changePassword], ["users", users]]);
 
 const main = /** @type {HTMLElement} */ (document.getElementById("main"));
 const header = /** @type {HTMLElement} */ (document.getElementById("header"));
@@ -57,6 +58,7 @@ function head() {
     ${about.environment === "" ? "" : html`<strong class="environment colour-${colour}">${about.environment}</strong>`}
     <nav aria-label="Parts">
       ${tab("", "Cluster")} ${tab("trade", "Trade")} ${isOperator() ? tab("break", state.playground ? "Break it" : "Orders") : ""}
+      ${who?.isClosed && who.role === "administrator" ? tab("users", "Users") : ""}
     </nav>
     <p id="link" class=${isLive ? "" : "lost"} role="status">
       ${isLive ? html`live ${elsewhere}` : "The console does not answer: this is how things were. Trying again."}

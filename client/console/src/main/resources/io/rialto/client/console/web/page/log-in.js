@@ -25,7 +25,7 @@ export async function learnWho() {
   if (who.isClosed && isOther) open((seesAllAccounts() && personInAddress()) || who.user);
 }
 
-export const seesAllAccounts = () => ["viewer", "operator", "administrator"].includes(state.who?.role ?? "");
+export const seesAllAccounts = () => ["viewer", "administrator"].includes(state.who?.role ?? "");
 
 /**
  * @param {string} call

@@ -10,6 +10,7 @@
  * @typedef {{ id: string, name: string, answers: boolean, heardMillis: number, host: Host }} Machine
  * @typedef {{ timeMillis: number, text: string }} Happening
  * @typedef {{ timeMillis: number, nodes: Node[], storageFormat: number, symbols: string, hasPrices: boolean,
+ *   pricesReceived: number, hasRealPrices: boolean, backup?: { timeMillis: number, alarm: string },
  *   verdict: { level: string, text: string, help: string },
  *   service: { commandsPerSecond: number, halfMillis: number | null, mostMillis: number | null,
  *     successionMillis: number | null, pricesFetched: number } }} Frame

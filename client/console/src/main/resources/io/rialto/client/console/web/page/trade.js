@@ -5,6 +5,7 @@ import { activity } from "./activity.js";
 import { allCommands } from "./all-commands.js";
 import { parseAmount } from "./amounts.js";
 import { once, submit } from "./gesture.js";
+import { ask } from "./link.js";
 import { logIn, seesAllAccounts } from "./log-in.js";
 import { openOrders } from "./open-orders.js";
 import { outcome, send } from "./orders.js";
@@ -27,8 +28,29 @@ function chooser() {
   return html`<form name="whose" class="inline" @input=${typing} @change=${chooseAccount} @submit=${chooseAccount}>
     <label>Account <input name="person" autocomplete="off" spellcheck="false" .value=${state.person} required></label>
     <button>Open</button>
+    <button type="button" @click=${findAccounts}>Search</button>
     <span class=${fault ? "fault" : "faint"} role="status">${fault || hint}</span>
+    <span class="found" role="status">
+      ${found.map((user) => html`<a href="#trade/${encodeURIComponent(user)}">${user}</a> `)} ${state.said.found ?? ""}
+    </span>
   </form>`;
+}
+
+/** The accounts of the latest search. @type {string[]} */
+let found = [];
+
+/** @param {Event} event */
+async function findAccounts(event) {
+  const form = /** @type {HTMLFormElement} */ (/** @type {HTMLButtonElement} */ (event.target).form);
+  found = [];
+  say("found", "Searching…");
+  try {
+    const { users, count } = await ask("accounts", { search: String(new FormData(form).get("person")).trim() });
+    found = users;
+    say("found", count === 0 || count > users.length ? `${users.length} of ${count} matching accounts.` : "");
+  } catch (failure) {
+    say("found", `The search failed: ${failure instanceof Error ? failure.message : failure}`);
+  }
 }
 
 /** Also on leaving the field, so that the screen never belongs to another name than it shows. @param {Event} event */
@@ -52,9 +74,9 @@ function screen() {
     </section>
     <div class="columns">
       ${watchlist()} ${mayTrade() ? ticket() : ""}
-      <div class="middle">${priceChart()} ${positions()} ${openOrders()}</div>
+      <div class="middle">${priceChart()} ${positions()}</div>
     </div>
-    ${activity()} ${mayTrade() ? allCommands() : ""}
+    ${openOrders()} ${activity()} ${mayTrade() ? allCommands() : ""}
   `;
 }
 

@@ -1,0 +1,121 @@
+package io.rialto.client.console.access;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.client.cli.AccessChanges;
+import io.rialto.client.console.web.PageCalls.Answer;
+import io.rialto.client.console.web.PageCalls.Call;
+import io.rialto.client.console.web.PageCalls.Question;
+import io.rialto.client.sdk.AccessClient;
+import io.rialto.proto.access.AccessEvent;
+import io.rialto.proto.access.AccessGrpc;
+import io.rialto.proto.access.AccessReply;
+import io.rialto.proto.access.ListUsersRequest;
+import io.rialto.proto.access.MakeCodeReply;
+import io.rialto.proto.access.MakeCodeRequest;
+import io.rialto.proto.access.PutUserRequest;
+import io.rialto.proto.access.ReadLogRequest;
+import io.rialto.proto.access.Role;
+import io.rialto.proto.access.UserEntry;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** User management for administrators; the nodes check the visitor's own token. Thread-safe. */
+public final class UserCalls {
+  private static final int USERS_SHOWN = 100;
+  private static final int EVENTS_SHOWN = 50;
+
+  private final Visitors visitors;
+
+  public UserCalls(Visitors visitors) {
+    this.visitors = visitors;
+  }
+
+  /** By their names. */
+  public Map<String, Call> all() {
+    return Map.of("users", this::list, "put-user", this::put, "reset-code", this::makeCode);
+  }
+
+  /** The users whose names contain a text, and the end of the access log. */
+  private CompletableFuture<Answer> list(Question question) {
+    return visitors.send(
+        question.token(),
+        client -> {
+          ObjectNode json = JsonNodeFactory.instance.objectNode();
+          putUsers(json, client.access(), question.text("search").toLowerCase(Locale.ROOT));
+          putLog(json.putArray("log"), client.access());
+          return Answer.of(json);
+        });
+  }
+
+  private static void putUsers(ObjectNode json, AccessClient access, String search)
+      throws IOException {
+    List<UserEntry> found =
+        access.list(AccessGrpc.getListUsersMethod(), ListUsersRequest.getDefaultInstance()).stream()
+            .filter(user -> user.getUser().toLowerCase(Locale.ROOT).contains(search))
+            .toList();
+    ArrayNode users = json.put("count", found.size()).putArray("users");
+    for (UserEntry user : found.subList(0, Math.min(found.size(), USERS_SHOWN))) {
+      users
+          .addObject()
+          .put("user", user.getUser())
+          .put("role", user.getRole().name().toLowerCase(Locale.ROOT))
+          .put("isPremium", user.getIsPremium())
+          .put("isDisabled", user.getIsDisabled())
+          .put("hasPassword", user.getMayLogIn())
+          .put("lastUsed", user.getLastUsedMillis());
+    }
+  }
+
+  private static void putLog(ArrayNode log, AccessClient access) throws IOException {
+    ReadLogRequest latest = ReadLogRequest.newBuilder().setLatest(EVENTS_SHOWN).build();
+    for (AccessEvent event : access.list(AccessGrpc.getReadLogMethod(), latest)) {
+      log.addObject()
+          .put("time", event.getLogTimeMillis())
+          .put("kind", event.getKind().name())
+          .put("actor", event.getActor())
+          .put("user", event.getUser())
+          .put("count", event.getCount());
+    }
+  }
+
+  /** What the question leaves out stays as it is. */
+  private CompletableFuture<Answer> put(Question question) {
+    PutUserRequest.Builder request =
+        PutUserRequest.newBuilder().setUser(question.text("user")).setIsNew(question.flag("isNew"));
+    if (question.body().has("role")) {
+      request.setRole(Role.valueOf(question.text("role").toUpperCase(Locale.ROOT)));
+    }
+    if (question.body().has("isPremium")) {
+      request.setIsPremium(question.flag("isPremium"));
+    }
+    if (question.body().has("isDisabled")) {
+      request.setIsDisabled(question.flag("isDisabled"));
+    }
+    return visitors.send(
+        question.token(),
+        client -> {
+          AccessReply reply =
+              request.getIsNew()
+                  ? AccessChanges.addUser(client.access(), request.build())
+                  : client.access().call(AccessGrpc.getPutUserMethod(), request.build());
+          return Answer.of(AccessCalls.outcome(reply.getCode(), reply.getMessage()));
+        });
+  }
+
+  private CompletableFuture<Answer> makeCode(Question question) {
+    MakeCodeRequest request = MakeCodeRequest.newBuilder().setUser(question.text("user")).build();
+    return visitors.send(
+        question.token(),
+        client -> {
+          MakeCodeReply reply = client.access().call(AccessGrpc.getMakeCodeMethod(), request);
+          return Answer.of(
+              AccessCalls.outcome(reply.getCode(), reply.getMessage())
+                  .put("code", reply.getPasswordCode()));
+        });
+  }
+}
