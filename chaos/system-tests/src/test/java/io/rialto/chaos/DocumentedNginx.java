@@ -15,6 +15,7 @@ final class DocumentedNginx implements AutoCloseable {
   private static final Path PROGRAM = Path.of("/usr/sbin/nginx");
 
   private final Process process;
+  private final Path log;
 
   /** {@code folder} has the certificate, and gets nginx's own files. */
   DocumentedNginx(Path folder, int port, int consolePort) throws IOException {
@@ -34,18 +35,23 @@ final class DocumentedNginx implements AutoCloseable {
         Files.writeString(
             folder.resolve("nginx.conf"),
             main + " http { access_log off; " + temporary + site + "}");
+    log = folder.resolve("nginx.log");
     process =
         new ProcessBuilder(
                 PROGRAM.toString(), "-e", "stderr", "-p", folder.toString(), "-c", file.toString())
             .redirectErrorStream(true)
-            .redirectOutput(folder.resolve("nginx.log").toFile())
+            .redirectOutput(log.toFile())
             .start();
     await()
         .atMost(Duration.ofSeconds(60))
         .until(() -> Files.exists(folder.resolve("nginx.pid")) || !process.isAlive());
     if (!process.isAlive()) {
-      throw new IOException(Files.readString(folder.resolve("nginx.log")));
+      throw new IOException(errors());
     }
+  }
+
+  String errors() throws IOException {
+    return Files.readString(log);
   }
 
   @Override

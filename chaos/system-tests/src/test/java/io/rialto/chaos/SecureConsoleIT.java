@@ -330,7 +330,7 @@ class SecureConsoleIT {
         shell.descendants().forEach(ProcessHandle::destroyForcibly);
         shell.destroyForcibly().waitFor();
       }
-      assertThat(missing).isEmpty();
+      assertThat(missing).as(nginx.errors()).isEmpty();
     }
   }
 
