@@ -68,8 +68,8 @@ final class RandomTrading {
 
   private void act(TradingScreen tab) {
     Page page = tab.page();
-    assertThat(tab.ticket().locator(".outcome.waits:not(:empty)")).hasCount(0);
     page.evaluate("() => new Promise(requestAnimationFrame)");
+    assertThat(tab.ticket().locator(".outcome.waits:not(:empty)")).hasCount(0);
     if (page.locator(".review").count() > 0) {
       boolean confirms = random.nextInt(8) > 0 && page.locator(".review .main.off").count() == 0;
       click(tab, tab.ticket().locator(".review button").nth(confirms ? 0 : 1));
@@ -78,7 +78,7 @@ final class RandomTrading {
     Locator others = page.locator(".open-orders button[aria-label^=Review]");
     if (random.nextInt(10) == 0 && others.count() > 0) {
       // The other tab's order: both may now confirm it.
-      others.first().dispatchEvent("click");
+      click(tab, others);
       return;
     }
     boolean sells = random.nextInt(3) == 0;
@@ -97,10 +97,15 @@ final class RandomTrading {
 
   /** Returns when the tab's ticket is free for an order. */
   void finishOrder(TradingScreen tab) {
-    while (tab.page().locator(".review").count() > 0
-        || tab.ticket().locator(".outcome.waits:not(:empty)").count() > 0) {
+    while (isBusy(tab)) {
       act(tab);
     }
+  }
+
+  /** In one look, because a reply replaces the one with the other. */
+  private static boolean isBusy(TradingScreen tab) {
+    tab.page().evaluate("() => new Promise(requestAnimationFrame)");
+    return tab.ticket().locator(".review, .outcome.waits:not(:empty)").count() > 0;
   }
 
   /** Orders a symbol that has no price yet, and does not wait for the reply. */
