@@ -126,6 +126,19 @@ class TradingScreenIT {
   }
 
   @Test
+  void anOrderThatEndedElsewhereCannotBeConfirmedAndIsNotCalledExpired() {
+    TradingScreen screen = funded("els");
+    screen.fill("Buy", "Market", "DIS", "Shares", "1");
+    screen.review();
+
+    cli.ok("commit-buy", "els");
+
+    assertThat(screen.ticket())
+        .containsText("no longer pending. Activity shows whether it was filled");
+    assertThat(button(screen.ticket(), "Confirm")).isDisabled();
+  }
+
+  @Test
   void aDoubleClickDepositsOnce() {
     TradingScreen screen = open("dee");
     Page page = screen.page();

@@ -187,6 +187,21 @@ class PageTest {
     assertThat(page.locator("#available")).hasText("100.00");
   }
 
+  @Test
+  void anAmountTypedBeforeTheUpgradeStaysAnAmount() {
+    node.status = leading("n1").setRowForm(5).build();
+    page.routeWebSocket(
+        Pattern.compile("/account"), feed -> feed.send(account(7, 10, "1000.00", "1.00")));
+    page.navigate("about:blank");
+    page.navigate(server.address() + "#trade/gus");
+    page.getByLabel("Amount in USD").fill("100");
+
+    node.status = leading("n1").setRowForm(6).build();
+
+    assertThat(page.locator("[name=unit][value=amount]")).isChecked();
+    assertThat(page.getByLabel("Amount in USD")).hasValue("100");
+  }
+
   /** The quote is always newer, and shows that the page has taken the message in. */
   private static String account(int life, int logIndex, String cash, String price) {
     return """

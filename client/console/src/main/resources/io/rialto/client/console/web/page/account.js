@@ -28,7 +28,7 @@ export function open(person) {
   unfollow();
   unfollow = () => {};
   refusals = 0;
-  change({ person, refusal: userFault(person), ...blank("") });
+  change({ person, said: { ...state.said, add: "", quote: "" }, refusal: userFault(person), ...blank("") });
   if (person !== "" && state.refusal === "") listen();
 }
 

@@ -1,5 +1,6 @@
 // An account's history from its audit log: paged, and as CSV.
 import { html } from "./lit-html.js";
+import { mayTrade } from "./account.js";
 import { cents, money, moneyOfCents } from "./amounts.js";
 import { whole } from "./figures.js";
 import { ledger } from "./ledger.js";
@@ -123,8 +124,8 @@ export function activity() {
   return html`<section class="panel activity" aria-labelledby="activity">
     <h2 id="activity">Activity</h2>
     ${trouble ? html`<p class="caution">${trouble}</p>` : ""}
-    ${table(["Event", "Time", "#Shares", "#Price", "#Amount"], rows, "Deposits, fills and rejections appear here.")}
-    ${state.account === null
+    ${table(["Event", "Time", "#Shares", "#Price", "#Amount"], rows, trouble ? "" : "Deposits, fills and rejections appear here.")}
+    ${state.account === null || !mayTrade()
       ? ""
       : html`<div class="buttons">
           ${pages === 1

@@ -17,7 +17,7 @@ export function parseAmount(typed) {
   const decimals = bare.slice(bare.lastIndexOf(last) + 1);
   // One mark alone that is followed by three digits: a comma groups them, a point may mean either.
   const isPoint = last !== "" && marks.indexOf(last) === marks.length - 1 && !(marks === "," && decimals.length === 3);
-  if (marks === "." && decimals.length === 3) {
+  if (marks === "." && decimals.length === 3 && /^[1-9]/u.test(bare)) {
     return fault(`Write ${bare.replace(".", "")}, or ${bare.slice(0, -1)}.`);
   }
   const whole = isPoint ? bare.slice(0, bare.lastIndexOf(last)) : bare;

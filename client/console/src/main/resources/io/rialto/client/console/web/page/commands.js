@@ -27,6 +27,8 @@ export const COMMANDS = [
   { kind: "DISPLAY_SUMMARY", name: "Have it noted that you looked at your account", fields: [] },
 ];
 
+const FILLS = "Its fill appears under Activity, at once if the price is there.";
+
 /** @param {string} kind */
 export const nameOf = (kind) => COMMANDS.find((command) => command.kind === kind)?.name ?? kind;
 
@@ -57,13 +59,13 @@ function done({ command, symbol, shares, price, amount, sourceTime }) {
     case "CANCEL_SELL":
       return `Canceled: ${order}.`;
     case "SET_BUY_AMOUNT":
-      return price ? `Order placed: buy ${size} at ${money(price)} or less.` : `${money(amount)} set aside to buy ${symbol}.`;
+      return price ? `Order placed: buy ${size} at ${money(price)} or less. ${FILLS}` : `${money(amount)} set aside to buy ${symbol}.`;
     case "SET_BUY_TRIGGER":
-      return `Buys ${symbol} once one costs ${money(amount)} or less.`;
+      return `Buys ${symbol} once one costs ${money(amount)} or less. ${FILLS}`;
     case "SET_SELL_AMOUNT":
-      return price ? `Order placed: sell ${size} at ${money(price)} or more.` : `${money(amount)} worth of ${symbol} are to be sold.`;
+      return price ? `Order placed: sell ${size} at ${money(price)} or more. ${FILLS}` : `${money(amount)} worth of ${symbol} are to be sold.`;
     case "SET_SELL_TRIGGER":
-      return `Sells ${whole(shares ?? 0)} ${symbol} once one costs ${money(amount)} or more.`;
+      return `Sells ${whole(shares ?? 0)} ${symbol} once one costs ${money(amount)} or more. ${FILLS}`;
     case "CANCEL_SET_BUY":
     case "CANCEL_SET_SELL":
       return `The order for ${symbol} is canceled.`;

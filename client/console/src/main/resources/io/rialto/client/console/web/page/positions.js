@@ -43,7 +43,7 @@ export function totals() {
   const gain = sum(held.map((position) => position.gain));
   return html`<dl class="totals">
     <div><dt>Total value, USD</dt><dd id="total">${moneyOfCents(funds + value.cents)}${value.note}</dd></div>
-    <div><dt>Cash</dt><dd>${moneyOfCents(funds)}</dd></div>
+    <div><dt>Cash</dt><dd>${moneyOfCents(funds)}${cents(reserved) > 0 ? html`<small>${money(reserved)} reserved</small>` : ""}</dd></div>
     <div><dt>Buying power</dt><dd id="available">${money(available)}</dd></div>
     <div><dt>Unrealized P&amp;L</dt><dd id="gain">${signed(gain.cents)}${gain.note}</dd></div>
   </dl>`;

@@ -68,18 +68,22 @@ function market(review) {
   const { side, pending, logIndex } = review;
   const left = secondsLeft(pending);
   const isListed = pendingOf(side).some(({ order, expiresAt }) => order === pending.order && expiresAt === pending.expiresAt);
-  const isOver = left === 0 || (state.logIndex >= logIndex && !isListed);
+  const isKnown = state.logIndex >= logIndex;
+  const isOver = left === 0 || (isKnown && !isListed);
   const isOff = isOver || !isAddressable(side, pending);
   const drop = async () => {
     if (!isOff) await send(ending("CANCEL", side, pending), "ticket");
     close(review, false);
   };
-  const end = left === 0 ? "This price has expired." : "This order is no longer pending.";
+  // Another tab may have confirmed it, so the countdown's end does not mean that it expired.
+  const why = isOver
+    ? "This order is no longer pending. Activity shows whether it was filled or has expired."
+    : `This price holds for ${left} s, but a newer order on this side has to end first.`;
   return panel(
     side,
     `${whole(pending.shares)} ${pending.symbol}`,
     [["Price", money(pending.price)], ["Total", money(pending.amount)]],
-    html`<p class="countdown">${isOver && !isSending("ticket") ? end : `This price holds for ${left} s.`}</p>
+    html`<p class="countdown">${isOff && isKnown && !isSending("ticket") ? why : `This price holds for ${left} s.`}</p>
       <progress max="60" value=${isOver ? 0 : left} aria-label="Seconds left"></progress>`,
     { isOff, act: () => confirm(review, ending("COMMIT", side, pending)), drop, dropText: isOff ? "Back" : "Cancel" },
   );
@@ -88,9 +92,11 @@ function market(review) {
 /** @param {LimitReview} review */
 function limitOrder(review) {
   const { side, symbol, size, limit, total } = review;
+  // A sell for an amount reserves its shares at the limit, whatever they then fetch.
+  const shares = size.shares ? Number(size.shares) : side === "SELL" && Math.floor(cents(size.amount) / cents(limit));
   return panel(
     side,
-    size.shares ? `${whole(Number(size.shares))} ${symbol}` : `${symbol} for ${money(size.amount)}`,
+    shares ? `${whole(shares)} ${symbol}` : `${symbol} for ${money(size.amount)}`,
     [["Limit", `${money(limit)} or ${side === "BUY" ? "less" : "more"}`], ["Total at the limit", total]],
     warnings({ ...state.ticket, side, symbol, type: "limit" }, cents(limit)).map((text) => html`<p class="caution">${text}</p>`),
     { isOff: false, act: () => placeLimit(review), drop: () => close(review, false), dropText: "Back" },

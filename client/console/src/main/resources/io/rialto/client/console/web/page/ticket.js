@@ -17,6 +17,8 @@ export const fillTicket = (news) => change({ ticket: { ...state.ticket, ...news 
 /** @param {Event} event */
 function edited(event) {
   const { name, value } = /** @type {HTMLInputElement} */ (event.target);
+  // An amount typed before an upgrade must not become shares after it.
+  if (name === "quantity" && !hasOrderTerms()) fillTicket({ unit: "amount" });
   fillTicket({ [name]: name === "symbol" ? value.trim().toUpperCase() : value });
 }
 

@@ -57,7 +57,7 @@ async function load() {
 async function apply(call, question, done) {
   try {
     const { name, message, code } = await ask(call, question);
-    say("users", name === "OK" ? `${done(code)} ${message}` : message);
+    say("users", name === "OK" ? `${done(code)} ${message}` : message.replace(`${name}: `, ""));
   } catch (failure) {
     tell(failure);
   }
