@@ -21,7 +21,7 @@ record TradingScreen(Page page) {
   void deposit(String amount) {
     page.getByLabel("Amount to deposit").fill(amount);
     button(page.locator(".summary"), "Deposit").click();
-    assertThat(page.locator(".activity")).containsText("Deposit ");
+    assertThat(page.locator(".activity tbody")).containsText("Deposit");
   }
 
   void fill(String side, String type, String symbol, String unit, String quantity) {

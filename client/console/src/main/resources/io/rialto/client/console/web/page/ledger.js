@@ -12,7 +12,7 @@ import { state } from "./state.js";
 
 const PRICES_MAX = 300;
 
-export class Ledger {
+class Ledger {
   /** Oldest first. @type {Entry[]} */
   entries = [];
   /** Up to which log index it was read. */

@@ -12,7 +12,7 @@ import { change, state } from "./state.js";
 /** @typedef {import("./state.js").Ticket} Ticket */
 
 /** @param {Partial<Ticket>} news */
-export const fillTicket = (news) => change({ ticket: { ...state.ticket, ...news } });
+const fillTicket = (news) => change({ ticket: { ...state.ticket, ...news } });
 
 /** @param {Event} event */
 function edited(event) {
