@@ -60,7 +60,9 @@ class HealthStatesIT {
     nodes = new NodeProcesses(directory, NodeProcesses.NO_ENVIRONMENT);
     nodes.start("n1");
     nodes.start("n2");
-    nodes.start("n3", "--disk-free-percent-min=100", "--disk-free-bytes-min=" + Long.MAX_VALUE);
+    // Relative to what is free: below an eighth of the threshold the node would refuse to start.
+    long thresholdBytes = 2 * Files.getFileStore(directory).getUsableSpace();
+    nodes.start("n3", "--disk-free-percent-min=100", "--disk-free-bytes-min=" + thresholdBytes);
 
     awaitReason("n3", "the disk is nearly full");
     awaitLiveButNotServing("n3");
@@ -140,6 +142,7 @@ class HealthStatesIT {
     await()
         .atMost(NodeProcesses.PATIENCE)
         .pollInterval(Duration.ofMillis(50))
+        .failFast(() -> nodes.requireRunning(node))
         .until(() -> nodes.readyReasons(node), reasons -> reasons.contains(reason));
   }
 

@@ -145,6 +145,15 @@ final class NodeProcesses implements AutoCloseable {
     return processes.get(node);
   }
 
+  /** Fails with the node's output if its process has ended. */
+  void requireRunning(String node) throws IOException {
+    Process process = processes.get(node);
+    if (!process.isAlive()) {
+      throw new AssertionError(
+          node + " exited with " + process.exitValue() + ":\n" + Files.readString(log(node)));
+    }
+  }
+
   /** Where a node serves everybody. */
   String serviceAddress(String node) {
     return "127.0.0.1:" + ports.get(node).service();
