@@ -138,6 +138,8 @@ class ConsoleIT {
         .isEqualTo("audit-log.xml");
     page.getByText("log index").first().click();
     assertThat(page.locator(".event")).containsText("DUMPLOG");
+    page.getByText("log index").first().click();
+    assertThat(page.locator(".event")).hasCount(0);
   }
 
   @Test
@@ -196,11 +198,13 @@ class ConsoleIT {
   void aKilledLeaderIsSucceededAndNothingIsLost() {
     page.navigate(address + "#break");
     press("Send commands");
-    shows(page.locator("main"), "Answered");
+    assertThat(page.locator("#killed")).hasText("nobody");
+    String leader = page.locator("tr:has(.badge) th").textContent();
     press("Kill the leader");
     shows(page.locator("#said"), "killed, with SIGKILL");
     Locator gone = page.locator("tr.missing");
-    assertThat(gone).hasCount(1);
+    assertThat(gone.locator("th")).hasText(leader);
+    assertThat(page.locator("#killed")).hasText(leader);
     gone.getByText("Start").click();
     shows(page.locator(".claims"), "all replicas hold the same");
     assertThat(page.locator(".claims .holds")).hasCount(4);
@@ -221,15 +225,12 @@ class ConsoleIT {
     shows(page.locator(".verdict"), " first: ./rialto cluster restart n");
     page.navigate(address + "#trade/dora");
     shows(page.locator("#available"), "70.00");
-    page.navigate(address + "#break");
-    assertThat(page.locator("tr.missing")).hasCount(2);
-    while (page.locator("tr.missing").count() > 0) {
-      Locator gone = page.locator("tr.missing");
-      int left = gone.count() - 1;
-      gone.first().getByText("Start").click();
-      assertThat(gone).hasCount(left);
-    }
     page.navigate(address + "#");
+    Locator starts = page.locator(".verdict button");
+    for (int left = 2; left > 0; left--) {
+      assertThat(starts).hasCount(left);
+      starts.first().click();
+    }
     shows(page.locator(".verdict"), "3 of 3 nodes");
   }
 

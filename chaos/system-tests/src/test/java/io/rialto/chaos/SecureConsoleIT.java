@@ -213,6 +213,7 @@ class SecureConsoleIT {
       press(page, "Reset code for joe");
       assertThat(page.locator(".users .outcome")).containsText("valid for one hour");
       assertThat(page.locator(".access-log")).containsText("Reset code issued");
+      assertThat(page.locator(".access-log")).containsText("role viewer");
       assertThat(Chromium.faults(page)).isEmpty();
 
       Page joe = open(joes);
@@ -273,6 +274,11 @@ class SecureConsoleIT {
       later.navigate(server.address() + "#trade/fay");
       assertThat(later.locator("#available")).hasText("33.00");
       assertThat(later.locator("header")).containsText("root");
+      try (BrowserContext stranger = visitor()) {
+        Page form = open(stranger);
+        logIn(form, "root", rootPassword);
+        assertThat(form.getByRole(AriaRole.ALERT)).containsText("The cluster does not answer now.");
+      }
     } finally {
       cli.ok("cluster", "restart", "n1");
       cli.ok("cluster", "restart", "n2");
@@ -358,6 +364,8 @@ class SecureConsoleIT {
       press(page, "Add a machine");
       String line = page.locator("#invitation").textContent();
       assertThat(line).contains("--pinnedpubkey 'sha256//");
+      press(page, "Copy");
+      assertThat(page.evaluate("getSelection().toString()")).isEqualTo(line);
       Process shell = new ProcessBuilder("sh", "-c", line).inheritIO().start();
       try {
         assertThat(page.locator("caption").nth(1)).hasText("Other machines");
@@ -365,7 +373,8 @@ class SecureConsoleIT {
         shell.descendants().forEach(ProcessHandle::destroyForcibly);
         shell.destroyForcibly().waitFor();
       }
-      assertThat(page.locator("main")).containsText("unreachable for");
+      page.clock().setSystemTime(System.currentTimeMillis() + 3 * 3_600_000);
+      assertThat(page.locator("main")).containsText(Pattern.compile("unreachable for \\d+ s"));
       String other = line.replaceFirst("sha256//....", "sha256//AAAA").replace(" | sh", "");
       assertThat(new ProcessBuilder("sh", "-c", other).start().waitFor())
           .as("another certificate")

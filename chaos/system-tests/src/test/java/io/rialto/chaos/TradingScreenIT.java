@@ -9,10 +9,14 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
 import io.rialto.client.browser.Chromium;
+import io.rialto.client.cli.ClusterFile;
+import io.rialto.client.sdk.Commands;
+import io.rialto.client.sdk.RialtoClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -180,6 +184,47 @@ class TradingScreenIT {
             Files.readString(
                 page.waitForDownload(() -> page.getByText("Export CSV").click()).path()))
         .containsSubsequence("Deposit", "Bought,\"LIM\",121,", "Sold,\"LIM\",121,");
+  }
+
+  @Test
+  void activityIsReadAPageAtATimeAndExportedWhole() throws IOException {
+    try (RialtoClient client =
+        RialtoClient.connect(ClusterFile.load(checkout.path("cluster")).clientOptions())) {
+      client.execute(Commands.add("pam", 100_000_00));
+      long shares = client.execute(Commands.buy("pam", "PAM", 5_000_00)).reply().getShares();
+      client.execute(Commands.commitBuy("pam"));
+      for (int i = 1; i <= 120; i++) {
+        client.execute(i % 10 == 0 ? Commands.add("pam", i) : Commands.quote("pam", "PAM"));
+      }
+      Page page = open("pam").page();
+      Locator rows = page.locator(".activity tbody tr");
+      assertThat(rows.first()).containsText("1.20");
+
+      assertThat(
+              Files.readString(
+                      page.waitForDownload(() -> page.getByText("Export CSV").click()).path())
+                  .lines())
+          .hasSize(15);
+      page.getByText("Older").click();
+
+      assertThat(rows).hasCount(6);
+      assertThat(rows.nth(4)).containsText("Bought PAM");
+      assertThat(rows.nth(4).locator("[data-heading=Shares]")).hasText(Long.toString(shares));
+      assertThat(client.priceHistory("pam")).isNotEmpty();
+    }
+  }
+
+  @Test
+  void theFormsSayWhatIsAffordable() {
+    TradingScreen screen = open("pen");
+    screen.deposit("100");
+    screen.fill("Buy", "Market", "def", "USD", "0.01");
+    button(screen.ticket(), "Review").click();
+    assertThat(screen.ticket()).containsText(Pattern.compile("one DEF at [\\d,]+\\.\\d\\d"));
+    assertThat(screen.ticket().locator("[name=quantity]")).hasValue("0.01");
+
+    screen.fillLimit("Buy", "ABC", "999999", "10");
+    assertThat(screen.ticket()).containsText("Your buying power is 100.00.");
   }
 
   @Test

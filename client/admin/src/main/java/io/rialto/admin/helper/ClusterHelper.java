@@ -43,7 +43,11 @@ final class ClusterHelper implements HelperPort.Orders, AutoCloseable {
     String member = order.path("member").asText();
     return switch (order.path("do").asText()) {
       case "state" -> state(cluster());
-      case "kill" -> said(kill(cluster(), member) + " killed, with SIGKILL");
+      case "kill" -> {
+        String killed = kill(cluster(), member);
+        proof.noteKilled(killed);
+        yield said(killed + " killed, with SIGKILL");
+      }
       case "pause" -> {
         cluster().pause(member);
         yield said(member + " paused: it neither runs nor ends");

@@ -9,6 +9,7 @@ import io.rialto.admin.cluster.Programs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -21,6 +22,7 @@ final class ProofRun implements AutoCloseable {
 
   private final Path directory;
   private final Programs programs;
+  private final List<String> killed = new ArrayList<>();
   private Process process;
   private volatile JsonNode state = JsonNodeFactory.instance.nullNode();
 
@@ -45,6 +47,7 @@ final class ProofRun implements AutoCloseable {
     builder.environment().put("RIALTO_TOKEN", token);
     Process started = builder.start();
     process = started;
+    killed.clear();
     state = JsonNodeFactory.instance.nullNode();
     Thread reader = new Thread(() -> read(started), "rialto-proof");
     reader.setDaemon(true);
@@ -67,9 +70,18 @@ final class ProofRun implements AutoCloseable {
     }
   }
 
-  /** Its latest line; a null node before the first. */
-  JsonNode state() {
-    return state;
+  /** Without this, a proof during which nobody was killed would read like a failover. */
+  synchronized void noteKilled(String members) {
+    if (process != null && process.isAlive()) {
+      killed.add(members);
+    }
+  }
+
+  /** Its latest line, and who was killed meanwhile; a null node before the first. */
+  synchronized JsonNode state() {
+    return state instanceof ObjectNode line
+        ? line.deepCopy().put("killed", String.join(", ", killed))
+        : state;
   }
 
   @Override

@@ -264,7 +264,13 @@ final class UsersVerb implements Runnable {
             case RECOVERY -> "who can start a node made " + user + " an administrator";
             case UNRECOGNIZED -> "something that this version does not know";
           };
-      return Moments.dateTime(event.getLogTimeMillis()) + "  " + event.getLogIndex() + "  " + what;
+      String detail = event.getDetail().isEmpty() ? "" : ": " + event.getDetail();
+      return Moments.dateTime(event.getLogTimeMillis())
+          + "  "
+          + event.getLogIndex()
+          + "  "
+          + what
+          + detail;
     }
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.WebSocketRoute;
 import io.rialto.client.browser.Chromium;
 import io.rialto.client.console.ops.ConsoleOptions;
@@ -12,11 +13,13 @@ import io.rialto.client.console.view.Nodes;
 import io.rialto.client.scripted.ScriptedLog;
 import io.rialto.client.scripted.ScriptedNode;
 import io.rialto.client.sdk.ClientOptions;
+import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.cluster.BackupFigures;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.QuoteFigures;
 import io.rialto.proto.cluster.Role;
+import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -185,6 +188,55 @@ class PageTest {
     assertThat(page.locator("#available")).hasText("1,000.00");
     feeds.get(0).send(account(8, 4, "100.00", "2.00"));
     assertThat(page.locator("#available")).hasText("100.00");
+  }
+
+  @Test
+  void theChartHasTheQuotesThatAreInTheLog() {
+    page.route(
+        "**/call/prices",
+        call -> call.fulfill(new Route.FulfillOptions().setBody("[[1, \"7.00\"], [2, \"9.00\"]]")));
+    page.routeWebSocket(
+        Pattern.compile("/account"), feed -> feed.send(account(7, 10, "1000.00", "8.00")));
+    page.navigate("about:blank");
+    page.navigate(server.address() + "#trade/gus");
+
+    page.locator(".watchlist .symbol").getByText("KO").click();
+
+    assertThat(page.locator(".price-chart")).containsText("3 quotes, low 7.00, high 9.00");
+  }
+
+  @Test
+  void aNodeThatHasNotReplayedItsLogMakesNoVisitorAnAdministrator() throws IOException {
+    assertThat(page.locator("nav")).containsText("Orders");
+    node.refusal = () -> ScriptedLog.refusal(ResultCode.INVALID_ARGUMENT);
+    node.guard.who =
+        WhoAmIReply.newBuilder().setCode(ResultCode.INVALID_ARGUMENT).setIsReplaying(true).build();
+    server.close();
+    server = serve(0);
+
+    page.waitForResponse("**/call/who", () -> page.navigate(server.address()));
+
+    assertThat(page.locator("#link")).hasText("live");
+    assertThat(page.locator("nav")).not().containsText("Orders");
+    assertThat(page.getByText("Add a machine")).hasCount(0);
+  }
+
+  @Test
+  void aCommitFromBeforeFormatSixGetsTheSymbolOfItsOrder() {
+    Object entries =
+        page.evaluate(
+            """
+            async () => (await import("/ledger.js")).entriesOf([
+              { tag: "userCommand", command: "BUY", stockSymbol: "OLD", transactionNum: "1" },
+              { tag: "userCommand", command: "BUY", stockSymbol: "NEW", transactionNum: "2" },
+              { tag: "systemEvent", command: "BUY", stockSymbol: "FAR", transactionNum: "0" },
+              { tag: "userCommand", command: "CANCEL_BUY" },
+              { tag: "userCommand", command: "COMMIT_BUY" },
+              { tag: "accountTransaction", funds: "5.00" },
+            ]).map(({ kind, symbol, amount }) => `${kind} ${symbol} ${amount}`).join()
+            """);
+
+    assertThat(entries).isEqualTo("Expired FAR ,Bought OLD 5.00");
   }
 
   @Test

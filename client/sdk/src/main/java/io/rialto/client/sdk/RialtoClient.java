@@ -19,7 +19,11 @@ import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.shape.SymbolRules;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
+import io.rialto.proto.trading.DumpLogChunk;
+import io.rialto.proto.trading.DumpLogRequest;
 import io.rialto.proto.trading.ExecuteRequest;
+import io.rialto.proto.trading.LatestQuote;
+import io.rialto.proto.trading.PriceHistoryRequest;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummaryReply;
@@ -29,6 +33,7 @@ import io.rialto.proto.trading.WatchRequest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -301,10 +306,38 @@ public final class RialtoClient implements Trader, AutoCloseable {
    */
   public long dumpLog(String user, long fromLogIndex, long upToLogIndex, OutputStream out)
       throws IOException {
+    DumpLogRequest request =
+        DumpLogRequest.newBuilder()
+            .setUser(user)
+            .setFromLogIndex(fromLogIndex)
+            .setUpToLogIndex(upToLogIndex)
+            .build();
+    return dumpLog(request, header -> {}, out);
+  }
+
+  /**
+   * The same with every option of the request.
+   *
+   * @param header is told the range of the dump, once, before anything is written
+   */
+  public long dumpLog(DumpLogRequest request, Consumer<DumpLogChunk> header, OutputStream out)
+      throws IOException {
     resultThread.refuseToBlock();
-    long logIndex = streamedReads.dumpLog(user, fromLogIndex, upToLogIndex, out);
+    long logIndex = streamedReads.dumpLog(request, header, out);
     seen(logIndex);
     return logIndex;
+  }
+
+  /**
+   * A symbol's latest quotes in the log, oldest first; blocks, and fetches no price.
+   *
+   * @throws IOException if the cluster refuses, or no node answered by the deadline
+   */
+  public List<LatestQuote> priceHistory(String symbol) throws IOException {
+    resultThread.refuseToBlock();
+    return streamedReads.all(
+        TradingGrpc.getPriceHistoryMethod(),
+        PriceHistoryRequest.newBuilder().setSymbol(symbol).build());
   }
 
   /**

@@ -66,11 +66,11 @@ final class StreamedReads {
     return attempt.logIndex;
   }
 
-  long dumpLog(String user, long fromLogIndex, long upToLogIndex, OutputStream out)
+  long dumpLog(DumpLogRequest request, Consumer<DumpLogChunk> header, OutputStream out)
       throws IOException {
-    DumpAttempt attempt = new DumpAttempt(user, fromLogIndex, upToLogIndex, out);
+    DumpAttempt attempt = new DumpAttempt(request, header, out);
     read(attempt);
-    return attempt.upToLogIndex;
+    return attempt.request.getUpToLogIndex();
   }
 
   /** Hands on what changes, until the client is closed or the watch fails. */
@@ -234,28 +234,21 @@ final class StreamedReads {
 
   private final class DumpAttempt implements Attempt {
 
-    private final String user;
-    private final long fromLogIndex;
+    private final Consumer<DumpLogChunk> header;
     private final OutputStream out;
-    private long upToLogIndex;
+    private DumpLogRequest request;
+    private DumpLogChunk first;
     private long written;
     private long writtenNanos;
 
-    DumpAttempt(String user, long fromLogIndex, long upToLogIndex, OutputStream out) {
-      this.user = user;
-      this.fromLogIndex = fromLogIndex;
-      this.upToLogIndex = upToLogIndex;
+    DumpAttempt(DumpLogRequest request, Consumer<DumpLogChunk> header, OutputStream out) {
+      this.request = request;
+      this.header = header;
       this.out = out;
     }
 
     @Override
     public void from(String endpoint, long firstMillis) throws StatusException, IOException {
-      DumpLogRequest request =
-          DumpLogRequest.newBuilder()
-              .setUser(user)
-              .setFromLogIndex(fromLogIndex)
-              .setUpToLogIndex(upToLogIndex)
-              .build();
       long position = 0;
       try (PulledStream<DumpLogChunk> chunks =
           PulledStream.start(wires, endpoint, TradingGrpc.getDumpLogMethod(), request)) {
@@ -263,14 +256,28 @@ final class StreamedReads {
             chunk != null;
             chunk = chunks.next(silenceMillis())) {
           if (chunk.getUpToLogIndex() != 0) {
-            upToLogIndex = chunk.getUpToLogIndex();
+            begin(chunk);
           }
           position = append(chunk, position);
         }
       }
       if (position < written) {
         throw new IOException(
-            endpoint + " sent a shorter dump up to " + upToLogIndex + " than another node");
+            endpoint
+                + " sent a shorter dump up to "
+                + request.getUpToLogIndex()
+                + " than another node");
+      }
+    }
+
+    /** Two dumps can be joined only if they cover the same range. */
+    private void begin(DumpLogChunk chunk) throws IOException {
+      if (first == null) {
+        first = chunk;
+        request = request.toBuilder().setUpToLogIndex(chunk.getUpToLogIndex()).build();
+        header.accept(chunk);
+      } else if (chunk.getFromLogIndex() != first.getFromLogIndex()) {
+        throw new IOException("the dump was interrupted, and begins elsewhere now: ask again");
       }
     }
 

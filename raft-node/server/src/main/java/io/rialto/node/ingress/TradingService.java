@@ -31,8 +31,10 @@ import io.rialto.proto.trading.DumpLogRequest;
 import io.rialto.proto.trading.EndSessionReply;
 import io.rialto.proto.trading.EndSessionRequest;
 import io.rialto.proto.trading.ExecuteRequest;
+import io.rialto.proto.trading.LatestQuote;
 import io.rialto.proto.trading.OpenSessionReply;
 import io.rialto.proto.trading.OpenSessionRequest;
+import io.rialto.proto.trading.PriceHistoryRequest;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.QueryRequest;
 import io.rialto.proto.trading.Reply;
@@ -188,6 +190,11 @@ final class TradingService extends TradingGrpc.TradingImplBase {
   }
 
   @Override
+  public void priceHistory(PriceHistoryRequest request, StreamObserver<LatestQuote> out) {
+    reads.priceHistory(request, (ServerCallStreamObserver<LatestQuote>) out);
+  }
+
+  @Override
   public void query(QueryRequest request, StreamObserver<QueryReply> out) {
     reads.query(request, (ServerCallStreamObserver<QueryReply>) out);
   }
@@ -229,11 +236,7 @@ final class TradingService extends TradingGrpc.TradingImplBase {
       ServerCallStreamObserver<DumpLogChunk> call) {
     try (StateView view = machine.view()) {
       Reads.require(identity.in(view).mayDump(request.getUser()));
-      long applied = view.applied().index();
-      long upTo = request.getUpToLogIndex() == 0 ? applied : request.getUpToLogIndex();
-      new AuditDump(
-              view, adapter, request.getUser(), request.getFromLogIndex(), upTo, readiness, call)
-          .run();
+      new AuditDump(view, adapter, request, readiness, call).run();
     }
   }
 

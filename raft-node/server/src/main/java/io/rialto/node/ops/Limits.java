@@ -362,6 +362,9 @@ public final class Limits {
   /** Bytes of one chunk of a dump. */
   public static final int DUMP_CHUNK_BYTES = 64 * 1024;
 
+  /** Log entries in one page of a user's audit log. */
+  public static final int DUMP_PAGE_ENTRIES_MAX = 10_000;
+
   // Watching.
 
   /** Users that one call may name. */

@@ -6,11 +6,13 @@ import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.trading.Figures;
+import io.rialto.node.machine.trading.WatchedQuote;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.plugged.PluggedReply;
 import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.EndSessionReply;
 import io.rialto.proto.trading.Holding;
+import io.rialto.proto.trading.LatestQuote;
 import io.rialto.proto.trading.OpenSessionReply;
 import io.rialto.proto.trading.PendingOrder;
 import io.rialto.proto.trading.QueryReply;
@@ -205,6 +207,15 @@ public final class Replies {
         .setSymbol(line.symbol())
         .setAmountCents(line.amountCents())
         .setResult(code(line.outcome()))
+        .build();
+  }
+
+  public static LatestQuote latestQuote(WatchedQuote quote) {
+    return LatestQuote.newBuilder()
+        .setSymbol(quote.symbol())
+        .setPriceCents(quote.priceCents())
+        .setQuoteTimeMillis(quote.timeMillis())
+        .setSourceTimeMillis(quote.sourceTimeMillis())
         .build();
   }
 }

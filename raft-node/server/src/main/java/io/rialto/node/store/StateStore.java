@@ -430,7 +430,8 @@ public final class StateStore implements AutoCloseable {
           LOG_INS,
           PLUGGED,
           FACTS,
-          CODE ->
+          CODE,
+          PRICES ->
           state;
     };
   }

@@ -79,7 +79,8 @@ public final class UserCalls {
           .put("kind", event.getKind().name())
           .put("actor", event.getActor())
           .put("user", event.getUser())
-          .put("count", event.getCount());
+          .put("count", event.getCount())
+          .put("detail", event.getDetail());
     }
   }
 

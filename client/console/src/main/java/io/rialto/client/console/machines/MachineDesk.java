@@ -19,7 +19,8 @@ public final class MachineDesk {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private record Machine(String name, long heardMillis, HostFigures before, HostFigures latest) {}
+  private record Machine(
+      String name, long firstMillis, long heardMillis, HostFigures before, HostFigures latest) {}
 
   /** By id. Guarded by this. */
   private final Map<String, Machine> machines = new HashMap<>();
@@ -40,7 +41,8 @@ public final class MachineDesk {
           before == null || before.latest().getUptimeMillis() >= figures.getUptimeMillis()
               ? figures
               : before.latest();
-      machines.put(id, new Machine(name, nowMillis, earlier, figures));
+      long firstMillis = before == null ? nowMillis : before.firstMillis();
+      machines.put(id, new Machine(name, firstMillis, nowMillis, earlier, figures));
     }
   }
 
@@ -64,6 +66,8 @@ public final class MachineDesk {
     machines
         .values()
         .removeIf(machine -> nowMillis - machine.heardMillis() > ConsoleLimits.MACHINE_MILLIS_KEPT);
+    List<Machine> all = List.copyOf(machines.values());
+    machines.values().removeIf(machine -> isReplaced(machine, all, nowMillis));
     List<MachineView> views = new ArrayList<>();
     machines.forEach(
         (id, machine) ->
@@ -76,5 +80,15 @@ public final class MachineDesk {
                     HostLoad.between(machine.before(), machine.latest()))));
     views.sort(Comparator.comparing(MachineView::name).thenComparing(MachineView::id));
     return views;
+  }
+
+  /** An agent that is pasted again has a new id, and takes the silent row of its name. */
+  private static boolean isReplaced(Machine machine, List<Machine> all, long nowMillis) {
+    return nowMillis - machine.heardMillis() > ConsoleLimits.MACHINE_SILENCE_MILLIS
+        && all.stream()
+            .anyMatch(
+                other ->
+                    other.name().equals(machine.name())
+                        && other.firstMillis() > machine.heardMillis());
   }
 }

@@ -31,6 +31,7 @@ public enum Route {
   COMMAND("/call/command", Caller.NODE_DECIDES, CALL_BYTES_MAX, 512, 64, 128),
   ACCOUNT("/account", Caller.NODE_DECIDES, 0, WATCHES_MAX, 32, 100),
   EVENT("/call/event", Caller.LOGIN, CALL_BYTES_MAX, 32, 2, 8),
+  PRICES("/call/prices", Caller.LOGIN, CALL_BYTES_MAX, 32, 4, 8),
   /** Fewer than the threads that it shares with {@link #EVENT}. */
   AUDIT_LOG("/audit-log.xml", Caller.LOGIN, 0, 6, 2, 3),
   /** A search can read every account. */

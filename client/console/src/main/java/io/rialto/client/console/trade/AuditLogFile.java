@@ -6,6 +6,7 @@ import io.rialto.client.console.web.PlainText;
 import io.rialto.client.console.web.Query;
 import io.rialto.client.sdk.RejectedException;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.proto.trading.DumpLogRequest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.RejectedExecutionException;
@@ -18,9 +19,12 @@ import org.eclipse.jetty.util.Callback;
 
 /**
  * The audit log as a file to keep: {@code /audit-log.xml?user=NAME&from=INDEX&up-to=INDEX}; without
- * a user everybody's. It passes through no faster than the browser takes it.
+ * a user everybody's. It passes through no faster than the browser takes it. With {@code latest=N}
+ * it is one page, and a header says where that begins; {@code fills=1} adds the shares of fills.
  */
 public final class AuditLogFile implements Request.Handler {
+
+  private static final String FROM_HEADER = "Rialto-From-Log-Index";
 
   private final Visitors visitors;
   private final LogInCookie cookie;
@@ -32,20 +36,26 @@ public final class AuditLogFile implements Request.Handler {
 
   @Override
   public boolean handle(Request request, Response response, Callback callback) {
-    String user = Query.text(request, "user");
-    long fromLogIndex = logIndex(request, "from");
-    long upToLogIndex = logIndex(request, "up-to");
+    DumpLogRequest dump =
+        DumpLogRequest.newBuilder()
+            .setUser(Query.text(request, "user"))
+            .setFromLogIndex(number(request, "from"))
+            .setUpToLogIndex(number(request, "up-to"))
+            .setLatestEntries((int) Math.min(Integer.MAX_VALUE, number(request, "latest")))
+            .setWithFills(number(request, "fills") == 1)
+            .build();
     response
         .getHeaders()
         .put(HttpHeader.CONTENT_TYPE, "application/xml")
         .put(HttpHeader.CACHE_CONTROL, "no-store")
+        .put(HttpHeader.ACCESS_CONTROL_EXPOSE_HEADERS, FROM_HEADER)
         .put(HttpHeader.CONTENT_DISPOSITION, "attachment; filename=\"audit-log.xml\"");
     try {
       visitors
           .sendForLong(
               cookie.token(request),
               client -> {
-                write(client, user, fromLogIndex, upToLogIndex, response, callback);
+                write(client, dump, response, callback);
                 return null;
               })
           .exceptionally(
@@ -61,23 +71,19 @@ public final class AuditLogFile implements Request.Handler {
     return true;
   }
 
-  private static long logIndex(Request request, String name) {
+  private static long number(Request request, String name) {
     String text = Query.text(request, name);
     return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
   }
 
   private static void write(
-      RialtoClient client,
-      String user,
-      long fromLogIndex,
-      long upToLogIndex,
-      Response response,
-      Callback callback)
+      RialtoClient client, DumpLogRequest dump, Response response, Callback callback)
       throws IOException {
     // Closed in the end only: that says that it is whole.
     OutputStream out = Content.Sink.asOutputStream(response);
     try {
-      client.dumpLog(user, fromLogIndex, upToLogIndex, out);
+      client.dumpLog(
+          dump, header -> response.getHeaders().put(FROM_HEADER, header.getFromLogIndex()), out);
     } catch (RejectedException refused) {
       PlainText.refuse(HttpStatus.FORBIDDEN_403, refused.getMessage(), response, callback);
       return;

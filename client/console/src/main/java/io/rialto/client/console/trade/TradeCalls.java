@@ -14,6 +14,7 @@ import io.rialto.proto.shape.Money;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.Consistency;
+import io.rialto.proto.trading.LatestQuote;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -33,7 +34,31 @@ public final class TradeCalls {
 
   /** By their names. */
   public Map<String, Call> all() {
-    return Map.of("command", this::command, "event", this::event, "accounts", this::search);
+    return Map.of(
+        "command",
+        this::command,
+        "event",
+        this::event,
+        "accounts",
+        this::search,
+        "prices",
+        this::prices);
+  }
+
+  /** A symbol's quotes in the log, as pairs of time and price. */
+  private CompletableFuture<Answer> prices(Question question) {
+    return visitors.send(
+        question.token(),
+        client -> {
+          ArrayNode prices = JsonNodeFactory.instance.arrayNode();
+          for (LatestQuote quote : client.priceHistory(question.text("symbol"))) {
+            prices
+                .addArray()
+                .add(quote.getQuoteTimeMillis())
+                .add(Money.format(quote.getPriceCents()));
+          }
+          return Answer.of(prices);
+        });
   }
 
   /**

@@ -37,6 +37,8 @@ public final class PageFiles {
           "gesture.js",
           "host.js",
           "ledger.js",
+          "audit-log.js",
+          "prices.js",
           "link.js",
           "log-in.js",
           "machines.js",

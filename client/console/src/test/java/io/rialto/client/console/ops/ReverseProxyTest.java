@@ -45,6 +45,8 @@ class ReverseProxyTest {
     "example.com, ::1",
     "https://example.com/a;b, ::1",
     "https://u@example.com, ::1",
+    "https://example.com:99999, ::1",
+    "https://example.com/a/../b, ::1",
     "https://example.com/?a, ::1",
     "'', 10.0.0.0/8",
     "'', localhost",

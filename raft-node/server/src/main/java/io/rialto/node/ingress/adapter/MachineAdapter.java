@@ -10,6 +10,7 @@ import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.proto.trading.Command;
+import io.rialto.proto.trading.DumpLogRequest;
 import io.rialto.proto.trading.MachineCall;
 import io.rialto.proto.trading.WatchRequest;
 import java.util.Optional;
@@ -43,8 +44,8 @@ public sealed interface MachineAdapter permits TradingAdapter, PluggedAdapter {
   /** Answers a query; throws {@link IllegalArgumentException} if the machine has no such one. */
   Answer query(MachineCall call, Identity asker, StateView view);
 
-  /** Writes a block's events of one user, or with an empty name all. */
-  void dump(AuditBlock block, String user, AuditXml xml);
+  /** Writes those of a block's events that a request asks for. */
+  void dump(AuditBlock block, DumpLogRequest request, AuditXml xml);
 
   /** What has changed behind a log index; empty if that lies too far back. */
   Optional<News> newsBehind(StateView view, long index);

@@ -21,6 +21,7 @@ import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.trading.Command;
+import io.rialto.proto.trading.DumpLogRequest;
 import io.rialto.proto.trading.MachineCall;
 import io.rialto.proto.trading.WatchRequest;
 import java.security.PublicKey;
@@ -129,7 +130,8 @@ final class PluggedAdapter implements MachineAdapter {
   }
 
   @Override
-  public void dump(AuditBlock block, String user, AuditXml xml) {
+  public void dump(AuditBlock block, DumpLogRequest request, AuditXml xml) {
+    String user = request.getUser();
     PluggedAudit.read(
         block,
         executed -> {

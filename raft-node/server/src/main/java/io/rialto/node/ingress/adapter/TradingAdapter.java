@@ -18,6 +18,7 @@ import io.rialto.node.sequencer.Replies;
 import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.shape.OrderTerms;
 import io.rialto.proto.trading.Command;
+import io.rialto.proto.trading.DumpLogRequest;
 import io.rialto.proto.trading.MachineCall;
 import io.rialto.proto.trading.WatchRequest;
 import java.util.Optional;
@@ -61,8 +62,10 @@ final class TradingAdapter implements MachineAdapter {
   }
 
   @Override
-  public void dump(AuditBlock block, String user, AuditXml xml) {
-    for (AuditEvent event : AuditBlocks.decode(block)) {
+  public void dump(AuditBlock block, DumpLogRequest request, AuditXml xml) {
+    String user = request.getUser();
+    for (AuditEvent event :
+        request.getWithFills() ? AuditBlocks.decodeWithFills(block) : AuditBlocks.decode(block)) {
       if (user.isEmpty() || event.user().equals(user)) {
         xml.write(event);
       }

@@ -130,6 +130,7 @@ public final class AccessReads {
         .setActor(event.actor())
         .setUser(event.user())
         .setCount(event.count())
+        .setDetail(event.detail())
         .build();
   }
 

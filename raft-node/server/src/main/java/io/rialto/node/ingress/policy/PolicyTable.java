@@ -57,6 +57,7 @@ final class PolicyTable {
     row(TradingGrpc.getDumpLogMethod(), OWNER, REPLICA, SMALL, 64, 2);
     row(TradingGrpc.getWatchMethod(), OWNER, REPLICA, SMALL, 1_024, 384);
 
+    row(TradingGrpc.getPriceHistoryMethod(), USER, REPLICA, SMALL, 1_024, 16);
     row(AccessGrpc.getLogInMethod(), ANYONE, LEADER, SMALL, 4_096, 32);
     row(AccessGrpc.getLogInWithCertificateMethod(), ANYONE, LOCAL, SMALL, 4_096, 32);
     row(AccessGrpc.getLogOutMethod(), ANYONE, LEADER, SMALL, 4_096, 256);

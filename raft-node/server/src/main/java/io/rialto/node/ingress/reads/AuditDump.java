@@ -8,7 +8,10 @@ import io.rialto.node.machine.chassis.AuditReader;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.StateView;
 import io.rialto.proto.trading.DumpLogChunk;
+import io.rialto.proto.trading.DumpLogRequest;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
 
 /**
  * Streams the audit log out of one view as XML, in chunks, no faster than it is read. Used once, by
@@ -17,8 +20,7 @@ import java.nio.charset.StandardCharsets;
 public final class AuditDump {
   private final StateView view;
   private final MachineAdapter adapter;
-  private final String user;
-  private final long fromIndex;
+  private final DumpLogRequest request;
   private final long upToIndex;
   private final Readiness readiness;
   private final ServerCallStreamObserver<DumpLogChunk> out;
@@ -26,35 +28,33 @@ public final class AuditDump {
   private final AuditXml xml = new AuditXml(text);
   private boolean stopped;
 
-  /**
-   * @param user empty for everyone's log
-   * @param fromIndex the first entry whose events belong to the dump; 0 for all
-   * @param upToIndex the last entry whose events belong to the dump
-   */
   public AuditDump(
       StateView view,
       MachineAdapter adapter,
-      String user,
-      long fromIndex,
-      long upToIndex,
+      DumpLogRequest request,
       Readiness readiness,
       ServerCallStreamObserver<DumpLogChunk> out) {
     this.view = view;
     this.adapter = adapter;
-    this.user = user;
-    this.fromIndex = fromIndex;
-    this.upToIndex = upToIndex;
+    this.request = request;
+    this.upToIndex =
+        request.getUpToLogIndex() == 0 ? view.applied().index() : request.getUpToLogIndex();
     this.readiness = readiness;
     this.out = out;
   }
 
   public void run() {
-    out.onNext(DumpLogChunk.newBuilder().setUpToLogIndex(upToIndex).build());
+    String user = request.getUser();
+    // An index beyond 2^63 reads as negative.
+    long asked = request.getFromLogIndex() < 0 ? upToIndex + 1 : request.getFromLogIndex();
+    long page = user.isEmpty() || request.getLatestEntries() == 0 ? 0 : pageStart(asked);
+    long fromIndex = Math.max(asked, page);
+    out.onNext(DumpLogChunk.newBuilder().setUpToLogIndex(upToIndex).setFromLogIndex(page).build());
     text.append(AuditXml.HEAD);
-    if (user.isEmpty() || fromIndex > 0) {
+    if (user.isEmpty()) {
       AuditReader.everyone(view, fromIndex, upToIndex, this::write);
     } else {
-      AuditReader.ofUser(view, user, upToIndex, this::write);
+      AuditReader.ofUser(view, user, fromIndex, upToIndex, this::write);
     }
     text.append(AuditXml.FOOT);
     if (!stopped) {
@@ -67,9 +67,28 @@ public final class AuditDump {
     }
   }
 
+  /** Where the user's latest entries begin; 0 if there are no older ones. */
+  private long pageStart(long fromIndex) {
+    long count =
+        Math.min(Integer.toUnsignedLong(request.getLatestEntries()), Limits.DUMP_PAGE_ENTRIES_MAX);
+    Deque<Long> latest = new ArrayDeque<>();
+    AuditReader.entriesOf(
+        view,
+        request.getUser(),
+        fromIndex,
+        upToIndex,
+        index -> {
+          if (latest.size() > count) {
+            latest.removeFirst();
+          }
+          return latest.add(index);
+        });
+    return latest.size() > count ? latest.getFirst() + 1 : 0;
+  }
+
   /** Writes an entry's events; false if the dump is to end here. */
   private boolean write(AuditBlock block) {
-    adapter.dump(block, user, xml);
+    adapter.dump(block, request, xml);
     if (text.length() >= Limits.DUMP_CHUNK_BYTES) {
       stopped = !send();
     }

@@ -37,6 +37,8 @@ public final class AuditXml {
       write(error);
     } else if (event instanceof AuditEvent.CommandTerms terms) {
       write(terms);
+    } else if (event instanceof AuditEvent.Fill fill) {
+      write(fill);
     } else {
       throw new IllegalStateException("an audit event of unknown kind: " + event);
     }
@@ -62,6 +64,15 @@ public final class AuditXml {
     field("command", event.command().name());
     field("username", event.user());
     field("debugMessage", words.strip());
+    end("debugEvent");
+  }
+
+  private void write(AuditEvent.Fill event) {
+    begin("debugEvent", event);
+    field("command", event.command().name());
+    field("username", event.user());
+    field("stockSymbol", event.symbol());
+    field("debugMessage", "filled=" + event.shares());
     end("debugEvent");
   }
 

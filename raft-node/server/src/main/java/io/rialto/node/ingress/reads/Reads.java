@@ -15,6 +15,7 @@ import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.machine.trading.AccountReader;
+import io.rialto.node.machine.trading.PriceHistory;
 import io.rialto.node.machine.trading.Summary;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ReplicatedMachine;
@@ -25,14 +26,18 @@ import io.rialto.node.sequencer.Replies;
 import io.rialto.node.sequencer.Sequencer;
 import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.shape.MachineCalls;
+import io.rialto.proto.shape.SymbolRules;
 import io.rialto.proto.trading.Consistency;
+import io.rialto.proto.trading.LatestQuote;
 import io.rialto.proto.trading.MachineCall;
+import io.rialto.proto.trading.PriceHistoryRequest;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.QueryRequest;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummariesRequest;
 import io.rialto.proto.trading.SummaryReply;
 import io.rialto.proto.trading.SummaryRequest;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -93,6 +98,32 @@ public final class Reads {
             .thenRunAsync(() -> scan(identity, readiness, out), threads.scans()),
         SummaryReply.getDefaultInstance(),
         out);
+  }
+
+  /** From this node's state at once, like a watch. */
+  public void priceHistory(PriceHistoryRequest request, ServerCallStreamObserver<LatestQuote> out) {
+    out.setOnCancelHandler(() -> LOG.debug("a reader hung up"));
+    Identity identity = Authentication.identity();
+    SymbolRules.EXCHANGE
+        .check(request.getSymbol())
+        .map(fault -> refused(Refusal.invalid(fault)))
+        .orElseGet(() -> CompletableFuture.completedFuture(null))
+        .thenRunAsync(() -> tellPrices(request.getSymbol(), identity, out), threads.points())
+        .exceptionally(
+            failure -> {
+              out.onError(Failures.status(failure).asException());
+              return null;
+            });
+  }
+
+  private void tellPrices(
+      String symbol, Identity identity, ServerCallStreamObserver<LatestQuote> out) {
+    try (StateView view = machine.view()) {
+      require(identity.in(view).refusal());
+      PriceHistory.of(view, symbol.toUpperCase(Locale.ROOT))
+          .forEach(quote -> out.onNext(Replies.latestQuote(quote)));
+    }
+    out.onCompleted();
   }
 
   public void query(QueryRequest request, ServerCallStreamObserver<QueryReply> out) {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.machine.trading.WatchedQuote;
 import io.rialto.node.ops.Limits;
+import io.rialto.node.sequencer.Replies;
 import io.rialto.proto.trading.LatestQuote;
 import io.rialto.proto.trading.Summary;
 import io.rialto.proto.trading.WatchReply;
@@ -47,13 +48,7 @@ public final class WatchReplies {
 
   /** False if there is no use in going on. */
   public boolean add(WatchedQuote newest) {
-    LatestQuote quote =
-        LatestQuote.newBuilder()
-            .setSymbol(newest.symbol())
-            .setPriceCents(newest.priceCents())
-            .setQuoteTimeMillis(newest.timeMillis())
-            .setSourceTimeMillis(newest.sourceTimeMillis())
-            .build();
+    LatestQuote quote = Replies.latestQuote(newest);
     reply.addQuotes(quote);
     return added(quote.getSerializedSize());
   }

@@ -10,9 +10,18 @@ import java.util.List;
  * @param actor who did it; empty for somebody without a log-in
  * @param user whom it concerns; empty for all
  * @param count how many, of {@link Kind#COMMANDS} and {@link Kind#REFUSED}
+ * @param detail what changed; empty before storage format 6
  */
 public record AccessEvent(
-    long logIndex, long logTimeMillis, Kind kind, String actor, String user, long count) {
+    long logIndex,
+    long logTimeMillis,
+    Kind kind,
+    String actor,
+    String user,
+    long count,
+    String detail) {
+  /** Set in a stored kind when a detail follows the event. */
+  private static final int HAS_DETAIL = 0x80;
 
   /** Under the numbers of stored rows, which count from 0 without a gap. */
   public enum Kind {
@@ -49,14 +58,16 @@ public record AccessEvent(
     long logTimeMillis = value.number();
     List<AccessEvent> events = new ArrayList<>();
     while (!value.isAtEnd()) {
+      int kind = value.byte1();
       events.add(
           new AccessEvent(
               logIndex,
               logTimeMillis,
-              KINDS[value.byte1()],
+              KINDS[kind & ~HAS_DETAIL],
               value.text(),
               value.text(),
-              value.number()));
+              value.number(),
+              (kind & HAS_DETAIL) == 0 ? "" : value.text()));
     }
     return events;
   }
@@ -64,7 +75,11 @@ public record AccessEvent(
   static byte[] encode(Moment moment, List<AccessEvent> events) {
     RowEncoder row = new RowEncoder().number(moment.logTimeMillis());
     for (AccessEvent event : events) {
-      row.byte1(event.kind.number).text(event.actor).text(event.user).number(event.count);
+      row.byte1(event.kind.number | (event.detail.isEmpty() ? 0 : HAS_DETAIL));
+      row.text(event.actor).text(event.user).number(event.count);
+      if (!event.detail.isEmpty()) {
+        row.text(event.detail);
+      }
     }
     return row.toBytes();
   }

@@ -71,7 +71,13 @@ final class AccessRules {
     if (!answer.isRejected()) {
       changedIndex = moment.index();
       boolean isOwn = actor.id().isEmpty() && order instanceof Operation.OwnOrder;
-      note(moment, order.kind(), isOwn ? order.user() : actor.id(), order.user(), 0);
+      note(
+          moment,
+          order.kind(),
+          isOwn ? order.user() : actor.id(),
+          order.user(),
+          0,
+          rows.form() >= Rows.SIXTH_FORM ? order.detail() : "");
     }
     return answer;
   }
@@ -79,7 +85,7 @@ final class AccessRules {
   /** Keeps what a leader has noticed. */
   void apply(Operation.AccessNote note, Moment moment) {
     if (note instanceof Operation.LogInsRefused refused) {
-      note(moment, AccessEvent.Kind.REFUSED, "", refused.user(), refused.count());
+      note(moment, AccessEvent.Kind.REFUSED, "", refused.user(), refused.count(), "");
     } else if (note instanceof Operation.LogInUsed used) {
       byte[] key = Keys.logIn(used.user(), used.secret());
       byte[] row = rows.get(Table.LOG_INS, key);
@@ -99,11 +105,13 @@ final class AccessRules {
             && latest.actor().equals(actor)
             && latest.user().equals(user);
     long before = goesOn ? events.remove(events.size() - 1).count() : 0;
-    note(moment, AccessEvent.Kind.COMMANDS, actor, user, before + 1);
+    note(moment, AccessEvent.Kind.COMMANDS, actor, user, before + 1, "");
   }
 
-  private void note(Moment moment, AccessEvent.Kind kind, String actor, String user, long count) {
-    events.add(new AccessEvent(moment.index(), moment.logTimeMillis(), kind, actor, user, count));
+  private void note(
+      Moment moment, AccessEvent.Kind kind, String actor, String user, long count, String detail) {
+    events.add(
+        new AccessEvent(moment.index(), moment.logTimeMillis(), kind, actor, user, count, detail));
   }
 
   /** Writes what the entry has brought. */

@@ -3,6 +3,7 @@ package io.rialto.node.machine.chassis;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 /** Reads the audit log out of a consistent view of the rows; stateless, any thread. */
@@ -25,7 +26,34 @@ public final class AuditReader {
    */
   public static void ofUser(
       StateReader reader, String user, long upToIndex, Predicate<AuditBlock> visitor) {
-    new OfUser(reader, user, upToIndex, visitor).visitAll();
+    ofUser(reader, user, 0, upToIndex, visitor);
+  }
+
+  /** The same from a log index on. */
+  public static void ofUser(
+      StateReader reader,
+      String user,
+      long fromIndex,
+      long upToIndex,
+      Predicate<AuditBlock> visitor) {
+    entriesOf(
+        reader,
+        user,
+        fromIndex,
+        upToIndex,
+        index -> {
+          AuditBlock block = AuditBlock.open(reader.get(Table.AUDIT, Keys.audit(index)));
+          return !block.users().contains(user) || visitor.test(block);
+        });
+  }
+
+  /**
+   * Visits the log indexes of a user's entries, ascending, until the visitor returns false. Those
+   * of users with the same hash may be among them.
+   */
+  public static void entriesOf(
+      StateReader reader, String user, long fromIndex, long upToIndex, LongPredicate visitor) {
+    new OfUser(reader, user, fromIndex, upToIndex, visitor).visitAll();
   }
 
   /**
@@ -61,7 +89,7 @@ public final class AuditReader {
 
   /** One user's entries: those that earlier forms have indexed, those indexed since, the rest. */
   private record OfUser(
-      StateReader reader, String user, long upToIndex, Predicate<AuditBlock> visitor) {
+      StateReader reader, String user, long fromIndex, long upToIndex, LongPredicate visitor) {
 
     void visitAll() {
       int bucket = AuditIndex.bucket(user);
@@ -75,11 +103,15 @@ public final class AuditReader {
           goesOn
               && visitIndexed(
                   Table.AUDIT_INDEX,
-                  Keys.auditIndex(bucket, 0),
+                  Keys.auditIndex(bucket, fromIndex),
                   Keys.auditIndex(bucket + 1, 0),
                   (key, row) -> AuditIndex.decode(key, row, user));
       if (goesOn) {
-        blocks(reader, AuditIndex.indexedUpTo(reader) + 1, upToIndex, this::visit);
+        reader.scan(
+            Table.AUDIT,
+            Keys.audit(Math.max(fromIndex, AuditIndex.indexedUpTo(reader) + 1)),
+            null,
+            this::visitUnindexed);
       }
     }
 
@@ -93,16 +125,17 @@ public final class AuditReader {
 
     private boolean visitNamed(List<Long> indexes) {
       for (long index : indexes) {
-        if (index > upToIndex || !visit(reader.get(Table.AUDIT, Keys.audit(index)))) {
+        if (index > upToIndex || (index >= fromIndex && !visitor.test(index))) {
           return false;
         }
       }
       return true;
     }
 
-    private boolean visit(byte[] block) {
-      AuditBlock opened = AuditBlock.open(block);
-      return !opened.users().contains(user) || visitor.test(opened);
+    private boolean visitUnindexed(byte[] key, byte[] block) {
+      long index = new RowDecoder(key).fixed8();
+      return index <= upToIndex
+          && (!AuditBlock.open(block).users().contains(user) || visitor.test(index));
     }
   }
 }

@@ -1,5 +1,8 @@
 package io.rialto.node.machine.chassis;
 
+import java.util.Locale;
+import java.util.StringJoiner;
+
 /** What one place of a log entry asks for. */
 public sealed interface Operation {
 
@@ -43,6 +46,11 @@ public sealed interface Operation {
 
     /** What it is called where such changes are listed. */
     AccessEvent.Kind kind();
+
+    /** What it changes, where the kind does not say. It is stored, so its words are format. */
+    default String detail() {
+      return "";
+    }
   }
 
   /** What users do for themselves, without a log-in or before they have one. */
@@ -97,6 +105,24 @@ public sealed interface Operation {
     public AccessEvent.Kind kind() {
       return AccessEvent.Kind.USER;
     }
+
+    @Override
+    public String detail() {
+      StringJoiner changes = new StringJoiner(", ");
+      if (isNew) {
+        changes.add("added");
+      }
+      if (role != null) {
+        changes.add("role " + role.name().toLowerCase(Locale.ROOT));
+      }
+      if (isPremium != null) {
+        changes.add(isPremium ? "premium" : "free");
+      }
+      if (isDisabled != null) {
+        changes.add(isDisabled ? "disabled" : "enabled");
+      }
+      return changes.toString();
+    }
   }
 
   /**
@@ -118,6 +144,12 @@ public sealed interface Operation {
     }
 
     @Override
+    public String detail() {
+      return (isClosed ? "authentication enabled" : "authentication disabled")
+          + (allowsSignUp ? ", sign-up on" : ", sign-up off");
+    }
+
+    @Override
     public AccessEvent.Kind kind() {
       return AccessEvent.Kind.ACCESS;
     }
@@ -125,6 +157,11 @@ public sealed interface Operation {
 
   /** Closes the cluster, with an administrator who can come in. */
   record Close(String user, String password) implements AccessOrder {
+    @Override
+    public String detail() {
+      return "authentication enabled";
+    }
+
     @Override
     public AccessEvent.Kind kind() {
       return AccessEvent.Kind.ACCESS;

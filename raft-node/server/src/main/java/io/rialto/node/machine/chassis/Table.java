@@ -63,7 +63,9 @@ public enum Table {
   /** When the newest fact of each type was signed that such a machine took. */
   FACTS(22),
   /** The jar of such a machine: its digest, 0, an offset (4 bytes, big-endian). Since format 6. */
-  CODE(23);
+  CODE(23),
+  /** Past prices: symbol, 0, the minute of the quote modulo 256. Since format 6. */
+  PRICES(24);
 
   private final byte id;
 
@@ -101,7 +103,8 @@ public enum Table {
           ACCESS_LOG,
           PLUGGED,
           FACTS,
-          CODE ->
+          CODE,
+          PRICES ->
           false;
     };
   }

@@ -21,6 +21,9 @@ public final class AuditBlocks {
   /** Since storage format 6. */
   private static final int COMMAND_TERMS = 7;
 
+  /** Since storage format 6. */
+  private static final int FILL = 8;
+
   private AuditBlocks() {}
 
   /**
@@ -48,6 +51,13 @@ public final class AuditBlocks {
    * The events of a block, in log order. Throws {@link IllegalStateException} on a damaged block.
    */
   public static List<AuditEvent> decode(AuditBlock block) {
+    List<AuditEvent> events = decodeWithFills(block);
+    events.removeIf(AuditEvent.Fill.class::isInstance);
+    return events;
+  }
+
+  /** The same with the {@link AuditEvent.Fill} events, which the course's log does not have. */
+  public static List<AuditEvent> decodeWithFills(AuditBlock block) {
     List<AuditEvent> events = new ArrayList<>();
     for (long count = block.count(); count > 0; count--) {
       events.add(decodeEvent(block));
@@ -88,6 +98,15 @@ public final class AuditBlocks {
               CommandKind.of(decoder.byte1()),
               user,
               new Terms(decoder.number(), decoder.number(), decoder.number()));
+      case FILL ->
+          new AuditEvent.Fill(
+              time,
+              server,
+              number,
+              CommandKind.of(decoder.byte1()),
+              user,
+              decoder.text(),
+              decoder.number());
       default -> throw new IllegalStateException("an audit event of unknown type " + type);
     };
   }
@@ -168,6 +187,10 @@ public final class AuditBlocks {
     void cash(long number, boolean added, AuditedUser user, long cents) {
       RowEncoder events = block.begin(added ? CASH_ADDED : CASH_REMOVED, user.place(), number);
       events.number(cents);
+    }
+
+    void fill(long number, AuditedUser user, CommandKind kind, String symbol, long shares) {
+      block.begin(FILL, user.place(), number).byte1(kind.number()).text(symbol).number(shares);
     }
 
     void system(long number, AuditedUser user, CommandKind kind, String symbol, long cents) {

@@ -38,6 +38,17 @@ public sealed interface AuditEvent {
       Terms terms)
       implements AuditEvent {}
 
+  /** The shares that the event before it has bought or sold; in a dump only on request. */
+  record Fill(
+      long timestampMillis,
+      String server,
+      long transactionNumber,
+      CommandKind command,
+      String user,
+      String symbol,
+      long shares)
+      implements AuditEvent {}
+
   record QuoteServer(
       long timestampMillis,
       String server,

@@ -87,7 +87,7 @@ final class PendingRules {
     if (!holding.hasRoomFor(order.shares())) {
       return Rejections.sharesLimit(holding, order.shares());
     }
-    commit(account, order);
+    commit(account, order, execution);
     execution.trail().cashRemoved(execution.number(), account, order.amountCents());
     return Figures.ended(order);
   }
@@ -100,12 +100,15 @@ final class PendingRules {
     if (!account.hasRoomFor(order.amountCents())) {
       return Rejections.balanceLimit(account, order.amountCents());
     }
-    commit(account, order);
+    commit(account, order, execution);
     execution.trail().cashAdded(execution.number(), account, order.amountCents());
     return Figures.ended(order);
   }
 
-  private void commit(Account account, PendingOrder order) {
+  private void commit(Account account, PendingOrder order, Execution execution) {
+    execution
+        .trail()
+        .filled(execution.number(), order.side(), account, order.symbol(), order.shares());
     account.commit(order);
     expiries.remove(order.expiry(account.user()));
   }

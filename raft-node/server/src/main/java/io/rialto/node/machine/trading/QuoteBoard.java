@@ -3,7 +3,6 @@ package io.rialto.node.machine.trading;
 import io.rialto.node.machine.chassis.Moment;
 import io.rialto.node.machine.chassis.RowDecoder;
 import io.rialto.node.machine.chassis.RowEncoder;
-import io.rialto.node.machine.chassis.RowSink;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.machine.chassis.Table;
@@ -24,7 +23,7 @@ final class QuoteBoard {
   /** More than one, so that the board shrinks again after many quotes were valid at once. */
   private static final int EVICTIONS_PER_QUOTE_MAX = 2;
 
-  private final RowSink rows;
+  private final Rows rows;
   private final TreeSet<HeldQuote> oldestFirst =
       new TreeSet<>(
           Comparator.comparingLong(HeldQuote::timeMillis).thenComparing(HeldQuote::symbol));
@@ -80,6 +79,7 @@ final class QuoteBoard {
     oldestFirst.add(offered);
     newest.put(quote.symbol(), offered);
     rows.put(Table.QUOTES, TradingKeys.quote(quote.symbol()), encode(offered, quote));
+    PriceHistory.add(rows, offered);
     return offered;
   }
 
@@ -100,6 +100,7 @@ final class QuoteBoard {
         quotes.remove();
         newest.remove(oldest.symbol());
         rows.delete(Table.QUOTES, TradingKeys.quote(oldest.symbol()));
+        PriceHistory.delete(rows, oldest.symbol());
         evictions--;
       }
     }

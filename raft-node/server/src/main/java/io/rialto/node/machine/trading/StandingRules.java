@@ -226,6 +226,7 @@ final class StandingRules {
     }
     triggers.disarm(order.trigger(account.user()));
     trail.system(order.number(), order.side().triggerKind(), account, order.symbol(), cents);
+    trail.filled(order.number(), order.side(), account, order.symbol(), cents / priceCents);
     switch (order.side()) {
       case BUY -> trail.cashAdded(order.number(), account, order.amountCents() - cents);
       case SELL -> trail.cashAdded(order.number(), account, cents);

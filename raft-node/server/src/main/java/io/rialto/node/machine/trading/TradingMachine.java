@@ -55,7 +55,7 @@ public final class TradingMachine implements Machine {
 
   @Override
   public void timePassed(Step step) {
-    trail = new Trail(step);
+    trail = new Trail(step, rows.form() >= Rows.SIXTH_FORM);
     slots.goOn();
     settlement.beginEntry(trail);
   }

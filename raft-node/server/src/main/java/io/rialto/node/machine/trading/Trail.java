@@ -7,8 +7,13 @@ import io.rialto.node.machine.chassis.Step;
 final class Trail {
   private final Moment moment;
   private final AuditBlocks.Writer block;
+  private final boolean hasFills;
 
-  Trail(Step step) {
+  /**
+   * @param hasFills whether the storage format records the shares of fills
+   */
+  Trail(Step step, boolean hasFills) {
+    this.hasFills = hasFills;
     this.moment = step.moment();
     this.block = new AuditBlocks.Writer(step);
   }
@@ -49,6 +54,13 @@ final class Trail {
   /** A trigger that fired or a pending order that expired. */
   void system(long number, CommandKind kind, Account account, String symbol, long cents) {
     block.system(number, user(account), kind, symbol, cents);
+  }
+
+  /** Follows the event of a commit or a firing. */
+  void filled(long number, Side side, Account account, String symbol, long shares) {
+    if (hasFills) {
+      block.fill(number, user(account), side.orderKind(), symbol, shares);
+    }
   }
 
   private void cash(long number, boolean added, Account account, long cents) {

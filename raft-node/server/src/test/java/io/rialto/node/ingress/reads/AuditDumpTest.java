@@ -3,6 +3,7 @@ package io.rialto.node.ingress.reads;
 import static io.rialto.node.ingress.TestNode.add;
 import static io.rialto.node.ingress.TestNode.buy;
 import static io.rialto.node.ingress.TestNode.quote;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -204,6 +205,48 @@ class AuditDumpTest {
         .containsSubsequence(">shares=3<", ">order=" + order + "<", ">shares=2 limit=9000.00<");
     assertThat(elements(xml)).containsSequence("debugEvent", "userCommand");
     validate(xml);
+  }
+
+  @Test
+  void theSharesOfFillsAreDumpedOnlyOnRequest() throws Exception {
+    trade();
+    node.execute(Commands.sellSharesLimit("alice", "ABC", 2, 1_00));
+
+    String xml = text(chunks(DumpLogRequest.newBuilder().setWithFills(true).build()));
+
+    assertThat(xml).containsSubsequence("COMMIT_BUY", ">filled=3<", "<systemEvent>", ">filled=2<");
+    assertThat(xml.replaceAll(".*>filled=.*\n", "")).isEqualTo(dump("", 0));
+    validate(xml);
+  }
+
+  @Test
+  void pagesFromTheEndAddUpToAUsersDump() {
+    for (int i = 1; i <= 600; i++) {
+      node.execute(add(i % 3 == 0 ? "bob" : "alice", i));
+    }
+    List<String> lines = new ArrayList<>();
+    List<Integer> sizes = new ArrayList<>();
+    DumpLogRequest.Builder request =
+        DumpLogRequest.newBuilder().setUser("bob").setLatestEntries(90);
+    long from;
+    do {
+      List<DumpLogChunk> page = chunks(request.build());
+      lines.addAll(0, events(text(page)));
+      sizes.add(events(text(page)).size() / 2);
+      from = page.get(0).getFromLogIndex();
+      request.setUpToLogIndex(from - 1);
+    } while (from > 0);
+
+    assertThat(sizes).containsExactly(90, 90, 20);
+    assertThat(lines).isEqualTo(events(dump("bob", 0)));
+  }
+
+  private static String text(List<DumpLogChunk> chunks) {
+    return chunks.stream().map(chunk -> chunk.getXml().toStringUtf8()).collect(joining());
+  }
+
+  private static List<String> events(String xml) {
+    return xml.lines().filter(line -> line.startsWith("  <")).toList();
   }
 
   /** Against the project's schema, and the course's where that is at hand. */

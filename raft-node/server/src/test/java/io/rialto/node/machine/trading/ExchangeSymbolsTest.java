@@ -153,5 +153,6 @@ class ExchangeSymbolsTest {
         .hasSize(MachineLimits.QUOTES_KEPT)
         .contains("ARMED", "B0", "B49")
         .doesNotContain("OLDEST");
+    assertThat(PriceHistory.of(running.state, "OLDEST")).isEmpty();
   }
 }

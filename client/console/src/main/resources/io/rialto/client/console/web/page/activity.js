@@ -2,71 +2,17 @@
 import { html } from "./lit-html.js";
 import { mayTrade } from "./account.js";
 import { cents, money, moneyOfCents } from "./amounts.js";
+import { auditLog, auditLogAddress } from "./audit-log.js";
 import { whole } from "./figures.js";
-import { ledger } from "./ledger.js";
-import { place } from "./link.js";
-import { change, state } from "./state.js";
+import { change, say, state } from "./state.js";
 import { table } from "./table.js";
 
 /** @typedef {import("./ledger.js").Entry} Entry */
 
 const PAGE_ENTRIES = 8;
-const AGAIN_MILLIS = 3_000;
-const READ_MILLIS = 30_000;
+const DOWNLOAD_MILLIS = 30_000;
 
-/** More XML than this at once would stall the page. */
-const CHARACTERS_MAX = 30_000_000;
-
-let isReading = false;
 let pageNumber = 0;
-
-const auditLog = () => `${place()}/audit-log.xml?user=${encodeURIComponent(state.person)}`;
-
-/** Asking again would not help. */
-class Unreadable extends Error {}
-
-/** @param {string} address @returns {Promise<import("./ledger.js").AuditEvent[]>} */
-async function eventsAt(address) {
-  const response = await fetch(address, { credentials: "include", signal: AbortSignal.timeout(READ_MILLIS) });
-  if (response.status === 403) throw new Unreadable("You may not see this account's activity.");
-  if (!response.ok || response.body === null) throw new Error(response.statusText);
-  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
-  let xml = "";
-  for (let part = await reader.read(); !part.done; part = await reader.read()) {
-    xml += part.value;
-    if (xml.length > CHARACTERS_MAX) {
-      await reader.cancel();
-      throw new Unreadable("The activity is too long to show. Download the audit log.");
-    }
-  }
-  const log = new DOMParser().parseFromString(xml, "application/xml");
-  if (log.querySelector("parsererror")) throw new Error("the audit log was cut off");
-  return [...log.documentElement.children].map((event) => ({
-    ...Object.fromEntries([...event.children].map((field) => [field.tagName, field.textContent ?? ""])),
-    tag: event.tagName,
-  }));
-}
-
-/** Reads what was logged since the last time, if the account has changed. */
-async function catchUp() {
-  const book = ledger();
-  const upTo = state.account?.logIndex ?? 0;
-  if (isReading || upTo <= book.logIndex) return;
-  isReading = true;
-  let pauseMillis = 0;
-  try {
-    book.read(await eventsAt(`${auditLog()}&from=${book.logIndex + 1}&up-to=${upTo}`));
-    Object.assign(book, { logIndex: upTo, trouble: "" });
-  } catch (failure) {
-    if (failure instanceof Unreadable) Object.assign(book, { logIndex: Infinity, trouble: failure.message });
-    else book.trouble = "The latest activity cannot be read now.";
-    pauseMillis = AGAIN_MILLIS;
-  }
-  setTimeout(() => {
-    isReading = false;
-    change({});
-  }, pauseMillis);
-}
 
 /** @param {Entry} entry @returns {string} of a fill whose shares are known; else empty */
 const priceOf = ({ kind, shares, amount }) =>
@@ -85,12 +31,20 @@ export function csv(user, entries) {
   return ["time,account,activity,symbol,shares,price,amount,detail", ...lines, ""].join("\r\n");
 }
 
-function exportCsv() {
+async function exportCsv() {
+  const log = auditLog();
   const link = document.createElement("a");
-  link.href = URL.createObjectURL(new Blob([csv(state.person, ledger().entries)], { type: "text/csv" }));
+  say("export", "Exporting…");
+  try {
+    link.href = URL.createObjectURL(new Blob([csv(log.user, await log.all())], { type: "text/csv" }));
+  } catch {
+    say("export", "The activity could not be read completely, so nothing was exported.");
+    return;
+  }
+  say("export", "");
   link.download = "activity.csv";
   link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), READ_MILLIS);
+  setTimeout(() => URL.revokeObjectURL(link.href), DOWNLOAD_MILLIS);
 }
 
 /** @param {Entry} entry */
@@ -115,8 +69,9 @@ function turn(text, to, pages) {
 }
 
 export function activity() {
-  void catchUp();
-  const { entries, trouble } = ledger();
+  // One entry beyond the page shows that there is an older page.
+  void auditLog().catchUp((pageNumber + 1) * PAGE_ENTRIES + 1);
+  const { entries, trouble, from } = auditLog();
   const pages = Math.max(1, Math.ceil(entries.length / PAGE_ENTRIES));
   pageNumber = Math.min(pageNumber, pages - 1);
   const end = entries.length - pageNumber * PAGE_ENTRIES;
@@ -131,9 +86,10 @@ export function activity() {
           ${pages === 1
             ? ""
             : html`${turn("Newer", pageNumber - 1, pages)} ${turn("Older", pageNumber + 1, pages)}
-                <span class="faint">Page ${pageNumber + 1} of ${pages}</span>`}
-          <a href=${auditLog()} download>Audit log</a>
+                <span class="faint">Page ${pageNumber + 1}${from > 0 ? "" : ` of ${pages}`}</span>`}
+          <a href=${auditLogAddress(state.person)} download>Audit log</a>
           <button ?disabled=${trouble !== ""} @click=${exportCsv}>Export CSV</button>
+          <span class="faint" role="status">${state.said.export ?? ""}</span>
         </div>`}
   </section>`;
 }

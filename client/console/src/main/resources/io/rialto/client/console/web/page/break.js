@@ -32,9 +32,16 @@ async function tell(call, order) {
 /** @param {string} what @param {string} member */
 const act = (what, member) => () => tell("break", { do: what, member });
 
+/** A button for each process that is down, for whoever may start it. */
+export function startButtons() {
+  const down = mayBreak() ? (state.playground?.members ?? []).filter(({ isRunning }) => !isRunning) : [];
+  return down.length === 0 ? "" : html`<p class="buttons">${down.map(({ id }) => html`<button @click=${act("start", id)}>Start ${id}</button>`)}</p>`;
+}
+
 function playground() {
   const { members, proof } = /** @type {import("./state.js").Playground} */ (state.playground);
   const nodes = members.filter(({ isNode }) => isNode);
+  const leader = state.frames.at(-1)?.nodes.find(({ answers, role }) => answers && role === "leader")?.id;
   return html`
     <section aria-labelledby="proof">
       <h2 id="proof">Is anything lost?</h2>
@@ -57,7 +64,9 @@ function playground() {
             html`<button aria-label="${name} ${id}" @click=${act(what, id)}>${name}</button>`;
           return html`<tr class=${isRunning && !isPaused ? "" : "missing"}>
             <th scope="row">${id}</th>
-            <td data-heading="Is">${isPaused ? "paused" : isRunning ? "running" : "gone"}</td>
+            <td data-heading="Is">${isPaused ? "paused" : isRunning ? "running" : "gone"}
+              ${isRunning && id === leader ? html`<span class="badge">leads</span>` : ""}
+            </td>
             <td data-heading="Do">
               ${isRunning ? button("kill", "Kill") : button("start", "Start")}
               ${isRunning && !isPaused ? button("pause", "Pause") : ""} ${isPaused ? button("resume", "Go on") : ""}
@@ -74,7 +83,8 @@ function verdict(proof) {
   return html`<dl class="service">
       <div><dt>Answered</dt><dd id="answered">${whole(proof.answered)} <small>of ${whole(proof.sent)}</small></dd></div>
       <div><dt>Longest time without an answer</dt><dd id="silence">${whole(proof.silenceMillis)} ms</dd></div>
-      <div><dt>Under way then</dt><dd>${whole(proof.underWayThen)}</dd></div>
+      <div><dt>In flight then</dt><dd>${whole(proof.underWayThen)}</dd></div>
+      <div><dt>Killed from this page</dt><dd id="killed">${proof.killed || "nobody"}</dd></div>
     </dl>
     <p class="fault">${proof.fault ?? ""}</p>
     <ul class="claims">

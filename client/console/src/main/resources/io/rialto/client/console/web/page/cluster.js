@@ -1,5 +1,6 @@
 // What the first screen says of the cluster.
 import { html } from "./lit-html.js";
+import { startButtons } from "./break.js";
 import { chart, past } from "./chart.js";
 import { age, clock, duration, whole } from "./figures.js";
 import { hostCells, hostHeadings } from "./host.js";
@@ -64,7 +65,7 @@ function verdict({ verdict: { level, text, help } }) {
   return html`<section class="verdict ${level}">
     <p class="unseen" role="status">${level === "good" ? "All is well." : text}</p>
     <p><span aria-hidden="true">${SIGNS.get(level)}</span> ${text}</p>
-    ${help === "" ? "" : html`<p class="help">${help}</p>`}
+    ${help === "" ? "" : html`<p class="help">${help}</p>`} ${startButtons()}
   </section>`;
 }
 

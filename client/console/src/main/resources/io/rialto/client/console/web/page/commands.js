@@ -85,7 +85,7 @@ function refused({ name, detail, needed, available, symbol, user, message }) {
     case "INSUFFICIENT_SHARES":
       return `That takes ${whole(Number(needed))} ${symbol}, and ${whole(Number(available))} are there.`;
     case "LESS_THAN_ONE_SHARE":
-      return `Rejected: ${message.replace(`${name}: `, "")}.`;
+      return `Rejected: ${message.replace(`${name}: `, "").replace("one share", () => `one ${symbol?.toUpperCase() ?? "share"}`)}.`;
     case "BALANCE_LIMIT":
     case "SHARES_LIMIT":
       return "An account holds no more than that.";

@@ -49,7 +49,15 @@ function invitation() {
       ? ""
       : html`<p>Paste this on any Linux machine, within ten minutes. It installs nothing, and ends with its terminal.</p>
           <pre><code id="invitation">${line}</code></pre>
+          <p><button @click=${copy}>Copy</button></p>
           ${isHere ? html`<p>Only this computer reaches that address: for others start a console with --listen.</p>` : ""}`}`;
+}
+
+/** Over plain HTTP there is no clipboard, and the line is only selected. */
+function copy() {
+  const line = /** @type {HTMLElement} */ (document.getElementById("invitation"));
+  getSelection()?.selectAllChildren(line);
+  navigator.clipboard?.writeText(line.textContent ?? "").catch(() => {});
 }
 
 async function invite() {

@@ -17,7 +17,7 @@
  * @typedef {{ clusterId: string, environment: string, isOpenToAll: boolean, others: string[] }} About
  * @typedef {{ holds: boolean, claim: string, detail: string }} Claim
  * @typedef {{ sent: number, answered: number, underWay: number, silenceMillis: number, underWayThen: number,
- *   isOver: boolean, fault?: string, claims: Claim[] }} Proof
+ *   isOver: boolean, killed: string, fault?: string, claims: Claim[] }} Proof
  * @typedef {{ members: { id: string, isRunning: boolean, isPaused: boolean, isNode: boolean }[],
  *   proof: Proof | null }} Playground
  * @typedef {{ isClosed: boolean, allowsSignUp: boolean, user: string, role: string }} Who

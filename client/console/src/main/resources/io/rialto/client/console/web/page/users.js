@@ -9,7 +9,7 @@ import { table } from "./table.js";
 /**
  * @typedef {{ user: string, role: string, isPremium: boolean, isDisabled: boolean, hasPassword: boolean,
  *   lastUsed: number }} User
- * @typedef {{ time: number, kind: string, actor: string, user: string, count: number }} AccessEvent
+ * @typedef {{ time: number, kind: string, actor: string, user: string, count: number, detail: string }} AccessEvent
  */
 
 const ROLES = ["trader", "viewer", "operator", "administrator"];
@@ -115,7 +115,13 @@ function row({ user, role, isPremium, isDisabled, hasPassword, lastUsed }) {
 }
 
 /** @param {AccessEvent} event */
-const logRow = ({ time, kind, actor, user, count }) => [EVENTS.get(kind) ?? kind, when(time), actor || "–", user || "–", count || "–"];
+const logRow = ({ time, kind, actor, user, count, detail }) => [
+  html`${EVENTS.get(kind) ?? kind}${detail ? html`<small>${detail}</small>` : ""}`,
+  when(time),
+  actor || "–",
+  user || "–",
+  count || "–",
+];
 
 export function users() {
   if (state.who?.role !== "administrator") return html`<p class="empty">Only administrators manage users.</p>`;

@@ -5,8 +5,8 @@ import { cents, money, moneyOfCents } from "./amounts.js";
 import { symbolFault } from "./estimate.js";
 import { age, clock } from "./figures.js";
 import { action, once, submit } from "./gesture.js";
-import { ledger } from "./ledger.js";
 import { isSending, outcome, send } from "./orders.js";
+import { pricesOf } from "./prices.js";
 import { change, say, state, submitted } from "./state.js";
 
 const TICKERS = ["AAPL", "MSFT", "NVDA", "AMZN", "KO"];
@@ -64,7 +64,6 @@ async function lookUp(event) {
 /** @param {string} symbol @param {boolean} isRemovable */
 function row(symbol, isRemovable) {
   const last = state.quotes.get(symbol);
-  if (last) ledger().notePrice(symbol, last.fetchedAt, last.price);
   const remove = () => choose(chosen().filter((other) => other !== symbol));
   return html`<li>
     ${symbolButton(symbol)}
@@ -91,8 +90,7 @@ export function watchlist() {
 export function priceChart() {
   const symbol = state.ticket.symbol || (state.account?.holdings[0]?.symbol ?? "");
   const last = state.quotes.get(symbol);
-  if (last) ledger().notePrice(symbol, last.fetchedAt, last.price);
-  const points = ledger().pricesOf(symbol);
+  const points = pricesOf(symbol);
   const hint = symbol === "" ? "Choose a symbol to see its prices." : "No price yet. Get a quote, or review an order.";
   return html`<section class="panel price-chart" aria-labelledby="price-chart">
     <h2 id="price-chart">${symbol || "Chart"}</h2>

@@ -1,0 +1,63 @@
+package io.rialto.node.machine.trading;
+
+import io.rialto.node.machine.chassis.RowDecoder;
+import io.rialto.node.machine.chassis.RowEncoder;
+import io.rialto.node.machine.chassis.Rows;
+import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.chassis.Table;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Each symbol's past prices, for charts; no rule reads them. A quote overwrites the row of its
+ * minute modulo 256, which bounds the rows of a symbol without a counter.
+ */
+public final class PriceHistory {
+  private static final long MINUTE_MILLIS = 60_000;
+  private static final int SLOTS = 256;
+
+  private PriceHistory() {}
+
+  static void add(Rows rows, HeldQuote quote) {
+    if (rows.form() >= Rows.SIXTH_FORM) {
+      int slot = Math.floorMod(quote.timeMillis() / MINUTE_MILLIS, SLOTS);
+      rows.put(
+          Table.PRICES,
+          prefix(quote.symbol(), 0).byte1(slot).toBytes(),
+          new RowEncoder()
+              .number(quote.priceCents())
+              .number(quote.timeMillis())
+              .number(quote.sourceTimeMillis())
+              .toBytes());
+    }
+  }
+
+  static void delete(Rows rows, String symbol) {
+    List<byte[]> keys = new ArrayList<>();
+    scan(rows, symbol, (key, value) -> keys.add(key.clone()));
+    keys.forEach(key -> rows.delete(Table.PRICES, key));
+  }
+
+  /** Oldest first. Any thread. */
+  public static List<WatchedQuote> of(StateReader reader, String symbol) {
+    List<WatchedQuote> quotes = new ArrayList<>();
+    scan(
+        reader,
+        symbol,
+        (key, value) -> {
+          RowDecoder row = new RowDecoder(value);
+          return quotes.add(new WatchedQuote(symbol, row.number(), row.number(), row.number()));
+        });
+    quotes.sort(Comparator.comparingLong(WatchedQuote::timeMillis));
+    return quotes;
+  }
+
+  private static void scan(StateReader reader, String symbol, StateReader.RowVisitor visitor) {
+    reader.scan(Table.PRICES, prefix(symbol, 0).toBytes(), prefix(symbol, 1).toBytes(), visitor);
+  }
+
+  private static RowEncoder prefix(String symbol, int separator) {
+    return new RowEncoder().rawText(symbol).byte1(separator);
+  }
+}
