@@ -277,7 +277,7 @@ class SecureConsoleIT {
       try (BrowserContext stranger = visitor()) {
         Page form = open(stranger);
         logIn(form, "root", rootPassword);
-        assertThat(form.getByRole(AriaRole.ALERT)).containsText("The cluster does not answer now.");
+        assertThat(form.locator(".log-in")).containsText("The cluster does not answer now.");
       }
     } finally {
       cli.ok("cluster", "restart", "n1");

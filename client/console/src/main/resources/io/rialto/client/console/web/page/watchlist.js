@@ -25,7 +25,10 @@ function chosen() {
   } catch {
     // A browser that blocks storage shows the suggestions.
   }
-  return stored?.split(" ").filter(Boolean) ?? (state.frames.at(-1)?.symbols === "course" ? SHORT_TICKERS : TICKERS);
+  // None before the cluster's setting is known, or the list would change under the pointer.
+  const setting = state.frames.at(-1)?.symbols;
+  if (stored === null && setting === undefined) return [];
+  return stored?.split(" ").filter(Boolean) ?? (setting === "course" ? SHORT_TICKERS : TICKERS);
 }
 
 /** @param {string[]} symbols */
