@@ -1,5 +1,6 @@
 package io.rialto.quoteproxy;
 
+import io.rialto.metrics.LogRotation;
 import io.rialto.net.NameLookups;
 import io.rialto.proto.shape.SavedText;
 import picocli.CommandLine;
@@ -36,6 +37,7 @@ public final class QuoteProxyMain {
   /** Runs one verb until it ends or the process is told to stop. */
   public static void main(String[] arguments) {
     NameLookups.keepShortly();
+    LogRotation.start();
     System.exit(commandLine().execute(SavedText.withOptionFiles(arguments)));
   }
 

@@ -24,6 +24,9 @@ public final class Launch {
   private static final List<List<String>> SESSION_STARTERS =
       List.of(List.of("/usr/bin/setsid"), List.of("/bin/setsid"), SETSID_BY_PERL);
 
+  /** The variable that tells a program which log to rotate. */
+  public static final String LOG_FILE = "RIALTO_LOG_FILE";
+
   private Launch() {}
 
   /** Starts a program whose output is appended to a log, with further environment variables. */
@@ -42,6 +45,7 @@ public final class Launch {
             .redirectErrorStream(true)
             .redirectInput(new File("/dev/null"))
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+    builder.environment().put(LOG_FILE, log.toAbsolutePath().toString());
     builder.environment().putAll(environment);
     try {
       return builder.start();

@@ -2,6 +2,7 @@ package io.rialto.admin.helper;
 
 import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.HealthPorts;
+import io.rialto.admin.cluster.Launch;
 import io.rialto.admin.cluster.Ports;
 import io.rialto.admin.cluster.Programs;
 import io.rialto.client.cli.ClusterFile;
@@ -73,10 +74,13 @@ final class ConsoleKeeper {
             directory.resolve(HelperFile.NAME).toString()));
     command.addAll(
         new HealthPorts(directory).options(Companions.CONSOLE, ClusterFile.load(directory)));
-    return new ProcessBuilder(command)
-        .redirectErrorStream(true)
-        .redirectOutput(ProcessBuilder.Redirect.appendTo(directory.resolve("console.log").toFile()))
-        .start();
+    Path log = directory.resolve("console.log").toAbsolutePath();
+    ProcessBuilder builder =
+        new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+    builder.environment().put(Launch.LOG_FILE, log.toString());
+    return builder.start();
   }
 
   synchronized void end() {

@@ -2,6 +2,7 @@ package io.rialto.client.console;
 
 import io.rialto.client.cli.ShortUsageErrors;
 import io.rialto.metrics.Build;
+import io.rialto.metrics.LogRotation;
 import io.rialto.proto.shape.SavedText;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -12,6 +13,7 @@ public final class ConsoleMain {
   private ConsoleMain() {}
 
   public static void main(String[] arguments) {
+    LogRotation.start();
     CommandLine console = new CommandLine(new ConsoleVerb());
     console.getCommandSpec().version(Build.of(ConsoleMain.class).line());
     System.exit(
