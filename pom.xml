@@ -46,6 +46,7 @@
     <protobuf.version>4.36.2</protobuf.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <aws.version>2.59.7</aws.version>
     <caffeine.version>3.3.1</caffeine.version>
     <micrometer.version>1.18.0</micrometer.version>
     <!-- The one that Micrometer is built with. -->
@@ -220,6 +221,31 @@
         <version>${grpc.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <!-- S3, for the audit archive and backups, over the JDK's own HTTP connections. -->
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>s3</artifactId>
+        <version>${aws.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>url-connection-client</artifactId>
+        <version>${aws.version}</version>
       </dependency>
       <!-- gRPC asks for Guava's Android build; every program gets the JRE build. -->
       <dependency>
@@ -543,6 +569,11 @@
           <configuration>
             <forkCount>${clusterTestProcesses}</forkCount>
             <environmentVariables>
+              <!-- For .ci/object-stores: no test uses a developer's own credentials, or asks a metadata service. -->
+              <AWS_ACCESS_KEY_ID>rialto-test</AWS_ACCESS_KEY_ID>
+              <AWS_SECRET_ACCESS_KEY>rialto-test-secret</AWS_SECRET_ACCESS_KEY>
+              <AWS_REGION>us-east-1</AWS_REGION>
+              <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
               <RIALTO_JVM_OPTIONS>${testProgramJvm}</RIALTO_JVM_OPTIONS>
               <RIALTO_CLUSTER_JVM_OPTIONS>${testProgramJvm}</RIALTO_CLUSTER_JVM_OPTIONS>
             </environmentVariables>

@@ -74,6 +74,8 @@ tests:
         values: 200e9x60
       - series: rialto_backup_alarm{job="rialto", instance="n1"}
         values: 0x60
+      - series: rialto_archive_alarm{job="rialto", instance="n1"}
+        values: 0x60
       - series: rialto_rocksdb_stalls_total{job="rialto", instance="n1", writes="slowed"}
         values: 2x60
       - series: rialto_proxy_source_silent{job="rialto", instance="proxy"}
@@ -119,6 +121,8 @@ tests:
         values: 200e9x60
       - series: rialto_backup_alarm{job="rialto", instance="n1"}
         values: 1x60
+      - series: rialto_archive_alarm{job="rialto", instance="n1"}
+        values: 1x60
       - series: rialto_rocksdb_stalls_total{job="rialto", instance="n1", writes="stopped"}
         values: 0+1x60
       - series: rialto_proxy_source_silent{job="rialto", instance="proxy"}
@@ -150,6 +154,8 @@ tests:
           - labels: '{alertname="RialtoDiskLow"}'
             value: 1
           - labels: '{alertname="RialtoBackupMissing"}'
+            value: 1
+          - labels: '{alertname="RialtoArchiveFailing"}'
             value: 1
           - labels: '{alertname="RialtoWritesStall"}'
             value: 1

@@ -100,6 +100,15 @@ groups:
           summary: "{{ $labels.job }} has an overdue or failing backup, or a gap in its backups"
           runbook: docs/operating/metrics.md#alerts
 
+      - alert: RialtoArchiveFailing
+        expr: rialto_archive_alarm == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} cannot archive audit events, or misses an archived object"
+          runbook: docs/operating/metrics.md#alerts
+
       # Nodes cannot know of a backup service that never reaches them, or that they do not let in.
       - alert: RialtoNeverBackedUp
         expr: max by (job) (rialto_backup_timestamp_seconds) == 0

@@ -24,8 +24,10 @@ final class Overview {
   private static final List<Section> SECTIONS =
       List.of(
           new Section("See it work", "demo", "prove", "chaos"),
-          new Section("Run a cluster", "cluster", "console", "backup", "restore", "inspect"),
-          new Section("Authentication and TLS", "access", "users", "login", "logout", "certs"),
+          new Section(
+              "Run a cluster", "cluster", "console", "backup", "restore", "archive", "inspect"),
+          new Section(
+              "Authentication and TLS", "access", "users", "tiers", "login", "logout", "certs"),
           new Section("Workloads and benchmarks", "replay", "generate", "bench", "experiments"),
           new Section("Verification", "check", "simulate"),
           new Section("One process in the foreground", "node", "quote-proxy", "quote-simulator"),

@@ -1,6 +1,7 @@
 package io.rialto.node;
 
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import io.rialto.metrics.LogRotation;
 import io.rialto.metrics.Metrics;
 import io.rialto.net.NameLookups;
 import io.rialto.node.bootstrap.Bootstrap;
@@ -86,6 +87,7 @@ public final class NodeMain implements Callable<Integer> {
 
   public static void main(String[] arguments) {
     NameLookups.keepShortly();
+    LogRotation.start();
     // gRPC and Netty log through the JDK; what they have to say below a warning is for their
     // authors.
     java.util.logging.Logger.getLogger("").setLevel(java.util.logging.Level.WARNING);
@@ -261,7 +263,7 @@ public final class NodeMain implements Callable<Integer> {
           });
       bootstrap.started(() -> hasDataAndNoLeader(node));
       if (joined.isPresent()) {
-        joining.start();
+        joining.start(ingress.archive()::whyNoVote);
       } else {
         node.haltLaterIfRemoved();
       }
@@ -425,7 +427,8 @@ public final class NodeMain implements Callable<Integer> {
         identity.life(),
         transport,
         options.recoveryPassword(),
-        options.symbols());
+        options.symbols(),
+        options.dataDirectory().toAbsolutePath());
   }
 
   private static CountDownLatch stopOnSignal(

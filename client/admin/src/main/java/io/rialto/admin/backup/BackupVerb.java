@@ -5,6 +5,7 @@ import io.rialto.client.cli.ClusterPlace;
 import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.cli.PasswordOptions;
 import io.rialto.client.cli.Reason;
+import io.rialto.client.cli.S3Options;
 import io.rialto.client.sdk.ClientOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -51,9 +52,9 @@ public final class BackupVerb implements Callable<Integer> {
   @Parameters(
       paramLabel = "TO",
       description =
-          "The backup directory; created if it does not exist. It may hold earlier backups"
-              + " of this cluster.")
-  private Path to;
+          "The backup directory, created if it does not exist, or s3://BUCKET/PREFIX. It may hold"
+              + " earlier backups of this cluster.")
+  private String to;
 
   @Option(
       names = "--every",
@@ -106,6 +107,8 @@ public final class BackupVerb implements Callable<Integer> {
 
   @Mixin private MachineChoice machine;
 
+  @Mixin private S3Options s3;
+
   @Option(names = "--json", description = "Print one JSON object for each backup.")
   private boolean json;
 
@@ -151,7 +154,8 @@ public final class BackupVerb implements Callable<Integer> {
   }
 
   private List<String> words(Optional<String> known, List<String> cluster) {
-    List<String> words = new ArrayList<>(List.of("backup", to.toString()));
+    List<String> words = new ArrayList<>(List.of("backup", to));
+    words.addAll(s3.words());
     words.addAll(cluster);
     if (verify) {
       words.add("--verify");

@@ -3,6 +3,7 @@ package io.rialto.admin.backup;
 import io.rialto.admin.ExitCodes;
 import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.cli.Reason;
+import io.rialto.client.cli.S3Options;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,8 +40,10 @@ public final class RestoreVerb implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "FROM", description = "A directory written by ./rialto backup.")
-  private Path from;
+  @Parameters(
+      paramLabel = "FROM",
+      description = "A directory or s3://BUCKET/PREFIX written by ./rialto backup.")
+  private String from;
 
   @Option(
       names = "--at",
@@ -69,6 +72,8 @@ public final class RestoreVerb implements Callable<Integer> {
 
   @Mixin private MachineChoice machine;
 
+  @Mixin private S3Options s3;
+
   @Override
   public Integer call() throws InterruptedException {
     try {
@@ -80,7 +85,8 @@ public final class RestoreVerb implements Callable<Integer> {
   }
 
   private List<String> words() {
-    List<String> words = new ArrayList<>(List.of("restore", from.toString()));
+    List<String> words = new ArrayList<>(List.of("restore", from));
+    words.addAll(s3.words());
     machine.path().ifPresent(jar -> words.add("--machine=" + jar));
     if (at != null) {
       words.add("--at=" + at);

@@ -7,6 +7,7 @@ import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
+import io.rialto.proto.trading.DumpLogRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -54,6 +55,11 @@ final class DumplogVerb implements Callable<Integer> {
       paramLabel = "INDEX",
       description = "Dump the audit log up to this log index, without sending a command.")
   private Long upTo;
+
+  @Option(
+      names = "--limited-history",
+      description = "Leave out what is older than your tier allows, instead of being refused.")
+  private boolean limitedHistory;
 
   @Option(names = "--json", description = "Print the result as one JSON object.")
   private boolean json;
@@ -127,8 +133,22 @@ final class DumplogVerb implements Callable<Integer> {
       }
       index = result.reply().getLogIndex();
     }
-    long logIndex = client.dumpLog(user, index, out);
+    DumpLogRequest dump =
+        DumpLogRequest.newBuilder()
+            .setUser(user)
+            .setUpToLogIndex(index)
+            .setAcceptsLimitedHistory(limitedHistory)
+            .build();
+    long[] limitedBefore = {0};
+    long logIndex =
+        client.dumpLog(dump, header -> limitedBefore[0] = header.getLimitedBeforeLogIndex(), out);
     out.complete();
+    if (limitedBefore[0] > 0) {
+      console.complain(
+          "dumplog: older history exists, before log index "
+              + limitedBefore[0]
+              + ": your tier does not show it");
+    }
     printDone(command, requestId, result, logIndex, out.bytes(), console);
     return ExitCodes.DONE;
   }

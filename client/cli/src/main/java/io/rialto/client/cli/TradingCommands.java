@@ -27,6 +27,8 @@ public final class TradingCommands {
     verbs.add(spec(LogOutVerb::new));
     verbs.add(spec(UsersVerb::new));
     verbs.add(spec(AccessVerb::new));
+    verbs.add(spec(TiersVerb::new));
+    verbs.add(spec(ArchiveVerb::new));
     return verbs;
   }
 

@@ -250,7 +250,11 @@ final class UsersVerb implements Runnable {
             case SIGN_UP -> actor + " signed up";
             case USER -> actor + " made or changed " + user;
             case CODE -> actor + " gave " + user + " a code for a password";
-            case ACCESS -> actor + " said who may come in";
+            case ACCESS ->
+                actor
+                    + (event.getDetail().isEmpty()
+                        ? " said who may come in"
+                        : " changed a setting");
             case COMMANDS ->
                 actor
                     + " sent commands of "

@@ -8,6 +8,7 @@ import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.CertificateRequest;
 import io.rialto.proto.access.LogInReply;
 import io.rialto.proto.access.LogInRequest;
+import io.rialto.proto.archive.ArchiveGrpc;
 import io.rialto.proto.trading.Leader;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
@@ -32,6 +33,8 @@ public final class AccessClient implements AutoCloseable {
           AccessGrpc.getLogOutMethod(),
           AccessGrpc.getMakeCodeMethod(),
           AccessGrpc.getSetAccessMethod(),
+          AccessGrpc.getSetTierMethod(),
+          ArchiveGrpc.getSetArchiveMethod(),
           AccessGrpc.getWhoAmIMethod());
 
   private final ClientOptions options;

@@ -318,7 +318,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
   /**
    * The same with every option of the request.
    *
-   * @param header is told the range of the dump, once, before anything is written
+   * @param header is told the range of the dump before anything is written
    */
   public long dumpLog(DumpLogRequest request, Consumer<DumpLogChunk> header, OutputStream out)
       throws IOException {

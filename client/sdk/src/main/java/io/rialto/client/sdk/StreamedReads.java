@@ -272,11 +272,11 @@ final class StreamedReads {
 
     /** Two dumps can be joined only if they cover the same range. */
     private void begin(DumpLogChunk chunk) throws IOException {
-      if (first == null) {
+      if (written == 0) {
         first = chunk;
         request = request.toBuilder().setUpToLogIndex(chunk.getUpToLogIndex()).build();
         header.accept(chunk);
-      } else if (chunk.getFromLogIndex() != first.getFromLogIndex()) {
+      } else if (!chunk.equals(first)) {
         throw new IOException("the dump was interrupted, and begins elsewhere now: ask again");
       }
     }

@@ -99,9 +99,11 @@ final class Backup {
         // Before anything needs space or a login, so that a full disk can recover.
         pruning.forgetBefore(clock.millis() - keep.toMillis(), checks);
       }
+      folder.publish();
       List<Node> ready = ready(members, last.map(BackupContents::getNodeId).orElse(""));
       sources.logIn();
       Taken taken = add(Inventory.of(folder, checks), ready);
+      folder.publish();
       prune(pruning, keep);
       return taken;
     } finally {
@@ -115,6 +117,7 @@ final class Backup {
       if (keep != null) {
         pruning.forgetBefore(clock.millis() - keep.toMillis(), checks);
       }
+      folder.publish();
     } catch (IOException e) {
       remarks.accept("old files could not be deleted: " + BackupMain.reason(e));
     }

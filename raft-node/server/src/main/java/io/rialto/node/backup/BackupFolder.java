@@ -48,8 +48,25 @@ public final class BackupFolder {
 
   private final Path root;
 
+  /** Null for a plain folder. */
+  private final Mirror mirror;
+
   public BackupFolder(Path root) {
     this.root = root;
+    this.mirror = null;
+  }
+
+  /** The local copy of a folder in an object store. */
+  BackupFolder(Mirror mirror) {
+    this.root = mirror.root();
+    this.mirror = mirror;
+  }
+
+  /** Makes the changes so far count. In a plain folder they do already. */
+  void publish() throws IOException {
+    if (mirror != null) {
+      mirror.push();
+    }
   }
 
   /**
@@ -104,6 +121,9 @@ public final class BackupFolder {
   Closeable lock() throws IOException {
     for (Path directory : List.of(root, log(), files(), recordDirectory())) {
       PrivateFiles.createDirectory(directory);
+    }
+    if (mirror != null) {
+      return mirror.lockAndPull();
     }
     FileChannel channel =
         FileChannel.open(

@@ -2,6 +2,7 @@ package io.rialto.node.backup;
 
 import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.store.StoreException;
+import io.rialto.proto.shape.DurationText;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -9,8 +10,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,8 +25,6 @@ public final class BackupMain {
 
   /** After a failure the next try follows this soon. */
   static final Duration AGAIN = Duration.ofMinutes(1);
-
-  private static final Pattern DURATION = Pattern.compile("([1-9][0-9]{0,5})([smhd])");
 
   private BackupMain() {}
 
@@ -47,19 +44,15 @@ public final class BackupMain {
     if (text == null) {
       return null;
     }
-    Matcher parts = DURATION.matcher(text);
-    if (!parts.matches()) {
-      throw new ParameterException(
-          spec.commandLine(),
-          option + " must be a number followed by s, m, h or d, such as 1h, not \"" + text + "\"");
-    }
-    long number = Long.parseLong(parts.group(1));
-    return switch (parts.group(2)) {
-      case "s" -> Duration.ofSeconds(number);
-      case "m" -> Duration.ofMinutes(number);
-      case "h" -> Duration.ofHours(number);
-      default -> Duration.ofDays(number);
-    };
+    return DurationText.parse(text)
+        .orElseThrow(
+            () ->
+                new ParameterException(
+                    spec.commandLine(),
+                    option
+                        + " must be a number followed by s, m, h or d, such as 1h, not \""
+                        + text
+                        + "\""));
   }
 
   /** The same, with the place that was worked on if the failure names no path. */

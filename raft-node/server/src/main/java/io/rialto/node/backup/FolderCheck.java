@@ -1,6 +1,9 @@
 package io.rialto.node.backup;
 
+import io.rialto.node.archive.ArchiveStores;
 import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.raft.StateView;
+import io.rialto.node.raft.backup.ReplayedState;
 import io.rialto.node.raft.ratis.LogSegment;
 import io.rialto.node.store.StoreException;
 import io.rialto.proto.cluster.BackupCheckpoint;
@@ -65,7 +68,11 @@ record FolderCheck(
           ends(inventory).stream().filter(end -> end >= next).findFirst().orElse(inventory.top());
       long last = inventory.chain(first, bound).end();
       try {
-        verification.check(intact.get(i), last);
+        // Each state refers to all the segments that earlier ones do.
+        boolean isNewest = i == intact.size() - 1;
+        findings.addAll(
+            verification.check(
+                intact.get(i), last, state -> isNewest ? archiveFaults(state) : List.of()));
       } catch (Verification.UnprovenException e) {
         findings.add(e.getMessage());
         long proven =
@@ -79,6 +86,13 @@ record FolderCheck(
       }
     }
     return unproven;
+  }
+
+  private static List<String> archiveFaults(ReplayedState state) {
+    try (StateView rows = state.view();
+        ArchiveStores stores = new ArchiveStores()) {
+      return stores.checkReferences(rows);
+    }
   }
 
   private static List<Long> ends(Inventory inventory) {

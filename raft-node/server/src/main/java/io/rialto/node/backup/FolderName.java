@@ -20,8 +20,13 @@ final class FolderName {
         .setFolder(folder.toAbsolutePath().normalize().toString());
   }
 
+  /** A bucket is the same place from every host. */
+  static BackupTakenRequest.Builder ofBucket(String url) {
+    return BackupTakenRequest.newBuilder().setHost("s3").setFolder(url);
+  }
+
   /** Java asks the resolver, which can take seconds and can fail. */
-  private static String host() throws IOException {
+  static String host() throws IOException {
     if (Files.isReadable(LINUX_HOST)) {
       return Files.readAllLines(LINUX_HOST).get(0);
     }

@@ -1,5 +1,6 @@
 package io.rialto.node.backup;
 
+import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.PrivateFiles;
@@ -29,7 +30,9 @@ final class RestoreCommand implements Callable<Integer> {
   @Mixin private MachineOption machine;
 
   @Parameters(paramLabel = "FROM", description = "The backup directory.")
-  private Path from;
+  private String from;
+
+  @Mixin private BackupPlace.Options store;
 
   @Option(
       names = "--at",
@@ -57,10 +60,13 @@ final class RestoreCommand implements Callable<Integer> {
       description = "The command to print for starting the restored cluster.")
   private String next;
 
+  private BackupPlace place;
+
   @Override
   public Integer call() {
-    try {
-      List<Moment> moments = moments();
+    List<Moment> moments = moments();
+    try (BackupPlace opened = store.open(spec, from)) {
+      place = opened;
       if (accounts != null) {
         writeAccounts(moments);
       } else {
@@ -96,13 +102,12 @@ final class RestoreCommand implements Callable<Integer> {
   }
 
   private void remark(String text) {
-    spec.commandLine().getErr().println("restore: " + text);
+    spec.commandLine().getErr().println("restore: " + (place == null ? text : place.named(text)));
   }
 
   private void restore(Moment moment) throws IOException {
     RestoreTarget target = new RestoreTarget(data);
-    Restoration restoration =
-        new Restoration(new BackupFolder(from), machine.blueprint(), this::remark);
+    Restoration restoration = new Restoration(place.toRead(), machine.blueprint(), this::remark);
     RestoreTarget.Restored restored = target.fill(restoration, moment);
     PrintWriter out = spec.commandLine().getOut();
     out.println(
@@ -116,6 +121,15 @@ final class RestoreCommand implements Callable<Integer> {
             + String.join(", ", restoration.latest().getMembersList())
             + " in "
             + data);
+    ArchiveState archive = restored.archive();
+    if (archive.watermark() > 0) {
+      out.println(
+          "the audit log up to log index "
+              + archive.watermark()
+              + " is in "
+              + archive.stores().get(archive.currentStore()).url()
+              + ": the nodes need access to it");
+    }
     if (restored.hasAuthentication()) {
       out.println(
           "authentication is enabled, and a backup holds no certificates: start the nodes with TLS,"
@@ -132,8 +146,7 @@ final class RestoreCommand implements Callable<Integer> {
   }
 
   private void writeAccounts(List<Moment> moments) throws IOException {
-    Restoration restoration =
-        new Restoration(new BackupFolder(from), machine.blueprint(), this::remark);
+    Restoration restoration = new Restoration(place.toRead(), machine.blueprint(), this::remark);
     Path work = Files.createTempDirectory(accounts.toAbsolutePath().getParent(), ".accounts-");
     // A state is written down before the log behind it has proven it.
     Path unproven = work.resolve("accounts");

@@ -1,6 +1,7 @@
 package io.rialto.node.backup;
 
 import io.rialto.node.machine.chassis.AccessReader;
+import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.raft.StateView;
@@ -29,7 +30,8 @@ final class RestoreTarget {
   private final Path data;
 
   /** The state that the nodes begin with, and the id of their cluster. */
-  record Restored(StoredReplica state, String clusterId, boolean hasAuthentication) {}
+  record Restored(
+      StoredReplica state, String clusterId, boolean hasAuthentication, ArchiveState archive) {}
 
   /** Throws unless the directory is empty or absent. A new volume's lost+found does not count. */
   RestoreTarget(Path data) throws IOException {
@@ -69,8 +71,14 @@ final class RestoreTarget {
               work.resolve("replay"),
               state -> {
                 keepJar(state, work.resolve(JAR));
-                return new Restored(
-                    state.save(work.resolve("group")), life.clusterId(), hasAuthentication(state));
+                StoredReplica saved = state.save(work.resolve("group"));
+                try (StateView view = state.view()) {
+                  return new Restored(
+                      saved,
+                      life.clusterId(),
+                      AccessReader.state(view).isClosed(),
+                      ArchiveState.in(view));
+                }
               });
       for (String member : members) {
         made.add(Files.createDirectory(data.resolve(member), PrivateFiles.DIRECTORY));
@@ -97,12 +105,6 @@ final class RestoreTarget {
       if (inForce.isPresent()) {
         Directories.sync(Files.write(file, inForce.get().bytes()));
       }
-    }
-  }
-
-  private static boolean hasAuthentication(ReplayedState state) {
-    try (StateView view = state.view()) {
-      return AccessReader.state(view).isClosed();
     }
   }
 }

@@ -9,6 +9,7 @@ import io.rialto.proto.cluster.BackupContents;
 import io.rialto.proto.cluster.BackupTakenRequest;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -47,7 +48,9 @@ final class TakeCommand implements Callable<Integer> {
   @Mixin private MachineOption machine;
 
   @Parameters(paramLabel = "TO", description = "The backup directory.")
-  private Path to;
+  private String to;
+
+  @Mixin private BackupPlace.Options store;
 
   @Option(names = "--endpoints", split = ",", paramLabel = "HOST:PORT")
   private List<String> endpoints;
@@ -74,6 +77,7 @@ final class TakeCommand implements Callable<Integer> {
   private boolean json;
 
   private final Map<String, String> environment;
+  private BackupPlace place;
   private FileChecks checks = new FileChecks();
   private long checksNanos = System.nanoTime();
 
@@ -105,11 +109,14 @@ final class TakeCommand implements Callable<Integer> {
     if (!verify && endpoints == null) {
       throw new ParameterException(spec.commandLine(), "--endpoints is missing");
     }
-    if (!verify && !forget) {
-      return takeAll(interval, kept);
-    }
-    try {
+    try (BackupPlace opened = store.open(spec, to)) {
+      place = opened;
+      if (!verify && !forget) {
+        return takeAll(interval, kept);
+      }
       return (verify ? verify() : forget()) ? BackupMain.DONE : BackupMain.FAILED;
+    } catch (ParameterException usage) {
+      throw usage;
     } catch (IOException | RuntimeException e) {
       remark(BackupMain.reason(e));
       return BackupMain.FAILED;
@@ -117,21 +124,22 @@ final class TakeCommand implements Callable<Integer> {
   }
 
   private void remark(String text) {
-    spec.commandLine().getErr().println("backup: " + text);
+    spec.commandLine().getErr().println("backup: " + (place == null ? text : place.named(text)));
   }
 
   private boolean verify() throws IOException {
     Path work = Files.createTempDirectory("rialto-verify-");
     try {
       FolderCheck check =
-          FolderCheck.of(new BackupFolder(to), machine.blueprint(), work.resolve("replay"));
-      PrintWriter out = spec.commandLine().getOut();
+          FolderCheck.of(place.toRead(), machine.blueprint(), work.resolve("replay"));
+      StringWriter report = new StringWriter();
       if (json) {
-        CheckReport.json(check, out);
+        CheckReport.json(check, new PrintWriter(report));
       } else {
-        CheckReport.text(check, out);
+        CheckReport.text(check, new PrintWriter(report));
       }
-      out.flush();
+      spec.commandLine().getOut().print(place.named(report.toString()));
+      spec.commandLine().getOut().flush();
       return check.findings().isEmpty();
     } finally {
       Directories.deleteFully(work);
@@ -141,7 +149,7 @@ final class TakeCommand implements Callable<Integer> {
   private boolean forget() throws IOException {
     try (Nodes nodes = nodes()) {
       nodes.logIn();
-      BackupTakenRequest request = FolderName.of(to).setForget(true).build();
+      BackupTakenRequest request = place.mark().setForget(true).build();
       List<String> deaf = nodes.tell(request);
       if (!deaf.isEmpty()) {
         remark(
@@ -191,7 +199,7 @@ final class TakeCommand implements Callable<Integer> {
 
   private Outcome take(Duration interval, Duration kept) {
     try (Nodes nodes = nodes()) {
-      return take(nodes, FolderName.of(to).setEveryMillis(interval.toMillis()), kept);
+      return take(nodes, place.mark().setEveryMillis(interval.toMillis()), kept);
     } catch (IOException | RuntimeException e) {
       failed(BackupMain.reason(e));
       return Outcome.FAILED;
@@ -204,7 +212,7 @@ final class TakeCommand implements Callable<Integer> {
     try {
       taken =
           new Backup(
-                  new BackupFolder(to),
+                  place.toWrite(),
                   machine.blueprint(),
                   nodes,
                   checks,
@@ -212,7 +220,7 @@ final class TakeCommand implements Callable<Integer> {
                   this::remark)
               .take(kept);
     } catch (IOException | RuntimeException e) {
-      failed(BackupMain.reason(e, to));
+      failed(BackupMain.reason(e, place.toWrite().root()));
       if (mark.getEveryMillis() == 0) {
         return Outcome.FAILED;
       }

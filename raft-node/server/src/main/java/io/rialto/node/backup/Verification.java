@@ -132,8 +132,13 @@ final class Verification {
    * @throws UnprovenException if a backup that ends on the way has another hash
    */
   void check(BackupCheckpoint from, long last) throws IOException {
+    check(from, last, state -> null);
+  }
+
+  /** The same; returns what is made of the state at the end of the last backup on the way. */
+  <T> T check(BackupCheckpoint from, long last, Use<T> use) throws IOException {
     Inventory.Chain chain = inventory.chain(from.getLogIndex(), last);
-    open(
+    return open(
         from,
         state -> {
           Optional<Code> named = namedJarOn(state);
@@ -144,7 +149,7 @@ final class Verification {
               require(state, from, backup, named);
             }
           }
-          return null;
+          return use.of(state);
         });
   }
 

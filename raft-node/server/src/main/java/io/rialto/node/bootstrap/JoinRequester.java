@@ -12,10 +12,12 @@ import io.rialto.proto.cluster.JoinRequest;
 import io.rialto.proto.cluster.MembershipGrpc;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.StatusRequest;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -35,6 +37,7 @@ public final class JoinRequester implements AutoCloseable {
   private final LongSupplier appliedIndex;
   private final Thread thread = new Thread(this::join, "rialto-joining");
   private volatile String reason;
+  private Supplier<String> unfit;
 
   /**
    * @param self this node as the contract writes it
@@ -52,8 +55,13 @@ public final class JoinRequester implements AutoCloseable {
     thread.setDaemon(true);
   }
 
-  /** To be called once the engine has started; returns at once. */
-  public void start() {
+  /**
+   * To be called once the engine has started; returns at once.
+   *
+   * @param whyNoVote while it gives a reason, not null, this node stays a listener
+   */
+  public void start(Supplier<String> whyNoVote) {
+    unfit = whyNoVote;
     if (!isMember()) {
       reason = "joining: the leader has not taken this node in yet";
       thread.start();
@@ -118,6 +126,9 @@ public final class JoinRequester implements AutoCloseable {
   }
 
   private Optional<String> ask(ManagedChannel channel) {
+    // The index first: whatever it covers is in the state that is judged.
+    long applied = appliedIndex.getAsLong();
+    String objection = unfit.get();
     try {
       JoinReply reply =
           MembershipGrpc.newBlockingStub(channel)
@@ -126,9 +137,11 @@ public final class JoinRequester implements AutoCloseable {
                   JoinRequest.newBuilder()
                       .setClusterId(membership.clusterId())
                       .setNewcomer(self)
-                      .setAppliedLogIndex(appliedIndex.getAsLong())
+                      .setAppliedLogIndex(objection == null ? applied : 0)
                       .build());
-      return reply.getHasVote() ? Optional.empty() : Optional.of(LISTENS);
+      return reply.getHasVote()
+          ? Optional.empty()
+          : Optional.of(Objects.requireNonNullElse(objection, LISTENS));
     } catch (StatusRuntimeException refused) {
       return Optional.of(
           refused.getStatus().getDescription() == null

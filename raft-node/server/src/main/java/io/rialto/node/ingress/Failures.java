@@ -3,6 +3,7 @@ package io.rialto.node.ingress;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
+import io.rialto.node.archive.ArchiveException;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.RefusedException;
@@ -42,6 +43,15 @@ public final class Failures {
     Refusal refusal = refusal(cause);
     if (refusal != null) {
       return status(refusal);
+    }
+    if (cause instanceof ArchiveException fault) {
+      Status status =
+          switch (fault.kind()) {
+            case LOST -> Status.DATA_LOSS;
+            case UNREACHABLE -> Status.UNAVAILABLE;
+            case COLD -> Status.FAILED_PRECONDITION;
+          };
+      return status.withDescription(fault.getMessage());
     }
     if (cause instanceof StatusException status) {
       return status.getStatus();

@@ -8,7 +8,10 @@ import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.rialto.node.access.Hashing;
 import io.rialto.node.access.PasswordThread;
 import io.rialto.node.access.Passwords;
+import io.rialto.node.archive.Archive;
+import io.rialto.node.archive.ArchiveStores;
 import io.rialto.node.ingress.adapter.MachineAdapter;
+import io.rialto.node.ingress.admin.ArchiveService;
 import io.rialto.node.ingress.auth.AccessOperations;
 import io.rialto.node.ingress.auth.AccessReads;
 import io.rialto.node.ingress.auth.AccessRecovery;
@@ -21,6 +24,7 @@ import io.rialto.node.ingress.auth.LogInCounts;
 import io.rialto.node.ingress.auth.LoginActivityRecorder;
 import io.rialto.node.ingress.auth.RemotePasswordHashing;
 import io.rialto.node.ingress.forwarding.Forwarding;
+import io.rialto.node.ingress.peers.ArchiveReporter;
 import io.rialto.node.ingress.peers.ClockWatch;
 import io.rialto.node.ingress.peers.HashReporter;
 import io.rialto.node.ingress.peers.JarCalls;
@@ -35,6 +39,7 @@ import io.rialto.node.ingress.policy.Rights;
 import io.rialto.node.ingress.reads.QueryThreads;
 import io.rialto.node.ingress.reads.ReadThreads;
 import io.rialto.node.ingress.reads.Reads;
+import io.rialto.node.ingress.reads.StreamedScans;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.ops.FailStop;
@@ -92,6 +97,7 @@ public final class Ingress implements AutoCloseable {
   private final LogInCounts logIns = new LogInCounts();
   private final Refusals refusals = new Refusals();
   private final Sequencer sequencer;
+  private final Archive archive;
   private final TradingService trading;
   private final Forwarding forwarding;
   private final Server server;
@@ -138,10 +144,22 @@ public final class Ingress implements AutoCloseable {
         .ifPresent(jars -> jars.connect(new JarCalls(jars.clusterId(), connections)));
     queryThreads = new QueryThreads(options.clock()::nanos);
     Reads reads = new Reads(machine, adapter, sequencer, readThreads, queryThreads);
-    CommandGate gate = new CommandGate(machine, leaders, refusals);
+    CommandGate gate = new CommandGate(machine, leaders, refusals, options.clock());
+    ArchiveReporter reporter = new ArchiveReporter(machine, sequencer, leaders, connections);
+    archive = new Archive(machine, reporter, new ArchiveStores(), options.dataDirectory());
+    StreamedScans scans = new StreamedScans(machine, readThreads);
+    AccessOperations orders = new AccessOperations(machine, sequencer);
     trading =
         new TradingService(
-            machine, adapter, gate, sequencer, responder, reads, readThreads, options.clock());
+            machine,
+            adapter,
+            gate,
+            sequencer,
+            responder,
+            reads,
+            archive,
+            readThreads,
+            options.clock());
     forwarding = new Forwarding(leaders, connections, () -> machine.standing().rowForm());
     LoginActivityRecorder notes = new LoginActivityRecorder(sequencer);
     Authentication authentication =
@@ -162,8 +180,8 @@ public final class Ingress implements AutoCloseable {
             transport,
             passwords,
             new CredentialVerifier(machine, passwords, notes, reads, callThreads),
-            new AccessOperations(machine, sequencer),
-            new AccessReads(machine, readThreads),
+            orders,
+            new AccessReads(machine, scans, archive),
             logIns);
     NettyServerBuilder builder =
         transport
@@ -178,6 +196,7 @@ public final class Ingress implements AutoCloseable {
         List.of(
             trading,
             access,
+            new ArchiveService(archive, reporter, orders, scans, readThreads.scans()),
             new PeerService(machine, sequencer, leaders, options.clock(), hashing),
             health.getHealthService(),
             ProtoReflectionServiceV1.newInstance());
@@ -209,6 +228,7 @@ public final class Ingress implements AutoCloseable {
             refreshThread.scheduleWithFixedDelay(
                 look, 0, Limits.TRIGGER_REFRESH_MILLIS, TimeUnit.MILLISECONDS));
     server.start();
+    archive.start();
     clocks.start(refreshThread, sequencer::isBusy, sequencer::clockRead);
     return server.getPort();
   }
@@ -241,6 +261,10 @@ public final class Ingress implements AutoCloseable {
   /** Switches the cluster to exchange symbols; fails with {@link RefusedException}. Any thread. */
   public CompletableFuture<Void> switchToExchangeSymbols() {
     return sequencer.switchToExchangeSymbols();
+  }
+
+  public Archive archive() {
+    return archive;
   }
 
   /** What has been answered since the start. Any thread. */
@@ -323,6 +347,7 @@ public final class Ingress implements AutoCloseable {
     }
     health.enterTerminalState();
     refreshThread.shutdownNow();
+    archive.close();
     server.shutdown();
     sequencer.close();
     desk.close();

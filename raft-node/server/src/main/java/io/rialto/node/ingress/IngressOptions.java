@@ -5,9 +5,11 @@ import io.rialto.node.ops.Transport;
 import io.rialto.node.quotes.QuoteKeys;
 import io.rialto.proto.shape.SymbolRules;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * How a node is reached and where it gets prices.
@@ -24,6 +26,7 @@ import java.util.Optional;
  * @param transport how this node speaks with others
  * @param recoveryPassword with which root is to come in once this node leads
  * @param symbolsAtBootstrap the cluster's setting if this node writes its first entry
+ * @param dataDirectory the node's, where archive objects are cached
  */
 public record IngressOptions(
     String nodeId,
@@ -35,9 +38,10 @@ public record IngressOptions(
     long recoveredFor,
     Transport transport,
     Optional<String> recoveryPassword,
-    SymbolRules symbolsAtBootstrap) {
+    SymbolRules symbolsAtBootstrap,
+    Path dataDirectory) {
 
-  /** In plain text. */
+  /** In plain text, and without a data directory of its own. */
   public IngressOptions(
       String nodeId,
       InetSocketAddress listen,
@@ -56,6 +60,7 @@ public record IngressOptions(
         recoveredFor,
         Transport.plainText(),
         Optional.empty(),
-        SymbolRules.COURSE);
+        SymbolRules.COURSE,
+        Path.of(System.getProperty("java.io.tmpdir"), "rialto-" + UUID.randomUUID()));
   }
 }

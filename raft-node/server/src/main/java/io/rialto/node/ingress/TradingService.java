@@ -3,6 +3,8 @@ package io.rialto.node.ingress;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.rialto.node.archive.Archive;
+import io.rialto.node.archive.ArchiveException;
 import io.rialto.node.ingress.adapter.MachineAdapter;
 import io.rialto.node.ingress.auth.Authentication;
 import io.rialto.node.ingress.auth.Identity;
@@ -14,6 +16,7 @@ import io.rialto.node.ingress.reads.Readiness;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.ingress.watch.Watches;
 import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.machine.chassis.Tier;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
@@ -65,6 +68,7 @@ final class TradingService extends TradingGrpc.TradingImplBase {
   private final Sequencer sequencer;
   private final Responder responder;
   private final Reads reads;
+  private final Archive archive;
   private final ReadThreads threads;
   private final Watches watches;
   private final NodeClock clock;
@@ -78,6 +82,7 @@ final class TradingService extends TradingGrpc.TradingImplBase {
       Sequencer sequencer,
       Responder responder,
       Reads reads,
+      Archive archive,
       ReadThreads threads,
       NodeClock clock) {
     this.clock = clock;
@@ -87,6 +92,7 @@ final class TradingService extends TradingGrpc.TradingImplBase {
     this.sequencer = sequencer;
     this.responder = responder;
     this.reads = reads;
+    this.archive = archive;
     this.threads = threads;
     this.watches = new Watches(machine, adapter, reads, threads);
   }
@@ -216,7 +222,9 @@ final class TradingService extends TradingGrpc.TradingImplBase {
         .whenComplete(
             (ignored, failure) -> {
               if (failure != null) {
-                if (Failures.refusal(failure) == null) {
+                if (Failures.refusal(failure) == null
+                    && !(failure.getCause() instanceof ArchiveException fault
+                        && fault.kind() == ArchiveException.Kind.COLD)) {
                   LOG.warn("a dump failed: {}", failure.toString());
                 }
                 out.onError(Failures.status(failure).asException());
@@ -235,8 +243,10 @@ final class TradingService extends TradingGrpc.TradingImplBase {
       Readiness readiness,
       ServerCallStreamObserver<DumpLogChunk> call) {
     try (StateView view = machine.view()) {
-      Reads.require(identity.in(view).mayDump(request.getUser()));
-      new AuditDump(view, adapter, request, readiness, call).run();
+      Identity reader = identity.in(view);
+      Reads.require(reader.mayDump(request.getUser()));
+      new AuditDump(view, archive, adapter, request, readiness, call)
+          .run(Tier.of(view, reader.user()));
     }
   }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import io.rialto.node.inspect.Replica.State;
 import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.machine.chassis.Table;
 import io.rialto.node.machine.trading.AccountReader;
@@ -112,7 +113,7 @@ record ReplicaReport(Replica replica, PrintWriter out) {
   void tableChecksums(long index) throws IOException {
     try (State state = open(index)) {
       for (Table table : Table.values()) {
-        checksum(state.rows(), table);
+        checksum(Segments.withoutArchived(state.rows()), table);
       }
     }
   }

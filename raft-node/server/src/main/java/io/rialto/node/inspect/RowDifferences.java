@@ -1,6 +1,7 @@
 package io.rialto.node.inspect;
 
 import io.rialto.node.machine.chassis.Keys;
+import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.machine.chassis.Table;
 import io.rialto.node.ops.Limits;
@@ -24,8 +25,8 @@ final class RowDifferences {
   private OptionalLong firstAudited = OptionalLong.empty();
 
   RowDifferences(StateReader a, StateReader b) {
-    this.a = a;
-    this.b = b;
+    this.a = Segments.withoutArchived(a);
+    this.b = Segments.withoutArchived(b);
     FIRST.forEach(this::compare);
     Arrays.stream(Table.values()).filter(table -> !FIRST.contains(table)).forEach(this::compare);
   }

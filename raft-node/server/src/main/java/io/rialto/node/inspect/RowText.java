@@ -31,7 +31,7 @@ final class RowText {
               + ByteBuffer.wrap(key).getLong(Long.BYTES);
       case LOG_INS ->
           "of " + key(new String(key, StandardCharsets.UTF_8).replaceFirst("(?s)\0.*", ""));
-      case META, AUDIT_INDEX, ACCESS_LOG, ROUNDS -> HexFormat.of().formatHex(key);
+      case META, AUDIT_INDEX, ACCESS_LOG, ROUNDS, SEGMENTS -> HexFormat.of().formatHex(key);
       default -> '"' + TextFormat.escapeBytes(key) + '"';
     };
   }

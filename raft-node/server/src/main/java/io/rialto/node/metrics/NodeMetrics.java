@@ -38,6 +38,7 @@ public final class NodeMetrics {
             .with(new FollowerLag(node))
             .with(new SnapshotMetrics(node))
             .with(new BackupMetrics(node.backups()))
+            .with(new ArchiveMetrics(ingress.archive()))
             .with(new StoreMetrics(node))
             .with(new DiskSizes(directory))
             .with(new DiskSpace(directory))

@@ -109,7 +109,14 @@ public record EntryText(Optional<Contract> contract) {
 
   private static boolean isCommand(LoggedOperation operation) {
     return switch (operation.getOperationCase()) {
-      case OPEN_SESSION, RESOLVE, END_SESSION, LOG_IN, LOG_OUT, LOG_IN_USED, LOG_INS_REFUSED ->
+      case OPEN_SESSION,
+          RESOLVE,
+          END_SESSION,
+          LOG_IN,
+          LOG_OUT,
+          LOG_IN_USED,
+          LOG_INS_REFUSED,
+          ARCHIVE_NOTE ->
           false;
       default -> true;
     };
@@ -132,6 +139,9 @@ public record EntryText(Optional<Contract> contract) {
       }
       case PUT_USER -> kind + " " + line(ONE_LINE.printToString(operation.getPutUser()));
       case SET_ACCESS -> kind + " " + line(ONE_LINE.printToString(operation.getSetAccess()));
+      case SET_ARCHIVE -> kind + " " + line(ONE_LINE.printToString(operation.getSetArchive()));
+      case ARCHIVE_NOTE -> kind + " " + line(ONE_LINE.printToString(operation.getArchiveNote()));
+      case SET_TIER -> kind + " " + line(ONE_LINE.printToString(operation.getSetTier()));
       case SET_PASSWORD -> kind + " " + operation.getSetPassword().getUser();
       case SIGN_UP -> kind + " " + operation.getSignUp().getUser();
       case SET_CODE -> kind + " " + operation.getSetCode().getUser();

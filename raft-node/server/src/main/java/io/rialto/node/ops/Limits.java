@@ -462,5 +462,42 @@ public final class Limits {
   /** The least memory for rows that are not in files yet: less would make files of single rows. */
   public static final int MEMTABLE_BYTES_MIN = 262_144;
 
+  // The archive.
+
+  /** A segment ends with the stretch in which it passes this size, uncompressed. */
+  public static final int SEGMENT_BYTES = 16 << 20;
+
+  /** Archive objects that a node keeps on its disk for readers. */
+  public static final int ARCHIVE_CACHE_BYTES = 256 << 20;
+
+  /** What a node downloads for all readers together. */
+  public static final int ARCHIVE_READ_BYTES_PER_SECOND = 32 << 20;
+
+  /** Requests to the store for readers and restores, however small their objects are. */
+  public static final int ARCHIVE_REQUESTS_PER_SECOND = 200;
+
+  public static final int ARCHIVE_DOWNLOAD_THREADS = 4;
+
+  /** How often a node looks whether the archive has work for it. */
+  public static final int ARCHIVE_LOOK_MILLIS = 250;
+
+  /** After a failure the pause doubles from a second up to this. */
+  public static final int ARCHIVE_RETRY_MILLIS_MAX = 30_000;
+
+  /** A segment that has awaited confirmation for so long raises the alarm, and is checked again. */
+  public static final int ARCHIVE_PENDING_MILLIS = 60_000;
+
+  /** Deleting archived rows costs a flush and a compaction, so it is done no more often. */
+  public static final int ARCHIVE_DELETE_MILLIS = 20_000;
+
+  /** The pause before another copy of a damaged upload doubles from a second up to this. */
+  public static final int SEGMENT_COPY_MILLIS_MAX = 86_400_000;
+
+  /** The pause between two looks at objects that are being restored doubles up to this. */
+  public static final int RESTORE_LOOK_MILLIS_MAX = 300_000;
+
+  /** Restores that are advanced in one turn, and shown in the archive's status. */
+  public static final int RESTORES_AT_ONCE = 100;
+
   private Limits() {}
 }

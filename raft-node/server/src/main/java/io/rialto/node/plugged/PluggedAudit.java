@@ -25,6 +25,7 @@ public final class PluggedAudit {
   private PluggedAudit() {}
 
   static void command(Step step, long number, PluggedCommand command, Answer answer) {
+    step.audit().mayBeNew(command.user());
     RowEncoder event = step.audit().begin(COMMAND, step.audit().placeOf(command.user()), number);
     event.number(step.moment().index()).block(command.call().toByteArray());
     event.number(answer.outcome().number()).text(answer.message());

@@ -4,7 +4,7 @@ import com.google.protobuf.Message;
 import io.rialto.machine.Context;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.node.machine.chassis.Answer;
-import io.rialto.node.machine.chassis.AuditReader;
+import io.rialto.node.machine.chassis.KnownUsers;
 import io.rialto.node.machine.chassis.Machine;
 import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.Outcome;
@@ -102,16 +102,7 @@ final class PluggedMachine implements Machine {
   /** Whoever has sent a command. */
   @Override
   public boolean knows(String user) {
-    boolean[] found = {false};
-    AuditReader.ofUser(
-        state,
-        user,
-        step.moment().index(),
-        block -> {
-          found[0] = true;
-          return false;
-        });
-    return found[0];
+    return KnownUsers.has(state, user, step.moment().index());
   }
 
   /**

@@ -419,6 +419,11 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
   }
 
   @Override
+  public void deleteArchived() {
+    host.deleteArchived();
+  }
+
+  @Override
   public Optional<TakeoverGate> takeoverGate() {
     return gate;
   }

@@ -86,6 +86,12 @@ public interface ReplicatedMachine {
     return Optional.empty();
   }
 
+  /**
+   * Deletes the rows of events that the state says are archived, outside the hash chain. Blocks;
+   * one thread at a time, beside applying.
+   */
+  void deleteArchived();
+
   /** Runs between two entries, with the machine to itself; must be quick. */
   <T> T withMachine(Function<Chassis, T> reader);
 }

@@ -138,10 +138,23 @@ final class EntryAssembly {
     } else if (lacksPrice && lane.inFlight > 0) {
       lanes.awaitApplied(lane, surroundings.nanos());
     } else if (lacksPrice && priceNeed.isWorthFetching(head, logTime)) {
-      awaitPrice(lane, head, logTime);
+      fetchWithinTier(lane, head, logTime);
     } else {
       endPriceWait(lane);
       entry.add(lane, lanes.takeForEntry(lane));
+    }
+  }
+
+  /** A command pays for one price at most, and none for one that is being fetched anyway. */
+  private void fetchWithinTier(Lane lane, Waiting head, long logTime) {
+    boolean pays = lane.awaitingPriceSinceNanos == 0 && !asked.containsKey(head.pricedSymbol());
+    Refusal refusal = pays ? priceNeed.charge(head, surroundings.nanos()) : null;
+    if (refusal == null) {
+      awaitPrice(lane, head, logTime);
+    } else {
+      endPriceWait(lane);
+      surroundings.sendBack(
+          lanes.takeToSendBack(lane), refusal, Refusal.predecessorSentBack(refusal));
     }
   }
 

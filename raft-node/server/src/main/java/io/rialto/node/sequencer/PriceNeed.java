@@ -1,12 +1,15 @@
 package io.rialto.node.sequencer;
 
+import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.AnswerReader;
 import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.chassis.Tier;
 import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Whether a command is worth the cost of a quote: only if it has no answer yet, its user exists
@@ -15,6 +18,7 @@ import io.rialto.proto.trading.CommandKind;
  */
 final class PriceNeed {
   private final ReplicatedMachine machine;
+  private final RateLimits lookups = new RateLimits();
 
   PriceNeed(ReplicatedMachine machine) {
     this.machine = machine;
@@ -29,6 +33,22 @@ final class PriceNeed {
     try (StateView view = machine.briefView()) {
       return !isAnswered(view, waiting) && mayBeDone(view, waiting.command(), logTimeMillis);
     }
+  }
+
+  /** Counts a price that is fetched for a command; returns why its caller must wait, or null. */
+  Refusal charge(Waiting waiting, long nowNanos) {
+    if (waiting.caller().isEmpty()) {
+      return null;
+    }
+    int rate;
+    try (StateView view = machine.briefView()) {
+      rate = Tier.of(view, AccessReader.user(view, waiting.caller())).quotesPerMinute();
+    }
+    int waitMillis =
+        rate == 0
+            ? 0
+            : lookups.take(waiting.caller(), TimeUnit.MINUTES.toNanos(1) / rate, rate, nowNanos);
+    return waitMillis == 0 ? null : Refusal.overTier(rate + " quote lookups a minute", waitMillis);
   }
 
   /** A price that cannot be had must not hide the first answer from a client that asks for it. */

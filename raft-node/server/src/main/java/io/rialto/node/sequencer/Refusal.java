@@ -41,6 +41,11 @@ public record Refusal(
     return new Refusal(ResultCode.OVERLOADED, message, Limits.RETRY_OVERLOADED_MILLIS, null);
   }
 
+  /** The caller has reached a limit of their tier. */
+  public static Refusal overTier(String limit, int retryAfterMillis) {
+    return new Refusal(ResultCode.OVERLOADED, "your tier allows " + limit, retryAfterMillis, null);
+  }
+
   public static Refusal unavailable(String message) {
     return new Refusal(ResultCode.UNAVAILABLE, message, Limits.RETRY_SOON_MILLIS, null);
   }

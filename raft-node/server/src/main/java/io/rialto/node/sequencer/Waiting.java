@@ -92,6 +92,8 @@ public record Waiting(
     return switch (operation.getOperationCase()) {
       case LOG_IN, LOG_OUT, SET_PASSWORD, PUT_USER, SET_CODE, SET_ACCESS, CLOSE, RECOVER_ACCESS ->
           true;
+      // Archiving is what frees the disk.
+      case SET_ARCHIVE, ARCHIVE_NOTE -> true;
       default -> false;
     };
   }

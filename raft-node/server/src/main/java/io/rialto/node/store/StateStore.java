@@ -15,6 +15,7 @@ import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
@@ -340,6 +341,40 @@ public final class StateStore implements AutoCloseable {
   }
 
   /**
+   * Deletes ranges of rows that no entry reads or writes again, after all that entries have written
+   * so far: no crash leaves the deletion without the entry that allowed it. Any thread.
+   */
+  public void delete(List<RowRange> ranges) {
+    hold();
+    try (WriteBatch deletions = new WriteBatch()) {
+      for (RowRange range : ranges) {
+        deletions.deleteRange(family(range.table()), range.storedFrom(), range.storedTo());
+      }
+      writeOut();
+      database.write(writeOptions, deletions);
+      // Range tombstones slow every read of the memtable that has them.
+      flush();
+    } catch (RocksDBException e) {
+      throw new StoreException("cannot delete archived rows", e);
+    } finally {
+      release();
+    }
+  }
+
+  /** Rewrites the files of a range, which frees the space of deleted rows. Blocks; any thread. */
+  public void compact(RowRange range) {
+    hold();
+    try (CompactRangeOptions options =
+        new CompactRangeOptions().setExclusiveManualCompaction(false)) {
+      database.compactRange(family(range.table()), range.storedFrom(), range.storedTo(), options);
+    } catch (RocksDBException e) {
+      throw new StoreException("cannot compact", e);
+    } finally {
+      release();
+    }
+  }
+
+  /**
    * Throws if a flush or a compaction has failed: what was written since may never reach the disk.
    * Quick; any thread.
    *
@@ -431,7 +466,10 @@ public final class StateStore implements AutoCloseable {
           PLUGGED,
           FACTS,
           CODE,
-          PRICES ->
+          PRICES,
+          SEGMENTS,
+          KNOWN_USERS,
+          RESTORES ->
           state;
     };
   }

@@ -4,6 +4,7 @@ import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Changes;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.machine.chassis.Table;
 import io.rialto.node.machine.trading.MachineLimits;
@@ -228,6 +229,14 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
   @Override
   public synchronized long lastLogIndex() {
     return index + held.size();
+  }
+
+  @Override
+  public void deleteArchived() {
+    synchronized (rows) {
+      StateReader kept = Segments.withoutArchived(readerOf(rows));
+      rows.forEach((table, all) -> all.keySet().removeIf(key -> kept.get(table, key) == null));
+    }
   }
 
   @Override

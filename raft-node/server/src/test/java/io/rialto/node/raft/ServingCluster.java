@@ -125,7 +125,8 @@ public final class ServingCluster implements AutoCloseable {
             0,
             transport,
             Optional.empty(),
-            SymbolRules.COURSE);
+            SymbolRules.COURSE,
+            directory.resolve(id));
     ClusterService status =
         new ClusterService(node, membership, bootstrap, () -> null, new HostReader(directory));
     MembershipService joins =

@@ -445,6 +445,11 @@ final class SimulatedNode implements ReplicatedMachine, RaftMember.Host, NodeClo
   }
 
   @Override
+  public void deleteArchived() {
+    throw new UnsupportedOperationException("the simulation has no archive");
+  }
+
+  @Override
   public <T> T withMachine(Function<Chassis, T> reader) {
     return reader.apply(state.machine());
   }

@@ -3,6 +3,7 @@ package io.rialto.client.console.access;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.grpc.Status;
 import io.rialto.client.cli.AccessChanges;
 import io.rialto.client.console.web.PageCalls.Answer;
 import io.rialto.client.console.web.PageCalls.Call;
@@ -11,14 +12,18 @@ import io.rialto.client.sdk.AccessClient;
 import io.rialto.proto.access.AccessEvent;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.AccessReply;
+import io.rialto.proto.access.ListTiersRequest;
 import io.rialto.proto.access.ListUsersRequest;
 import io.rialto.proto.access.MakeCodeReply;
 import io.rialto.proto.access.MakeCodeRequest;
 import io.rialto.proto.access.PutUserRequest;
 import io.rialto.proto.access.ReadLogRequest;
 import io.rialto.proto.access.Role;
+import io.rialto.proto.access.TierLimits;
 import io.rialto.proto.access.UserEntry;
+import io.rialto.proto.shape.DurationText;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,7 +42,15 @@ public final class UserCalls {
 
   /** By their names. */
   public Map<String, Call> all() {
-    return Map.of("users", this::list, "put-user", this::put, "reset-code", this::makeCode);
+    return Map.of(
+        "users",
+        this::list,
+        "put-user",
+        this::put,
+        "reset-code",
+        this::makeCode,
+        "set-tier",
+        this::setTier);
   }
 
   /** The users whose names contain a text, and the end of the access log. */
@@ -47,7 +60,12 @@ public final class UserCalls {
         client -> {
           ObjectNode json = JsonNodeFactory.instance.objectNode();
           putUsers(json, client.access(), question.text("search").toLowerCase(Locale.ROOT));
-          putLog(json.putArray("log"), client.access());
+          putTiers(json.putArray("tiers"), client.access());
+          try {
+            putLog(json.putArray("log"), client.access());
+          } catch (IOException inTheArchive) {
+            json.put("logFault", inTheArchive.getMessage());
+          }
           return Answer.of(json);
         });
   }
@@ -69,6 +87,60 @@ public final class UserCalls {
           .put("hasPassword", user.getMayLogIn())
           .put("lastUsed", user.getLastUsedMillis());
     }
+  }
+
+  /** None from nodes of an earlier release. */
+  private static void putTiers(ArrayNode tiers, AccessClient access) throws IOException {
+    try {
+      for (TierLimits tier :
+          access.list(AccessGrpc.getListTiersMethod(), ListTiersRequest.getDefaultInstance())) {
+        long millis = tier.getHistoryMillis();
+        tiers
+            .addObject()
+            .put("tier", tier.getIsPremium() ? "premium" : "free")
+            .put("history", millis == 0 ? "" : DurationText.of(Duration.ofMillis(millis)))
+            .put("commandsPerSecond", tier.getCommandsPerSecond())
+            .put("burst", tier.getBurst())
+            .put("quotesPerMinute", tier.getQuotesPerMinute());
+      }
+    } catch (IOException failure) {
+      if (Status.fromThrowable(failure).getCode() != Status.Code.UNIMPLEMENTED) {
+        throw failure;
+      }
+    }
+  }
+
+  /** An empty field is no limit. */
+  private CompletableFuture<Answer> setTier(Question question) {
+    String history = question.text("history");
+    Duration window =
+        history.isEmpty()
+            ? Duration.ZERO
+            : DurationText.parse(history)
+                .orElseThrow(
+                    () -> new IllegalArgumentException("History is a time such as 30m or 90d."));
+    TierLimits limits =
+        TierLimits.newBuilder()
+            .setIsPremium(question.flag("isPremium"))
+            .setHistoryMillis(window.toMillis())
+            .setCommandsPerSecond(limit(question, "commandsPerSecond"))
+            .setBurst(limit(question, "burst"))
+            .setQuotesPerMinute(limit(question, "quotesPerMinute"))
+            .build();
+    return visitors.send(
+        question.token(),
+        client -> {
+          AccessReply reply = client.access().call(AccessGrpc.getSetTierMethod(), limits);
+          return Answer.of(AccessCalls.outcome(reply.getCode(), reply.getMessage()));
+        });
+  }
+
+  private static int limit(Question question, String field) {
+    String text = question.text(field);
+    if (!text.matches("([1-9][0-9]{0,8})?")) {
+      throw new IllegalArgumentException("A limit is a whole number from 1, or empty for none.");
+    }
+    return text.isEmpty() ? 0 : Integer.parseInt(text);
   }
 
   private static void putLog(ArrayNode log, AccessClient access) throws IOException {

@@ -37,7 +37,12 @@ public enum Route {
   /** A search can read every account. */
   ACCOUNTS("/call/accounts", Caller.LOGIN, CALL_BYTES_MAX, 1, 1, 1),
   USERS(
-      "/call/users /call/put-user /call/reset-code", Caller.ADMINISTRATOR, CALL_BYTES_MAX, 8, 4, 4),
+      "/call/users /call/put-user /call/reset-code /call/set-tier",
+      Caller.ADMINISTRATOR,
+      CALL_BYTES_MAX,
+      8,
+      4,
+      4),
   ORDER("/call/lead /call/snapshot", Caller.OPERATOR, CALL_BYTES_MAX, 16, 4, 8),
   INVITE("/call/invite", Caller.OPERATOR, CALL_BYTES_MAX, 16, 4, 8),
   BREAK("/call/break", Caller.ADMINISTRATOR, CALL_BYTES_MAX, 32, 8, 16),

@@ -1,5 +1,6 @@
 package io.rialto.client.console.trade;
 
+import io.grpc.Status;
 import io.rialto.client.console.access.Visitors;
 import io.rialto.client.console.web.LogInCookie;
 import io.rialto.client.console.web.PlainText;
@@ -9,6 +10,7 @@ import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.trading.DumpLogRequest;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
@@ -20,11 +22,19 @@ import org.eclipse.jetty.util.Callback;
 /**
  * The audit log as a file to keep: {@code /audit-log.xml?user=NAME&from=INDEX&up-to=INDEX}; without
  * a user everybody's. It passes through no faster than the browser takes it. With {@code latest=N}
- * it is one page, and a header says where that begins; {@code fills=1} adds the shares of fills.
+ * it is one page, and a header says where that begins; {@code fills=1} adds the shares of fills,
+ * and {@code limited=1} accepts a history that the visitor's tier cuts short.
  */
 public final class AuditLogFile implements Request.Handler {
 
   private static final String FROM_HEADER = "Rialto-From-Log-Index";
+  private static final String LIMITED_HEADER = "Rialto-Limited-Before-Log-Index";
+
+  /** For history that is being restored from cold storage, and for a lost archive object. */
+  private static final Map<Status.Code, Integer> ARCHIVE_STATUSES =
+      Map.of(
+          Status.Code.FAILED_PRECONDITION, HttpStatus.CONFLICT_409,
+          Status.Code.DATA_LOSS, HttpStatus.BAD_GATEWAY_502);
 
   private final Visitors visitors;
   private final LogInCookie cookie;
@@ -43,12 +53,13 @@ public final class AuditLogFile implements Request.Handler {
             .setUpToLogIndex(number(request, "up-to"))
             .setLatestEntries((int) Math.min(Integer.MAX_VALUE, number(request, "latest")))
             .setWithFills(number(request, "fills") == 1)
+            .setAcceptsLimitedHistory(number(request, "limited") == 1)
             .build();
     response
         .getHeaders()
         .put(HttpHeader.CONTENT_TYPE, "application/xml")
         .put(HttpHeader.CACHE_CONTROL, "no-store")
-        .put(HttpHeader.ACCESS_CONTROL_EXPOSE_HEADERS, FROM_HEADER)
+        .put(HttpHeader.ACCESS_CONTROL_EXPOSE_HEADERS, FROM_HEADER + ", " + LIMITED_HEADER)
         .put(HttpHeader.CONTENT_DISPOSITION, "attachment; filename=\"audit-log.xml\"");
     try {
       visitors
@@ -83,9 +94,24 @@ public final class AuditLogFile implements Request.Handler {
     OutputStream out = Content.Sink.asOutputStream(response);
     try {
       client.dumpLog(
-          dump, header -> response.getHeaders().put(FROM_HEADER, header.getFromLogIndex()), out);
+          dump,
+          header ->
+              response
+                  .getHeaders()
+                  .put(FROM_HEADER, header.getFromLogIndex())
+                  .put(LIMITED_HEADER, header.getLimitedBeforeLogIndex()),
+          out);
     } catch (RejectedException refused) {
       PlainText.refuse(HttpStatus.FORBIDDEN_403, refused.getMessage(), response, callback);
+      return;
+    } catch (IOException failure) {
+      Status status = Status.fromThrowable(failure);
+      if (response.isCommitted() || !ARCHIVE_STATUSES.containsKey(status.getCode())) {
+        throw failure;
+      }
+      response.getHeaders().remove(HttpHeader.CONTENT_DISPOSITION);
+      PlainText.refuse(
+          ARCHIVE_STATUSES.get(status.getCode()), status.getDescription(), response, callback);
       return;
     }
     out.close();

@@ -34,6 +34,24 @@ public final class AccessOperations {
     submit(caller, order, out, "");
   }
 
+  /** Why the archive and the tiers cannot be set yet; null if they can. */
+  public Refusal unlessFormatSix() {
+    return machine.standing().rowForm() < Rows.SIXTH_FORM
+        ? Refusal.invalid("this setting needs storage format 6: ./rialto cluster upgrade")
+        : null;
+  }
+
+  /** For an operation that nodes of earlier releases do not know. */
+  public void submitSetting(
+      Caller caller, Consumer<LoggedOperation.Builder> order, StreamObserver<AccessReply> out) {
+    Refusal tooEarly = unlessFormatSix();
+    if (tooEarly == null) {
+      submit(caller, order, out);
+    } else {
+      refuse(out, AccessReply.getDefaultInstance(), tooEarly);
+    }
+  }
+
   /**
    * @param advice what the caller is told if it is done
    */
@@ -94,7 +112,7 @@ public final class AccessOperations {
   }
 
   /** Tells why it came to no order. */
-  static <R extends Message> void fail(StreamObserver<R> out, R kind, Throwable failure) {
+  public static <R extends Message> void fail(StreamObserver<R> out, R kind, Throwable failure) {
     Refusal refusal = Failures.refusal(failure);
     if (refusal == null) {
       out.onError(Failures.status(failure).asException());

@@ -1,23 +1,22 @@
 package io.rialto.node.ingress.auth;
 
-import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.rialto.node.ingress.Failures;
-import io.rialto.node.ingress.reads.ReadThreads;
-import io.rialto.node.ingress.reads.Readiness;
-import io.rialto.node.ingress.reads.Reads;
+import io.rialto.node.archive.Archive;
+import io.rialto.node.archive.ArchiveException;
+import io.rialto.node.archive.AuditHistory;
+import io.rialto.node.ingress.reads.StreamedScans;
 import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.AccessState;
+import io.rialto.node.machine.chassis.Tier;
 import io.rialto.node.machine.chassis.User;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Replies;
 import io.rialto.proto.access.AccessEvent;
+import io.rialto.proto.access.TierLimits;
 import io.rialto.proto.access.UserEntry;
 import io.rialto.proto.access.WhoAmIReply;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.function.BiConsumer;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** What administrators can read about users, and what everybody can know of themselves. */
@@ -29,11 +28,13 @@ public final class AccessReads {
   private static final int STRETCH_GROWTH = 8;
 
   private final ReplicatedMachine machine;
-  private final ReadThreads threads;
+  private final StreamedScans scans;
+  private final Archive archive;
 
-  public AccessReads(ReplicatedMachine machine, ReadThreads threads) {
+  public AccessReads(ReplicatedMachine machine, StreamedScans scans, Archive archive) {
     this.machine = machine;
-    this.threads = threads;
+    this.scans = scans;
+    this.archive = archive;
   }
 
   /** Every cluster begins open, so a node that is still replaying must not say that it is. */
@@ -89,37 +90,60 @@ public final class AccessReads {
     stream(out, (view, replies) -> events(view, latest, replies));
   }
 
-  private static void events(StateView view, int latest, Consumer<AccessEvent> replies) {
-    long last = view.applied().index();
-    long from = latest == 0 ? 0 : Math.max(0, last - FIRST_STRETCH);
-    long found = count(view, from);
-    for (long stretch = FIRST_STRETCH; found < latest && from > 0; ) {
-      stretch *= STRETCH_GROWTH;
-      from = Math.max(0, last - stretch);
-      found = count(view, from);
+  /** The stream has no message for waiting, so the archive is read without a heartbeat. */
+  private void events(StateView view, int latest, Consumer<AccessEvent> replies) {
+    AuditHistory history = archive.history(view, () -> {});
+    long from = latest == 0 ? 0 : startOfLatest(view, history, latest);
+    try {
+      long[] left = {latest == 0 ? 0 : count(history, from) - latest};
+      history.accessEvents(
+          from,
+          event -> {
+            if (left[0]-- <= 0) {
+              replies.accept(message(event));
+            }
+          });
+    } catch (ArchiveException fault) {
+      throw archive.restoreIfCold(fault, view, "", from, Long.MAX_VALUE);
     }
-    long[] left = {latest == 0 ? 0 : found - latest};
-    AccessReader.events(
-        view,
-        from,
-        event -> {
-          if (left[0]-- <= 0) {
-            replies.accept(message(event));
-          }
-          return true;
-        });
   }
 
-  private static long count(StateView view, long from) {
+  /** A log index from which on there are so many events, or all. */
+  private static long startOfLatest(StateView view, AuditHistory history, int latest) {
+    for (long stretch = FIRST_STRETCH; ; stretch *= STRETCH_GROWTH) {
+      long from = Math.max(history.firstLocalIndex(), view.applied().index() - stretch);
+      long missing = latest - count(history, from);
+      if (missing <= 0) {
+        return from;
+      }
+      if (from == history.firstLocalIndex()) {
+        return history.archivedAccessStart(missing);
+      }
+    }
+  }
+
+  private static long count(AuditHistory history, long from) {
     long[] count = {0};
-    AccessReader.events(
-        view,
-        from,
-        event -> {
-          count[0]++;
-          return true;
-        });
+    history.accessEvents(from, event -> count[0]++);
     return count[0];
+  }
+
+  void tiers(StreamObserver<TierLimits> out) {
+    stream(
+        out,
+        (view, replies) -> {
+          for (boolean isPremium : List.of(false, true)) {
+            Tier tier = Tier.in(view, isPremium);
+            replies.accept(
+                TierLimits.newBuilder()
+                    .setIsPremium(isPremium)
+                    .setHistoryMillis(tier.historyMillis())
+                    .setCommandsPerSecond(tier.commandsPerSecond())
+                    .setBurst(tier.burst())
+                    .setQuotesPerMinute(tier.quotesPerMinute())
+                    .build());
+          }
+        });
   }
 
   private static AccessEvent message(io.rialto.node.machine.chassis.AccessEvent event) {
@@ -134,34 +158,7 @@ public final class AccessReads {
         .build();
   }
 
-  /** Reads for an administrator, no faster than the replies are taken. */
-  private <R> void stream(StreamObserver<R> out, BiConsumer<StateView, Consumer<R>> scan) {
-    ServerCallStreamObserver<R> call = (ServerCallStreamObserver<R>) out;
-    Readiness readiness = new Readiness(call);
-    Identity identity = Authentication.identity();
-    CompletableFuture.completedFuture(null)
-        .thenRunAsync(
-            () -> {
-              try (StateView view = machine.view()) {
-                Reads.require(identity.in(view).mayAdminister("ListUsers or ReadLog"));
-                scan.accept(view, reply -> send(reply, readiness, call));
-              }
-            },
-            threads.scans())
-        .whenComplete(
-            (done, failure) -> {
-              if (failure == null) {
-                call.onCompleted();
-              } else {
-                call.onError(Failures.status(failure).asException());
-              }
-            });
-  }
-
-  private static <R> void send(R reply, Readiness readiness, StreamObserver<R> call) {
-    if (!readiness.await()) {
-      throw new CompletionException(Readiness.stalled().asException());
-    }
-    call.onNext(reply);
+  private <R> void stream(StreamObserver<R> out, StreamedScans.Scan<R> scan) {
+    scans.run(out, identity -> identity.mayAdminister("ListUsers, ListTiers or ReadLog"), scan);
   }
 }

@@ -2,6 +2,7 @@ package io.rialto.node.ingress.auth;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import com.google.protobuf.UnknownFieldSet;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.access.Passwords;
 import io.rialto.node.access.Token;
@@ -18,6 +19,7 @@ import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.AccessReply;
 import io.rialto.proto.access.CertificateRequest;
 import io.rialto.proto.access.CloseRequest;
+import io.rialto.proto.access.ListTiersRequest;
 import io.rialto.proto.access.ListUsersRequest;
 import io.rialto.proto.access.LogInReply;
 import io.rialto.proto.access.LogInRequest;
@@ -30,6 +32,7 @@ import io.rialto.proto.access.Role;
 import io.rialto.proto.access.SetAccessRequest;
 import io.rialto.proto.access.SetPasswordRequest;
 import io.rialto.proto.access.SignUpRequest;
+import io.rialto.proto.access.TierLimits;
 import io.rialto.proto.access.UserEntry;
 import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.access.WhoAmIRequest;
@@ -46,6 +49,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 
 /**
  * Users and their log-ins, as access.proto has them. Salts, hashes and secrets are made here; what
@@ -343,7 +347,30 @@ public final class AccessService extends AccessGrpc.AccessImplBase {
         : "ports speak plain text: keep them on this machine, or give the nodes certificates";
   }
 
+  @Override
+  public void setTier(TierLimits request, StreamObserver<AccessReply> out) {
+    boolean isSound =
+        LongStream.of(
+                request.getHistoryMillis(),
+                request.getCommandsPerSecond(),
+                request.getBurst(),
+                request.getQuotesPerMinute())
+            .allMatch(limit -> limit >= 0);
+    if (!isSound) {
+      AccessOperations.refuse(out, KIND, Refusal.invalid("a limit is 0 for none, or more"));
+      return;
+    }
+    TierLimits order =
+        request.toBuilder().setUnknownFields(UnknownFieldSet.getDefaultInstance()).build();
+    orders.submitSetting(Authentication.caller(), operation -> operation.setSetTier(order), out);
+  }
+
   // What is read.
+
+  @Override
+  public void listTiers(ListTiersRequest request, StreamObserver<TierLimits> out) {
+    reads.tiers(out);
+  }
 
   @Override
   public void listUsers(ListUsersRequest request, StreamObserver<UserEntry> out) {

@@ -5,6 +5,7 @@ import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.AccessReader.LoggedIn;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Role;
+import io.rialto.node.machine.chassis.User;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Caller;
 import io.rialto.node.sequencer.Refusal;
@@ -66,6 +67,11 @@ public record Identity(Token token, LoggedIn loggedIn, Refusal refusal) {
     return loggedIn == null
         ? Caller.NOBODY
         : new Caller(loggedIn.user().id(), loggedIn.user().version());
+  }
+
+  /** Null without a login. */
+  public User user() {
+    return loggedIn == null ? null : loggedIn.user();
   }
 
   /** Null for whoever has not logged in. */

@@ -5,6 +5,7 @@ import io.rialto.node.machine.chassis.AnswerReader;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.trading.Summary;
+import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
@@ -14,23 +15,29 @@ import io.rialto.node.sequencer.Operations;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.ReplyTo;
 import io.rialto.node.sequencer.Waiting;
+import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.SessionCommand;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Keeps a command for another user out of that user's lane, audit log and latest transactions.
+ * Keeps a command for another user out of that user's lane, audit log and latest transactions, and
+ * one beyond its caller's tier out of the log.
  *
  * <p>A user who had more rights may be repeating a command that was applied then. "Denied" would be
- * a wrong answer to that, so where a reply may be recorded the log is asked for it. Thread-safe.
+ * a wrong answer to that, as would "overloaded" to any repetition, so where a reply may be recorded
+ * the log is asked for it. Thread-safe.
  */
 public final class CommandGate {
   private final ReplicatedMachine machine;
   private final Leaders leaders;
   private final Refusals refusals;
+  private final CommandRates rates;
 
-  public CommandGate(ReplicatedMachine machine, Leaders leaders, Refusals refusals) {
+  public CommandGate(
+      ReplicatedMachine machine, Leaders leaders, Refusals refusals, NodeClock clock) {
+    this.rates = new CommandRates(machine, clock);
     this.machine = machine;
     this.leaders = leaders;
     this.refusals = refusals;
@@ -49,7 +56,7 @@ public final class CommandGate {
       long arrivedNanos,
       Consumer<Refusal> refuse) {
     Caller caller = identity.caller();
-    Refusal denial = identity.mayExecute(sent.getCommand());
+    Refusal denial = denial(identity, sent.getCommand());
     if (denial == null) {
       return Operations.sessionCommand(caller, sent, replyTo, arrivedNanos);
     }
@@ -70,7 +77,7 @@ public final class CommandGate {
   /** The same for a command outside any session; {@code replyTo} is told of a refusal. */
   public Waiting admit(Identity identity, ExecuteRequest sent, ReplyTo replyTo) {
     Caller caller = identity.caller();
-    Refusal denial = identity.mayExecute(sent.getCommand());
+    Refusal denial = denial(identity, sent.getCommand());
     if (denial == null) {
       return Operations.requestCommand(caller, sent, replyTo);
     }
@@ -84,6 +91,11 @@ public final class CommandGate {
     }
     replyTo.refused(refusal);
     return null;
+  }
+
+  private Refusal denial(Identity identity, Command command) {
+    Refusal denial = identity.mayExecute(command);
+    return denial == null ? rates.take(identity) : denial;
   }
 
   /** Null if the log has to be asked. Only the leader knows every reply. */

@@ -21,6 +21,7 @@ import io.rialto.node.ingress.policy.Policy.Audience;
 import io.rialto.node.ingress.policy.Policy.Route;
 import io.rialto.node.ops.Limits;
 import io.rialto.proto.access.AccessGrpc;
+import io.rialto.proto.archive.ArchiveGrpc;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.MembershipGrpc;
 import io.rialto.proto.cluster.PeersGrpc;
@@ -71,6 +72,12 @@ final class PolicyTable {
     row(AccessGrpc.getListUsersMethod(), ADMINISTRATOR, LEADER, SMALL, 64);
     row(AccessGrpc.getReadLogMethod(), ADMINISTRATOR, LEADER, SMALL, 64);
 
+    row(AccessGrpc.getSetTierMethod(), ADMINISTRATOR, LEADER, SMALL, 64);
+    row(AccessGrpc.getListTiersMethod(), ADMINISTRATOR, LEADER, SMALL, 64);
+    row(ArchiveGrpc.getSetArchiveMethod(), ADMINISTRATOR, LEADER, SMALL, 2);
+    row(ArchiveGrpc.getGetArchiveMethod(), OPERATOR, LEADER, SMALL, 64, 2);
+    row(ArchiveGrpc.getVerifyArchiveMethod(), ADMINISTRATOR, LOCAL, SMALL, 1);
+    row(ArchiveGrpc.getReportArchiveMethod(), NODE, LOCAL, SMALL, 1_024);
     row(ClusterGrpc.getStatusMethod(), ANYONE, LOCAL, SMALL, 4_096, 256);
     row(ClusterGrpc.getTransferLeadershipMethod(), OPERATOR, LOCAL, SMALL, 64, 16);
     row(ClusterGrpc.getTakeSnapshotMethod(), OPERATOR, LOCAL, SMALL, 64, 16);

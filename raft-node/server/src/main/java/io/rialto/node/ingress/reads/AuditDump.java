@@ -2,23 +2,35 @@ package io.rialto.node.ingress.reads;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.rialto.node.archive.Archive;
+import io.rialto.node.archive.ArchiveException;
+import io.rialto.node.archive.AuditHistory;
 import io.rialto.node.ingress.adapter.MachineAdapter;
+import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.AuditBlock;
-import io.rialto.node.machine.chassis.AuditReader;
+import io.rialto.node.machine.chassis.KnownUsers;
+import io.rialto.node.machine.chassis.Tier;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.StateView;
+import io.rialto.node.sequencer.Refusal;
+import io.rialto.proto.shape.DurationText;
 import io.rialto.proto.trading.DumpLogChunk;
 import io.rialto.proto.trading.DumpLogRequest;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.time.Duration;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Streams the audit log out of one view as XML, in chunks, no faster than it is read. Used once, by
  * one thread.
  */
 public final class AuditDump {
+  private static final long HEARTBEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+
   private final StateView view;
+  private final Archive archive;
+  private final AuditHistory history;
   private final MachineAdapter adapter;
   private final DumpLogRequest request;
   private final long upToIndex;
@@ -27,14 +39,18 @@ public final class AuditDump {
   private final StringBuilder text = new StringBuilder(Limits.DUMP_CHUNK_BYTES);
   private final AuditXml xml = new AuditXml(text);
   private boolean stopped;
+  private long heartbeatNanos = System.nanoTime();
 
   public AuditDump(
       StateView view,
+      Archive archive,
       MachineAdapter adapter,
       DumpLogRequest request,
       Readiness readiness,
       ServerCallStreamObserver<DumpLogChunk> out) {
     this.view = view;
+    this.archive = archive;
+    this.history = archive.history(view, this::heartbeat);
     this.adapter = adapter;
     this.request = request;
     this.upToIndex =
@@ -43,19 +59,62 @@ public final class AuditDump {
     this.out = out;
   }
 
-  public void run() {
-    String user = request.getUser();
+  /**
+   * Blocks until the call has ended, or throws for its caller to end it.
+   *
+   * @param tier that of the caller
+   */
+  public void run(Tier tier) {
     // An index beyond 2^63 reads as negative.
     long asked = request.getFromLogIndex() < 0 ? upToIndex + 1 : request.getFromLogIndex();
-    long page = user.isEmpty() || request.getLatestEntries() == 0 ? 0 : pageStart(asked);
-    long fromIndex = Math.max(asked, page);
-    out.onNext(DumpLogChunk.newBuilder().setUpToLogIndex(upToIndex).setFromLogIndex(page).build());
-    text.append(AuditXml.HEAD);
-    if (user.isEmpty()) {
-      AuditReader.everyone(view, fromIndex, upToIndex, this::write);
-    } else {
-      AuditReader.ofUser(view, user, fromIndex, upToIndex, this::write);
+    long fromIndex = asked;
+    try {
+      long limitedBefore = limitedBefore(tier, asked);
+      fromIndex = Math.max(asked, limitedBefore);
+      dump(fromIndex, limitedBefore);
+    } catch (ArchiveException fault) {
+      throw archive.restoreIfCold(fault, view, request.getUser(), fromIndex, upToIndex);
     }
+  }
+
+  /** The log index before which the tier hides events of this range; 0 if it hides none. */
+  private long limitedBefore(Tier tier, long fromIndex) {
+    if (tier.historyMillis() == 0) {
+      return 0;
+    }
+    AppliedMark now = view.applied();
+    long start = history.startOf(now.logTimeMillis() - tier.historyMillis(), now.index());
+    long first = Math.max(fromIndex, KnownUsers.firstIndex(view, request.getUser()));
+    if (first >= start || first > upToIndex) {
+      return 0;
+    }
+    if (!request.getAcceptsLimitedHistory()) {
+      Reads.require(
+          Refusal.denied(
+              "your tier shows the last "
+                  + DurationText.of(Duration.ofMillis(tier.historyMillis()))
+                  + " of history, and older history exists: ask for limited history"
+                  + " (dumplog --limited-history)"));
+    }
+    return start;
+  }
+
+  private void dump(long fromIndex, long limitedBefore) {
+    String user = request.getUser();
+    long count =
+        Math.min(Integer.toUnsignedLong(request.getLatestEntries()), Limits.DUMP_PAGE_ENTRIES_MAX);
+    long page =
+        user.isEmpty() || count == 0
+            ? 0
+            : history.pageStart(user, fromIndex, upToIndex, (int) count);
+    out.onNext(
+        DumpLogChunk.newBuilder()
+            .setUpToLogIndex(upToIndex)
+            .setFromLogIndex(page)
+            .setLimitedBeforeLogIndex(limitedBefore)
+            .build());
+    text.append(AuditXml.HEAD);
+    history.blocks(user, Math.max(fromIndex, page), upToIndex, this::write);
     text.append(AuditXml.FOOT);
     if (!stopped) {
       stopped = !send();
@@ -67,23 +126,15 @@ public final class AuditDump {
     }
   }
 
-  /** Where the user's latest entries begin; 0 if there are no older ones. */
-  private long pageStart(long fromIndex) {
-    long count =
-        Math.min(Integer.toUnsignedLong(request.getLatestEntries()), Limits.DUMP_PAGE_ENTRIES_MAX);
-    Deque<Long> latest = new ArrayDeque<>();
-    AuditReader.entriesOf(
-        view,
-        request.getUser(),
-        fromIndex,
-        upToIndex,
-        index -> {
-          if (latest.size() > count) {
-            latest.removeFirst();
-          }
-          return latest.add(index);
-        });
-    return latest.size() > count ? latest.getFirst() + 1 : 0;
+  /** Clients give up on a silent node. */
+  private void heartbeat() {
+    if (!readiness.await()) {
+      throw new CompletionException(Readiness.stalled().asException());
+    }
+    if (System.nanoTime() - heartbeatNanos > HEARTBEAT_NANOS) {
+      heartbeatNanos = System.nanoTime();
+      out.onNext(DumpLogChunk.getDefaultInstance());
+    }
   }
 
   /** Writes an entry's events; false if the dump is to end here. */

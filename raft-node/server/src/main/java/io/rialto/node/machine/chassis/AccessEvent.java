@@ -53,7 +53,7 @@ public record AccessEvent(
   private static final Kind[] KINDS = Kind.values();
 
   /** Of an entry's row. */
-  static List<AccessEvent> decode(long logIndex, byte[] row) {
+  public static List<AccessEvent> decode(long logIndex, byte[] row) {
     RowDecoder value = new RowDecoder(row);
     long logTimeMillis = value.number();
     List<AccessEvent> events = new ArrayList<>();
@@ -70,6 +70,11 @@ public record AccessEvent(
               (kind & HAS_DETAIL) == 0 ? "" : value.text()));
     }
     return events;
+  }
+
+  /** The log time of an entry's row. */
+  public static long logTimeOf(byte[] row) {
+    return new RowDecoder(row).number();
   }
 
   static byte[] encode(Moment moment, List<AccessEvent> events) {

@@ -18,6 +18,7 @@ final class AccessRules {
 
   private final Rows rows;
   private final Machine machine;
+  private final ArchiveRules archive;
   private final Map<String, User> users =
       new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
@@ -32,7 +33,8 @@ final class AccessRules {
   private AccessState state;
   private long changedIndex;
 
-  AccessRules(Rows rows, Machine machine, long appliedIndex) {
+  AccessRules(Rows rows, Machine machine, ArchiveRules archive, long appliedIndex) {
+    this.archive = archive;
     this.changedIndex = appliedIndex;
     this.machine = machine;
     this.rows = rows;
@@ -143,6 +145,13 @@ final class AccessRules {
       return setAccess(access);
     } else if (order instanceof Operation.Close close) {
       return close(close);
+    } else if (rows.form() < Rows.SIXTH_FORM) {
+      return Answer.rejected(Outcome.RULE_FAILED, "this setting needs storage format 6");
+    } else if (order instanceof Operation.SetArchive policy) {
+      return archive.set(policy, moment);
+    } else if (order instanceof Operation.SetTier tier) {
+      Tier.set(rows, tier);
+      return Answer.done();
     }
     throw new IllegalStateException("no rule for " + order);
   }
@@ -224,6 +233,9 @@ final class AccessRules {
           Outcome.LAST_ADMINISTRATOR, "nobody but " + before.id() + " is an administrator");
     }
     store(before, after);
+    if (before != null && !before.isPremium() && after.isPremium()) {
+      archive.requestRestore(after.id());
+    }
     return Answer.done();
   }
 

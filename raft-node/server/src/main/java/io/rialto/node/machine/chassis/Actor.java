@@ -14,7 +14,8 @@ record Actor(User user) {
   static boolean mayBeAnybody(Operation operation) {
     return operation instanceof Operation.OwnOrder
         || operation instanceof Operation.RecoverAccess
-        || operation instanceof Operation.AccessNote;
+        || operation instanceof Operation.AccessNote
+        || operation instanceof ArchiveNote;
   }
 
   /** To whom sessions belong: a user, or nobody. */

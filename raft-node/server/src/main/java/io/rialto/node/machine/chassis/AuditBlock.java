@@ -35,11 +35,26 @@ public record AuditBlock(
     return new AuditBlock(logTimeMillis, server, users, decoder.number(), decoder);
   }
 
+  /** Reads no more of a block than that. */
+  public static long logTimeOf(byte[] row) {
+    return new RowDecoder(row, 1).number();
+  }
+
   /** Writes the block of one entry's events while they happen. */
   public static final class Writer {
     private final Map<String, Integer> places = new LinkedHashMap<>();
     private final RowEncoder events = new RowEncoder();
+    private final List<String> possiblyNewUsers = new ArrayList<>();
     private int count;
+
+    /** To be told of every user of an event who is not known to have had one before. */
+    public void mayBeNew(String user) {
+      possiblyNewUsers.add(user);
+    }
+
+    List<String> possiblyNewUsers() {
+      return possiblyNewUsers;
+    }
 
     /** From 0. Whoever asks writes an event, for the block names the user from now on. */
     public int placeOf(String user) {

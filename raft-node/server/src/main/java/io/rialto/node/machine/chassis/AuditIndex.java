@@ -27,6 +27,8 @@ public final class AuditIndex {
   /** Few enough that a row of a busy stretch tells of many users, enough that it is soon read. */
   private static final int BUCKET_BITS = 10;
 
+  public static final int BUCKETS = 1 << BUCKET_BITS;
+
   /**
    * Odd, so that no two hashes become one; 2 to the 32nd divided by the golden ratio scatters them.
    */
@@ -60,6 +62,20 @@ public final class AuditIndex {
   public static long indexedUpTo(StateReader reader) {
     byte[] row = reader.get(Table.META, Keys.AUDIT_INDEXED);
     return row == null ? 0 : new RowDecoder(row).number();
+  }
+
+  /** The last log index of the closed stretch that has an entry with an event of this user. */
+  public static long endOfStretch(StateReader reader, long index, String user) {
+    long[] end = {index};
+    reader.scan(
+        Table.AUDIT_INDEX,
+        Keys.auditIndex(bucket(user), index),
+        Keys.auditIndex(bucket(user) + 1, 0),
+        (key, row) -> {
+          end[0] = new RowDecoder(key, Integer.BYTES).fixed8();
+          return false;
+        });
+    return end[0];
   }
 
   /** Which rows name the user's entries. */
@@ -127,7 +143,8 @@ public final class AuditIndex {
     indexes[entries++] = index;
   }
 
-  private void endStretch(long last) {
+  /** Also called before a stretch is full, so that a quiet cluster has closed ones to archive. */
+  void endStretch(long last) {
     sortPairs();
     int at = 0;
     while (at < pairCount) {

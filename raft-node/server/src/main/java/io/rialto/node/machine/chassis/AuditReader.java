@@ -6,7 +6,10 @@ import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
-/** Reads the audit log out of a consistent view of the rows; stateless, any thread. */
+/**
+ * Reads the audit log out of a consistent view of the rows; stateless, any thread. A range must
+ * begin above the {@link ArchiveState#watermark}.
+ */
 public final class AuditReader {
 
   private AuditReader() {}
@@ -59,10 +62,14 @@ public final class AuditReader {
   /**
    * Visits the blocks of all entries behind a log index.
    *
-   * @return false if there are more than {@code entriesMax}; then not all were visited
+   * @return false if there are more than {@code entriesMax}, or some are archived; then not all
+   *     were visited
    */
   public static boolean behind(
       StateReader reader, long index, int entriesMax, Consumer<AuditBlock> visitor) {
+    if (index < ArchiveState.in(reader).watermark()) {
+      return false;
+    }
     int[] entriesLeft = {entriesMax};
     reader.scan(
         Table.AUDIT,

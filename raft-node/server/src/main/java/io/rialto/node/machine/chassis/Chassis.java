@@ -28,6 +28,7 @@ public final class Chassis {
   private final Numbering numbering;
   private final SessionTable sessions;
   private final RequestTable requests;
+  private final ArchiveRules archive;
   private final AccessRules access;
   private final OperationDesk desk;
   private final AuditIndex auditIndex;
@@ -60,10 +61,19 @@ public final class Chassis {
     sessions = new SessionTable(rows, limits.sessionsMax());
     requests = new RequestTable(rows, limits.requestsMax());
     machine = blueprint.build(rows, numbering);
-    access = new AccessRules(rows, machine, applied.index());
+    archive = new ArchiveRules(rows);
+    access = new AccessRules(rows, machine, archive, applied.index());
     desk =
         new OperationDesk(
-            rows, machine, blueprint.bodyForm(), numbering, sessions, requests, access, limits);
+            rows,
+            machine,
+            blueprint.bodyForm(),
+            numbering,
+            sessions,
+            requests,
+            access,
+            archive,
+            limits);
     auditIndex = new AuditIndex(rows);
   }
 
@@ -97,6 +107,7 @@ public final class Chassis {
     sessions.endEntry(moment);
     access.endEntry(moment);
     writeAudit(step.audit(), moment);
+    archive.endEntry(step.audit(), auditIndex, applied.logTimeMillis(), moment);
     Changes changes = close(moment);
     return new EntryResult(
         applied.index(),
@@ -108,7 +119,10 @@ public final class Chassis {
         clusterLife,
         rowForm(),
         mark.version(),
-        machine.isMoreDue() || requests.isDue(moment) || sessions.isMoreDue(moment),
+        machine.isMoreDue()
+            || requests.isDue(moment)
+            || sessions.isMoreDue(moment)
+            || archive.isMoreDue(),
         changes);
   }
 
@@ -186,6 +200,7 @@ public final class Chassis {
       clusterLife = life.id();
       rows.put(Table.META, Keys.LIFE, new RowEncoder().number(clusterLife).toBytes());
       sessions.begin(life);
+      archive.forgetReports();
       if (hasEarlierRows) {
         machine.upgrade(step, Rows.FOURTH_FORM);
       }

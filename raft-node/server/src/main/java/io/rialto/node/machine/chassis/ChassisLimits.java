@@ -47,6 +47,12 @@ public record ChassisLimits(int sessionsMax, int sequenceWindow, int requestsMax
   /** The state says to so much when a log-in was used last. */
   public static final long LOG_IN_USE_MILLIS = 5 * 60_000;
 
+  /** Different stores that the archive policy may name in the life of the data. */
+  public static final int ARCHIVE_STORES_MAX = 64;
+
+  /** After the first archive policy, an entry reads so many names out of older audit blocks. */
+  public static final int KNOWN_USERS_PER_ENTRY_MAX = 16_384;
+
   /** The machine's own transaction numbers start here, above all that clients may give. */
   public static final long FIRST_RUNNING_NUMBER = 1_000_000_000_000L;
 }

@@ -37,10 +37,18 @@ public final class Keys {
   /** There once trading accepts exchange symbols; since storage format 6. */
   public static final byte[] SYMBOLS = {13};
 
+  /** The {@link ArchiveState}; since storage format 6. */
+  public static final byte[] ARCHIVE = {14};
+
   private static final int REQUEST_BY_ID = 1;
   private static final int REQUEST_BY_TIME = 2;
 
   private Keys() {}
+
+  /** A {@link Tier}; since storage format 6. */
+  static byte[] tier(boolean isPremium) {
+    return new byte[] {15, (byte) (isPremium ? 1 : 0)};
+  }
 
   /** Where a user's rows begin in the tables whose keys start with the user. */
   public static byte[] userStart(String user) {

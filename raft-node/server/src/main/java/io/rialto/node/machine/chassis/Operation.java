@@ -4,7 +4,16 @@ import java.util.Locale;
 import java.util.StringJoiner;
 
 /** What one place of a log entry asks for. */
-public sealed interface Operation {
+public sealed interface Operation
+    permits Operation.SessionCommand,
+        Operation.RequestCommand,
+        Operation.OpenSession,
+        Operation.Resolve,
+        Operation.EndSession,
+        Operation.ByUser,
+        Operation.AccessOrder,
+        Operation.AccessNote,
+        ArchiveNote {
 
   /**
    * A command within a session: applied exactly once. {@code predecessor} is 0 for a user's first.
@@ -173,6 +182,47 @@ public sealed interface Operation {
     @Override
     public AccessEvent.Kind kind() {
       return AccessEvent.Kind.RECOVERY;
+    }
+  }
+
+  /** A setting of the whole cluster; since storage format 6. */
+  sealed interface Setting extends AccessOrder {
+    @Override
+    default String user() {
+      return "";
+    }
+
+    @Override
+    default AccessEvent.Kind kind() {
+      return AccessEvent.Kind.ACCESS;
+    }
+  }
+
+  /** The archive's policy. With an age of 0 archiving stops, and the store is ignored. */
+  record SetArchive(ArchiveState.Store store, long afterMillis) implements Setting {
+    @Override
+    public String detail() {
+      return afterMillis == 0
+          ? "archive off"
+          : "archive to " + store.url() + " after " + afterMillis / 1_000 + " s";
+    }
+  }
+
+  /** Changes a {@link Tier}; what is null stays as it was. */
+  record SetTier(
+      boolean isPremium,
+      Long historyMillis,
+      Integer commandsPerSecond,
+      Integer burst,
+      Integer quotesPerMinute)
+      implements Setting {
+    @Override
+    public String detail() {
+      return (isPremium ? "premium tier" : "free tier")
+          + (historyMillis == null ? "" : ", history " + historyMillis / 1_000 + " s")
+          + (commandsPerSecond == null ? "" : ", " + commandsPerSecond + " commands/s")
+          + (burst == null ? "" : ", burst " + burst)
+          + (quotesPerMinute == null ? "" : ", " + quotesPerMinute + " quotes/min");
     }
   }
 

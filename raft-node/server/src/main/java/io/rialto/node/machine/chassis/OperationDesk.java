@@ -17,6 +17,7 @@ final class OperationDesk {
   private final ChassisLimits limits;
   private final RowEncoder stored = new RowEncoder();
   private final AccessRules access;
+  private final ArchiveRules archive;
   private final CommandDigest.Maker digests = new CommandDigest.Maker();
 
   OperationDesk(
@@ -27,6 +28,7 @@ final class OperationDesk {
       SessionTable sessions,
       RequestTable requests,
       AccessRules access,
+      ArchiveRules archive,
       ChassisLimits limits) {
     this.rows = rows;
     this.machine = machine;
@@ -35,6 +37,7 @@ final class OperationDesk {
     this.sessions = sessions;
     this.requests = requests;
     this.access = access;
+    this.archive = archive;
     this.limits = limits;
   }
 
@@ -86,6 +89,10 @@ final class OperationDesk {
     }
     if (operation instanceof Operation.AccessNote note) {
       access.apply(note, moment);
+      return new Result(Answer.done().reply(moment, 0), false, null);
+    }
+    if (operation instanceof ArchiveNote note) {
+      archive.apply(note, moment);
       return new Result(Answer.done().reply(moment, 0), false, null);
     }
     throw new IllegalStateException("no rule for " + operation);

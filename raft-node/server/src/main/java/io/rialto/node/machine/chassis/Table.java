@@ -65,7 +65,13 @@ public enum Table {
   /** The jar of such a machine: its digest, 0, an offset (4 bytes, big-endian). Since format 6. */
   CODE(23),
   /** Past prices: symbol, 0, the minute of the quote modulo 256. Since format 6. */
-  PRICES(24);
+  PRICES(24),
+  /** Archived segments, by their last log index (8 bytes, big-endian). Since format 6. */
+  SEGMENTS(25),
+  /** The log index of each name's first audit event, once there is an archive. Since format 6. */
+  KNOWN_USERS(26),
+  /** History that is being brought back from cold storage, by user. Since format 6. */
+  RESTORES(27);
 
   private final byte id;
 
@@ -104,7 +110,10 @@ public enum Table {
           PLUGGED,
           FACTS,
           CODE,
-          PRICES ->
+          PRICES,
+          SEGMENTS,
+          KNOWN_USERS,
+          RESTORES ->
           false;
     };
   }

@@ -157,6 +157,12 @@ public final class AuditBlocks {
       return users.get(place);
     }
 
+    /** The same for a name that may have no account. */
+    AuditedUser stranger(String name) {
+      block.mayBeNew(name);
+      return user(name);
+    }
+
     void command(long number, AuditedUser user, Command command) {
       Terms terms = command.terms();
       if (!terms.isEmpty()) {

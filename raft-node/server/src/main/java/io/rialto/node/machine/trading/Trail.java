@@ -38,7 +38,7 @@ final class Trail {
   }
 
   void quote(long number, String user, Quote quote, HeldQuote held) {
-    block.quote(number, block.user(user), quote, held.timeMillis());
+    block.quote(number, block.stranger(user), quote, held.timeMillis());
   }
 
   /** Cash that came in. What changes nothing (a reserve spent to the last cent) is no event. */
@@ -73,7 +73,7 @@ final class Trail {
   }
 
   private AuditedUser user(Command command, Account account) {
-    return account == null ? block.user(command.user()) : user(account);
+    return account == null ? block.stranger(command.user()) : user(account);
   }
 
   private AuditedUser user(Account account) {

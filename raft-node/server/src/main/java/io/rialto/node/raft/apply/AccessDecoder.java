@@ -42,6 +42,9 @@ final class AccessDecoder {
           OPEN_SESSION,
           RESOLVE,
           END_SESSION,
+          SET_ARCHIVE,
+          ARCHIVE_NOTE,
+          SET_TIER,
           OPERATION_NOT_SET ->
           throw new IllegalArgumentException(logged.getOperationCase() + " is no such order");
     };

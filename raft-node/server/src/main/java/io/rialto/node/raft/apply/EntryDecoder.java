@@ -174,6 +174,9 @@ public final class EntryDecoder {
           LOG_IN_USED,
           LOG_INS_REFUSED ->
           AccessDecoder.decode(logged);
+      case SET_ARCHIVE -> ArchiveDecoder.policy(logged.getSetArchive());
+      case ARCHIVE_NOTE -> ArchiveDecoder.note(logged.getArchiveNote());
+      case SET_TIER -> ArchiveDecoder.tier(logged.getSetTier());
       case OPERATION_NOT_SET ->
           throw new IllegalStateException("entry " + index + " has an operation of unknown kind");
     };

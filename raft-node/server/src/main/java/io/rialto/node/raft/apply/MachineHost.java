@@ -197,7 +197,10 @@ public final class MachineHost extends BaseStateMachine {
       before.close();
     }
     StoredSnapshot newest = snapshots.rescan();
-    MachineState opened = MachineState.open(live, newest, storeOptions, blueprint, this::damaged);
+    MachineState opened =
+        before != null && newest != null && newest.index() > before.applied().index()
+            ? MachineState.install(live, newest, storeOptions, blueprint, this::damaged)
+            : MachineState.open(live, newest, storeOptions, blueprint, this::damaged);
     AppliedMark mark = opened.applied();
     boolean newestIsOfEarlierForm =
         newest != null && opened.wasUpgraded() && newest.index() < mark.index();
@@ -368,6 +371,11 @@ public final class MachineHost extends BaseStateMachine {
    */
   public void flush() {
     maintain(MachineState::flush);
+  }
+
+  /** Beside applying, like a flush. */
+  public void deleteArchived() {
+    maintain(MachineState::deleteArchived);
   }
 
   /** Looks whether the state has failed where no call of ours was told. */

@@ -29,11 +29,13 @@ public final class MachineState implements AutoCloseable {
   private final Blueprint blueprint;
   private final Chassis machine;
   private final boolean wasUpgraded;
+  private final ArchivedRows archived;
   private long writeNanos;
 
   private MachineState(StateStore store, Blueprint blueprint) {
     this.store = store;
     this.blueprint = blueprint;
+    this.archived = new ArchivedRows(store);
     this.wasUpgraded = blueprint.convert(store.reader(), store::write);
     if (wasUpgraded) {
       // What the upgrade deleted must not meet what entries put in its place.
@@ -70,6 +72,21 @@ public final class MachineState implements AutoCloseable {
             ? StateStore.open(live.create(), options, failed)
             : openFrom(live, snapshot, options, failed);
     return on(store, blueprint);
+  }
+
+  /**
+   * Opens a snapshot that is ahead of the state that was open so far. That one's database is left
+   * alone: a long read or a compaction may still hold it, and it cannot be opened twice.
+   */
+  static MachineState install(
+      LiveDirectory live,
+      StoredSnapshot snapshot,
+      StoreOptions options,
+      Blueprint blueprint,
+      Consumer<StoreException> failed)
+      throws IOException {
+    live.deleteOthers();
+    return on(openFrom(live, snapshot, options, failed), blueprint);
   }
 
   private static MachineState on(StateStore store, Blueprint blueprint) {
@@ -156,6 +173,11 @@ public final class MachineState implements AutoCloseable {
   /** Any thread, beside applying. */
   void flush() {
     store.flush();
+  }
+
+  /** One thread at a time, beside applying. */
+  void deleteArchived() {
+    archived.delete();
   }
 
   /** Throws if the store has failed beside the calls to it. Any thread. */

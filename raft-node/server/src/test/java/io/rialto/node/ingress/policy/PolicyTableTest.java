@@ -8,6 +8,7 @@ import com.google.protobuf.Descriptors.ServiceDescriptor;
 import io.grpc.health.v1.HealthProto;
 import io.grpc.reflection.v1.ServerReflectionProto;
 import io.rialto.proto.access.LogInRequest;
+import io.rialto.proto.archive.ArchivePolicy;
 import io.rialto.proto.cluster.JoinRequest;
 import io.rialto.proto.cluster.StatusRequest;
 import io.rialto.proto.quotes.QuotesGrpc;
@@ -28,6 +29,7 @@ class PolicyTableTest {
             Command.getDescriptor().getFile(),
             LogInRequest.getDescriptor().getFile(),
             StatusRequest.getDescriptor().getFile(),
+            ArchivePolicy.getDescriptor().getFile(),
             JoinRequest.getDescriptor().getFile(),
             HealthProto.getDescriptor(),
             ServerReflectionProto.getDescriptor())

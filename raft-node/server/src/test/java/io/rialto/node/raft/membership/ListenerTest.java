@@ -9,6 +9,7 @@ import io.rialto.node.ops.Member;
 import io.rialto.node.raft.InProcessCluster;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.RaftSettings;
+import io.rialto.node.raft.StateView;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,6 +54,8 @@ class ListenerTest {
 
   @Test
   void getsAVoteWhenItHasAppliedTheLogAndCanUseItAtOnce() throws Exception {
+    // A long read, such as a dump from the archive, outlasts the snapshot's installation.
+    StateView reading = cluster.node("n4").view();
     cluster.hold("n4");
     try {
       cluster.add("alice", "not applied");
@@ -67,6 +70,7 @@ class ListenerTest {
     askUntil(true);
 
     assertThat(cluster.node("n4").snapshotFigures().installed()).isPositive();
+    reading.close();
     // Three of four are needed.
     cluster.stop(cluster.leader());
     assertServesWithTheNewcomer();

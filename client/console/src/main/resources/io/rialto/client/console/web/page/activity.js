@@ -2,7 +2,7 @@
 import { html } from "./lit-html.js";
 import { mayTrade } from "./account.js";
 import { cents, money, moneyOfCents } from "./amounts.js";
-import { auditLog, auditLogAddress } from "./audit-log.js";
+import { Archived, auditLog, auditLogAddress } from "./audit-log.js";
 import { whole } from "./figures.js";
 import { change, say, state } from "./state.js";
 import { table } from "./table.js";
@@ -37,8 +37,8 @@ async function exportCsv() {
   say("export", "Exporting…");
   try {
     link.href = URL.createObjectURL(new Blob([csv(log.user, await log.all())], { type: "text/csv" }));
-  } catch {
-    say("export", "The activity could not be read completely, so nothing was exported.");
+  } catch (failure) {
+    say("export", `Nothing was exported. ${failure instanceof Archived ? failure.message : "The activity cannot be read now"}.`);
     return;
   }
   say("export", "");
@@ -71,7 +71,7 @@ function turn(text, to, pages) {
 export function activity() {
   // One entry beyond the page shows that there is an older page.
   void auditLog().catchUp((pageNumber + 1) * PAGE_ENTRIES + 1);
-  const { entries, trouble, from } = auditLog();
+  const { entries, trouble, notice, from } = auditLog();
   const pages = Math.max(1, Math.ceil(entries.length / PAGE_ENTRIES));
   pageNumber = Math.min(pageNumber, pages - 1);
   const end = entries.length - pageNumber * PAGE_ENTRIES;
@@ -79,6 +79,7 @@ export function activity() {
   return html`<section class="panel activity" aria-labelledby="activity">
     <h2 id="activity">Activity</h2>
     ${trouble ? html`<p class="caution">${trouble}</p>` : ""}
+    <p class="faint" id="older" role="status">${notice}</p>
     ${table(["Event", "Time", "#Shares", "#Price", "#Amount"], rows, trouble ? "" : "Deposits, fills and rejections appear here.")}
     ${state.account === null || !mayTrade()
       ? ""

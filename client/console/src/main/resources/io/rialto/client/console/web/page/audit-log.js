@@ -8,6 +8,7 @@ import { change, state } from "./state.js";
 const PAGE_LOG_ENTRIES = 100;
 const EXPORT_LOG_ENTRIES = 5_000;
 const AGAIN_MILLIS = 3_000;
+const UPGRADE_LOOK_MILLIS = 5_000;
 const READ_MILLIS = 60_000;
 
 /** More XML than this at once would stall the page. */
@@ -16,17 +17,24 @@ const CHARACTERS_MAX = 30_000_000;
 /** Asking again would not help. */
 class Unreadable extends Error {}
 
+/** The archive cannot give it now, and says why in words for people. */
+export class Archived extends Error {}
+
 /** @param {string} user */
-export const auditLogAddress = (user) => `${place()}/audit-log.xml?user=${encodeURIComponent(user)}`;
+export const auditLogAddress = (user) => `${place()}/audit-log.xml?user=${encodeURIComponent(user)}&limited=1`;
 
 /**
  * @param {string} user @param {string} range
- * @returns {Promise<{ events: AuditEvent[], from: number }>} from: where the page begins, 0 if nothing is older
+ * @returns {Promise<{ events: AuditEvent[], from: number, limitedBefore: number }>} from: where the page begins, 0 if
+ *   nothing older can be read; limitedBefore: the log index before which the tier hides events, or 0
  */
 async function read(user, range) {
   const address = `${auditLogAddress(user)}&fills=1&${range}`;
   const response = await fetch(address, { credentials: "include", signal: AbortSignal.timeout(READ_MILLIS) });
   if (response.status === 403) throw new Unreadable("You may not see this account's activity.");
+  if ([409, 502].includes(response.status) && response.headers.get("Content-Type")?.startsWith("text/plain")) {
+    throw new Archived((await response.text()).trim().replace(/^./u, (first) => first.toUpperCase()));
+  }
   if (!response.ok || response.body === null) throw new Error(response.statusText);
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
   let xml = "";
@@ -43,7 +51,8 @@ async function read(user, range) {
     ...Object.fromEntries([...event.children].map((field) => [field.tagName, field.textContent ?? ""])),
     tag: event.tagName,
   }));
-  return { events, from: Number(response.headers.get("Rialto-From-Log-Index")) };
+  const header = (/** @type {string} */ name) => Number(response.headers.get(`Rialto-${name}-Log-Index`));
+  return { events, from: header("From"), limitedBefore: header("Limited-Before") };
 }
 
 class AuditLog {
@@ -53,6 +62,11 @@ class AuditLog {
   from = 0;
   /** Why it cannot be read now. */
   trouble = "";
+  /** What the viewer should know about older history. */
+  notice = "";
+  /** The log index before which the tier hides events; 0 if it hides none. */
+  #limitedBefore = 0;
+  #upgradeLookAt = 0;
   /** @type {AuditEvent[]} */
   #events = [];
   #upTo = 0;
@@ -68,14 +82,20 @@ class AuditLog {
   async catchUp(wanted) {
     const upTo = state.account?.logIndex ?? 0;
     const isBehind = upTo > this.#upTo;
-    if (this.#isReading || this.#isUnreadable || !(isBehind || (this.from > 0 && this.entries.length < wanted))) return;
+    const wantsOlder = this.from > 0 && this.entries.length < wanted;
+    const mayBeUpgraded = this.#limitedBefore > 0 && performance.now() >= this.#upgradeLookAt;
+    if (this.#isReading || this.#isUnreadable || !(isBehind || wantsOlder || mayBeUpgraded)) return;
     this.#isReading = true;
     try {
-      await (isBehind ? this.#readNewer(upTo) : this.#readOlder(PAGE_LOG_ENTRIES));
+      if (isBehind) await this.#readNewer(upTo);
+      else if (mayBeUpgraded) await this.#lookForUpgrade();
+      else await this.#readOlder(PAGE_LOG_ENTRIES);
       this.trouble = "";
     } catch (failure) {
       this.#isUnreadable = failure instanceof Unreadable;
-      this.trouble = failure instanceof Unreadable ? failure.message : "The activity cannot be read now.";
+      const isExplained = failure instanceof Unreadable || failure instanceof Archived;
+      this.trouble = isExplained ? failure.message : "The activity cannot be read now.";
+      if (failure instanceof Archived) this.notice = "";
     }
     setTimeout(() => {
       this.#isReading = false;
@@ -86,18 +106,36 @@ class AuditLog {
 
   /** @param {number} upTo */
   async #readNewer(upTo) {
-    const { events, from } = await read(this.user, `latest=${PAGE_LOG_ENTRIES}&from=${this.#upTo + 1}&up-to=${upTo}`);
-    // More than a page has come: what was read before does not adjoin it.
-    if (from > 0) this.from = from;
-    this.#keep(from > 0 ? events : [...this.#events, ...events]);
+    const { events, from, limitedBefore } = await read(this.user, `latest=${PAGE_LOG_ENTRIES}&from=${this.#upTo + 1}&up-to=${upTo}`);
+    const adjoins = from === 0 && limitedBefore === 0;
+    if (!adjoins) this.#begin(from, limitedBefore);
+    this.#keep(adjoins ? [...this.#events, ...events] : events);
     this.#upTo = upTo;
   }
 
   /** @param {number} count */
   async #readOlder(count) {
-    const { events, from } = await read(this.user, `latest=${count}&up-to=${this.from - 1}`);
-    this.from = from;
+    const { events, from, limitedBefore } = await read(this.user, `latest=${count}&up-to=${this.from - 1}`);
+    this.#begin(from, Math.min(limitedBefore, this.from));
     this.#keep([...events, ...this.#events]);
+  }
+
+  /** @param {number} from @param {number} limitedBefore */
+  #begin(from, limitedBefore) {
+    this.from = from;
+    this.#limitedBefore = limitedBefore;
+    this.#upgradeLookAt = performance.now() + UPGRADE_LOOK_MILLIS;
+    if (limitedBefore > 0) this.notice = "Older activity exists. Your tier does not show it; an administrator can upgrade you.";
+  }
+
+  /** No message tells of an upgrade, so the hidden part is asked for again. */
+  async #lookForUpgrade() {
+    const { limitedBefore } = await read(this.user, `latest=1&up-to=${this.#limitedBefore - 1}`);
+    this.#upgradeLookAt = performance.now() + UPGRADE_LOOK_MILLIS;
+    if (limitedBefore === 0) {
+      this.#begin(this.from || this.#limitedBefore, 0);
+      this.notice = "Your older activity is ready.";
+    }
   }
 
   /** @param {AuditEvent[]} events */

@@ -10,6 +10,7 @@ import { table } from "./table.js";
  * @typedef {{ user: string, role: string, isPremium: boolean, isDisabled: boolean, hasPassword: boolean,
  *   lastUsed: number }} User
  * @typedef {{ time: number, kind: string, actor: string, user: string, count: number, detail: string }} AccessEvent
+ * @typedef {{ tier: string, history: string, commandsPerSecond: number, burst: number, quotesPerMinute: number }} Tier
  */
 
 const ROLES = ["trader", "viewer", "operator", "administrator"];
@@ -21,14 +22,14 @@ const EVENTS = new Map([
   ["SIGN_UP", "Sign-up"],
   ["USER", "User added or changed"],
   ["CODE", "Reset code issued"],
-  ["ACCESS", "Access settings changed"],
+  ["ACCESS", "Setting changed"],
   ["COMMANDS", "Commands for another user"],
   ["REFUSED", "Failed logins"],
   ["RECOVERY", "Administrator recovered"],
 ]);
 
-/** @type {{ users: User[], count: number, log: AccessEvent[] }} */
-let listing = { users: [], count: 0, log: [] };
+/** @type {{ users: User[], count: number, tiers: Tier[], log: AccessEvent[], logFault?: string }} */
+let listing = { users: [], count: 0, tiers: [], log: [] };
 let search = "";
 let loads = 0;
 let isStale = true;
@@ -114,6 +115,18 @@ function row({ user, role, isPremium, isDisabled, hasPassword, lastUsed }) {
   ];
 }
 
+/** @param {Tier} limits */
+function tierForm({ tier, history, commandsPerSecond, burst, quotesPerMinute }) {
+  const save = (/** @type {SubmitEvent} */ event) =>
+    apply("set-tier", { ...submitted(event), isPremium: tier === "premium" }, () => `The ${tier} tier is saved.`);
+  const field = (/** @type {string} */ label, /** @type {string} */ name, /** @type {string | number} */ value, none = "unlimited") =>
+    html`<label>${label} <input name=${name} size="9" autocomplete="off" placeholder=${none} .value=${String(value || "")}></label>`;
+  return html`<form name=${tier} class="fields" aria-label="The ${tier} tier" @submit=${once(save)}>
+    ${field("History (30m, 90d)", "history", history, "all")} ${field("Commands a second", "commandsPerSecond", commandsPerSecond)}
+    ${field("Burst", "burst", burst, "1 second's")} ${field("Quotes a minute", "quotesPerMinute", quotesPerMinute)} ${submit(`Set ${tier} tier`)}
+  </form>`;
+}
+
 /** @param {AccessEvent} event */
 const logRow = ({ time, kind, actor, user, count, detail }) => [
   html`${EVENTS.get(kind) ?? kind}${detail ? html`<small>${detail}</small>` : ""}`,
@@ -126,7 +139,7 @@ const logRow = ({ time, kind, actor, user, count, detail }) => [
 export function users() {
   if (state.who?.role !== "administrator") return html`<p class="empty">Only administrators manage users.</p>`;
   if (isStale) void load();
-  const { users: shown, count, log } = listing;
+  const { users: shown, count, tiers, log, logFault } = listing;
   return html`<div class="trading">
     <section class="panel users" aria-labelledby="users">
       <h2 id="users">Users</h2>
@@ -141,9 +154,13 @@ export function users() {
       ${table(["User", "Role", "Tier", "Status", "Last seen", "#Actions"], shown.map(row), "No users found.")}
       ${count > shown.length ? html`<p class="empty">${shown.length} of ${count} users. Search to see others.</p>` : ""}
     </section>
+    <section class="panel users-tiers" aria-labelledby="tiers">
+      <h2 id="tiers">Tiers</h2>
+      ${tiers.map(tierForm)}
+    </section>
     <section class="panel access-log" aria-labelledby="access-log">
       <h2 id="access-log">Access log</h2>
-      ${table(["Event", "Time", "By", "User", "#Count"], [...log].reverse().map(logRow), "Nothing yet.")}
+      ${table(["Event", "Time", "By", "User", "#Count"], [...log].reverse().map(logRow), logFault ?? "Nothing yet.")}
     </section>
   </div>`;
 }

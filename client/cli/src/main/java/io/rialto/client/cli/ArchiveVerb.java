@@ -1,0 +1,175 @@
+package io.rialto.client.cli;
+
+import io.rialto.proto.archive.ArchiveGrpc;
+import io.rialto.proto.archive.ArchivePolicy;
+import io.rialto.proto.archive.ArchiveStatus;
+import io.rialto.proto.archive.GetArchiveRequest;
+import io.rialto.proto.archive.ObjectCheck;
+import io.rialto.proto.archive.VerifyArchiveRequest;
+import io.rialto.proto.shape.DurationText;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code archive}: moves old audit events to object storage. */
+@Command(
+    name = "archive",
+    mixinStandardHelpOptions = true,
+    description = "Moves old audit events from the nodes' disks to a folder or an S3 bucket.",
+    subcommands = {
+      ArchiveVerb.SetPolicy.class,
+      ArchiveVerb.Status.class,
+      ArchiveVerb.Verify.class,
+      ArchiveVerb.Off.class
+    })
+final class ArchiveVerb implements Runnable {
+  @Spec private CommandSpec spec;
+
+  @Override
+  public void run() {
+    throw new ParameterException(
+        spec.commandLine(), "missing subcommand: set, status, verify or off");
+  }
+
+  @Command(
+      name = "set",
+      mixinStandardHelpOptions = true,
+      sortOptions = false,
+      description =
+          "Turns archiving on, or changes where and when. Nodes delete events only after every"
+              + " voter has read them back from the store. S3 credentials come from each node's"
+              + " environment.")
+  static final class SetPolicy extends AccessCall implements Callable<Integer> {
+    @Option(
+        names = "--to",
+        required = true,
+        paramLabel = "FOLDER|s3://BUCKET/PREFIX",
+        description = "The store. A folder must be the same one on every node.")
+    private String to;
+
+    @Option(
+        names = "--after",
+        required = true,
+        paramLabel = "TIME",
+        description = "Archive events once they are this old, such as 12h or 30d.")
+    private String after;
+
+    @Mixin private S3Options s3;
+
+    @Override
+    public Integer call() {
+      Duration age =
+          DurationText.parse(after)
+              .orElseThrow(
+                  () ->
+                      new ParameterException(
+                          spec.commandLine(),
+                          "--after must be a number followed by s, m, h or d, not '"
+                              + after
+                              + "'"));
+      if (to.isBlank()) {
+        throw new ParameterException(spec.commandLine(), "--to is empty");
+      }
+      String store = to.contains(":") ? to : Path.of(to).toAbsolutePath().normalize().toString();
+      ArchivePolicy policy =
+          ArchivePolicy.newBuilder()
+              .setTo(store)
+              .setAfterMillis(age.toMillis())
+              .setS3Endpoint(s3.endpoint())
+              .setS3Region(s3.region())
+              .build();
+      return change(
+          ArchiveGrpc.getSetArchiveMethod(),
+          policy,
+          "archiving to " + store + " after " + after + ". Backups depend on it from now on");
+    }
+  }
+
+  @Command(
+      name = "off",
+      mixinStandardHelpOptions = true,
+      sortOptions = false,
+      description =
+          "Stops archiving. What is archived stays in the store, and is still read from it.")
+  static final class Off extends AccessCall implements Callable<Integer> {
+    @Override
+    public Integer call() {
+      return change(
+          ArchiveGrpc.getSetArchiveMethod(),
+          ArchivePolicy.getDefaultInstance(),
+          "archiving is off");
+    }
+  }
+
+  @Command(
+      name = "status",
+      mixinStandardHelpOptions = true,
+      sortOptions = false,
+      description = "Shows the policy, how far archiving has come, and what holds it up.")
+  static final class Status extends AccessCall implements Callable<Integer> {
+    @Option(names = "--json", description = "Print the status as one JSON object.")
+    private boolean json;
+
+    @Override
+    public Integer call() {
+      return ask(
+          (client, console) -> {
+            ArchiveStatus status =
+                client
+                    .list(ArchiveGrpc.getGetArchiveMethod(), GetArchiveRequest.getDefaultInstance())
+                    .get(0);
+            if (json) {
+              console.printJson(ArchiveText.json(status));
+            } else {
+              ArchiveText.lines(status).forEach(console::print);
+            }
+            return ExitCodes.DONE;
+          });
+    }
+  }
+
+  @Command(
+      name = "verify",
+      mixinStandardHelpOptions = true,
+      sortOptions = false,
+      description =
+          "Has a node read every archived object and check its SHA-256. Exits with 1 if one is"
+              + " missing or damaged.")
+  static final class Verify extends AccessCall implements Callable<Integer> {
+    @Override
+    public Integer call() {
+      return ask(
+          (client, console) -> {
+            List<ObjectCheck> checks =
+                client
+                    .list(
+                        ArchiveGrpc.getVerifyArchiveMethod(),
+                        VerifyArchiveRequest.getDefaultInstance())
+                    .stream()
+                    .filter(check -> !check.getObject().isEmpty())
+                    .toList();
+            List<String> faults =
+                checks.stream()
+                    .map(ObjectCheck::getFault)
+                    .filter(fault -> !fault.isEmpty())
+                    .toList();
+            long cold = checks.stream().filter(ObjectCheck::getIsCold).count();
+            faults.forEach(console::print);
+            console.print(
+                (checks.size() - faults.size() - cold)
+                    + " of "
+                    + checks.size()
+                    + " objects are intact"
+                    + (cold == 0 ? "" : "; " + cold + " are in cold storage, and were not read"));
+            return faults.isEmpty() ? ExitCodes.DONE : ExitCodes.REJECTED;
+          });
+    }
+  }
+}

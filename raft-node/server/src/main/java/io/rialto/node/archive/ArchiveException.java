@@ -1,0 +1,25 @@
+package io.rialto.node.archive;
+
+/** The archive cannot give what a reader needs. The message names the object. */
+public final class ArchiveException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  public enum Kind {
+    /** Missing or damaged: asking again does not help. */
+    LOST,
+    UNREACHABLE,
+    /** It has to be restored from cold storage first. */
+    COLD
+  }
+
+  private final Kind kind;
+
+  ArchiveException(Kind kind, String message, Throwable cause) {
+    super(message, cause);
+    this.kind = kind;
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+}

@@ -1,0 +1,157 @@
+package io.rialto.node.archive;
+
+import io.rialto.node.machine.chassis.ArchiveState;
+import io.rialto.node.machine.chassis.Segments;
+import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.objects.ObjectStore;
+import io.rialto.node.objects.StoreAddress;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/**
+ * The stores that a cluster's policies have named, and checked downloads from them. An object is
+ * looked for in the current store first, so an archive can be moved by copying it. Thread-safe.
+ */
+public final class ArchiveStores implements AutoCloseable {
+  private final Function<ArchiveState.Store, ObjectStore> opener;
+  private final Map<ArchiveState.Store, ObjectStore> open = new ConcurrentHashMap<>();
+
+  @FunctionalInterface
+  private interface Access<T> {
+    T in(ObjectStore store) throws IOException;
+  }
+
+  public ArchiveStores() {
+    this(store -> new StoreAddress(store.url(), store.endpoint(), store.region()).open());
+  }
+
+  ArchiveStores(Function<ArchiveState.Store, ObjectStore> opener) {
+    this.opener = opener;
+  }
+
+  ObjectStore of(ArchiveState.Store store) {
+    return open.computeIfAbsent(store, opener);
+  }
+
+  ObjectStore current(ArchiveState state) {
+    return of(state.stores().get(state.currentStore()));
+  }
+
+  /** Copies the object into a file and checks its SHA-256; throws {@link ArchiveException}. */
+  void download(ArchiveState state, ArchiveObject object, Path file) {
+    access(
+        state,
+        object,
+        store -> {
+          store.get(object.key(), file);
+          if (!SegmentReader.isIntact(file, object.sha256())) {
+            throw damaged(store, object, "its SHA-256 is wrong");
+          }
+          return null;
+        });
+  }
+
+  /** Whether the object can be read now, and if it is cold and that is wanted, asks for it. */
+  boolean isReadable(ArchiveState state, ArchiveObject object, boolean restores) {
+    return access(
+        state,
+        object,
+        store -> {
+          ObjectStore.Head head =
+              store.head(object.key()).orElseThrow(() -> new NoSuchFileException(object.key()));
+          if (head.bytes() != object.bytes()) {
+            throw damaged(
+                store, object, "it has " + head.bytes() + " bytes, not " + object.bytes());
+          }
+          if (restores && head.temperature() == ObjectStore.Temperature.COLD) {
+            store.restore(object.key());
+          }
+          return head.temperature() == ObjectStore.Temperature.READABLE;
+        });
+  }
+
+  /**
+   * What is wrong with the objects that a state refers to, judged by their presence and size.
+   *
+   * @return a sentence for each; it ends with the first that a store does not answer for
+   */
+  public List<String> checkReferences(StateReader rows) {
+    ArchiveState state = ArchiveState.in(rows);
+    List<String> faults = new ArrayList<>();
+    for (long end : Segments.ends(rows, 0, state.watermark())) {
+      for (ArchiveObject object : ArchiveObject.of(Segments.endingAt(rows, end))) {
+        try {
+          isReadable(state, object, false);
+        } catch (ArchiveException fault) {
+          faults.add(fault.getMessage());
+          if (fault.kind() == ArchiveException.Kind.UNREACHABLE) {
+            return faults;
+          }
+        }
+      }
+    }
+    return faults;
+  }
+
+  private <T> T access(ArchiveState state, ArchiveObject object, Access<T> access) {
+    try {
+      return access(current(state), object, access);
+    } catch (ArchiveException inCurrent) {
+      if (object.store() == state.currentStore()
+          || inCurrent.kind() == ArchiveException.Kind.COLD) {
+        throw inCurrent;
+      }
+      return access(of(state.stores().get(object.store())), object, access);
+    }
+  }
+
+  private static <T> T access(ObjectStore store, ArchiveObject object, Access<T> access) {
+    try {
+      return access.in(store);
+    } catch (NoSuchFileException e) {
+      throw new ArchiveException(
+          ArchiveException.Kind.LOST,
+          "archive object " + store.nameOf(object.key()) + " is missing",
+          e);
+    } catch (ObjectStore.ColdException e) {
+      throw new ArchiveException(ArchiveException.Kind.COLD, e.getMessage(), e);
+    } catch (IOException e) {
+      throw new ArchiveException(
+          ArchiveException.Kind.UNREACHABLE, "the archive cannot be read: " + reason(e), e);
+    }
+  }
+
+  private static ArchiveException damaged(ObjectStore store, ArchiveObject object, String how) {
+    return new ArchiveException(
+        ArchiveException.Kind.LOST,
+        "archive object " + store.nameOf(object.key()) + " is damaged: " + how,
+        null);
+  }
+
+  /** The JDK's message for these is only the file's name. */
+  static String reason(Exception failure) {
+    if (failure instanceof AccessDeniedException denied) {
+      return "permission denied: " + denied.getFile();
+    }
+    if (failure instanceof FileAlreadyExistsException taken) {
+      return taken.getFile() + " is not a directory";
+    }
+    return failure instanceof NoSuchFileException missing
+        ? missing.getFile() + " is missing"
+        : Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+  }
+
+  @Override
+  public void close() {
+    open.values().forEach(ObjectStore::close);
+  }
+}

@@ -1,0 +1,76 @@
+package io.rialto.node.backup;
+
+import io.rialto.node.objects.StoreAddress;
+import io.rialto.proto.cluster.BackupTakenRequest;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/** Where a subcommand's backups are: in a folder, or in a bucket with a temporary local copy. */
+final class BackupPlace implements Closeable {
+  private final String name;
+
+  /** Null for a folder. */
+  private final Mirror mirror;
+
+  /** The options that say which store an {@code s3://} address is in. */
+  static final class Options {
+    @Option(names = "--s3-endpoint", paramLabel = "URL")
+    private String endpoint = "";
+
+    @Option(names = "--s3-region", paramLabel = "REGION")
+    private String region = "";
+
+    /** Asks no store yet. Throws {@link ParameterException} if the address is malformed. */
+    BackupPlace open(CommandSpec spec, String place) throws IOException {
+      if (!StoreAddress.isUrl(place) && endpoint.isEmpty() && region.isEmpty()) {
+        return new BackupPlace(place, null);
+      }
+      StoreAddress address;
+      try {
+        address = new StoreAddress(StoreAddress.isUrl(place) ? place : "/", endpoint, region);
+      } catch (IllegalArgumentException e) {
+        throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+      }
+      return new BackupPlace(address.url(), new Mirror(address.open(), MirrorDirectory.create()));
+    }
+  }
+
+  private BackupPlace(String name, Mirror mirror) {
+    this.name = name;
+    this.mirror = mirror;
+  }
+
+  /** For taking a backup, which locks it first. */
+  BackupFolder toWrite() {
+    return mirror == null ? new BackupFolder(Path.of(name)) : new BackupFolder(mirror);
+  }
+
+  /** Of a bucket, blocks until all is fetched. */
+  BackupFolder toRead() throws IOException {
+    if (mirror != null) {
+      mirror.pull();
+    }
+    return toWrite();
+  }
+
+  /** As nodes know it. */
+  BackupTakenRequest.Builder mark() throws IOException {
+    return mirror == null ? FolderName.of(Path.of(name)) : FolderName.ofBucket(name);
+  }
+
+  /** A message with the bucket's names in place of the copy's paths. */
+  String named(String message) {
+    return mirror == null ? message : mirror.named(message);
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (mirror != null) {
+      mirror.close();
+    }
+  }
+}

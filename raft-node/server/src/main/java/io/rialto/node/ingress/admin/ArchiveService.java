@@ -1,0 +1,118 @@
+package io.rialto.node.ingress.admin;
+
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import io.rialto.node.archive.Archive;
+import io.rialto.node.archive.ArchiveMessages;
+import io.rialto.node.ingress.auth.AccessOperations;
+import io.rialto.node.ingress.auth.Authentication;
+import io.rialto.node.ingress.auth.Identity;
+import io.rialto.node.ingress.peers.ArchiveReporter;
+import io.rialto.node.ingress.reads.Reads;
+import io.rialto.node.ingress.reads.StreamedScans;
+import io.rialto.node.objects.StoreAddress;
+import io.rialto.node.sequencer.Caller;
+import io.rialto.node.sequencer.Refusal;
+import io.rialto.node.sequencer.RefusedException;
+import io.rialto.proto.access.AccessReply;
+import io.rialto.proto.archive.ArchiveGrpc;
+import io.rialto.proto.archive.ArchiveNote;
+import io.rialto.proto.archive.ArchivePolicy;
+import io.rialto.proto.archive.ArchiveStatus;
+import io.rialto.proto.archive.GetArchiveRequest;
+import io.rialto.proto.archive.ObjectCheck;
+import io.rialto.proto.archive.ReportArchiveReply;
+import io.rialto.proto.archive.VerifyArchiveRequest;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+
+/** The archive's policy, status and verification, as archive.proto has them. */
+public final class ArchiveService extends ArchiveGrpc.ArchiveImplBase {
+  private static final long AFTER_MILLIS_MIN = 1_000;
+  private static final long AFTER_MILLIS_MAX = TimeUnit.DAYS.toMillis(100 * 366);
+
+  private final Archive archive;
+  private final ArchiveReporter reporter;
+  private final AccessOperations orders;
+  private final StreamedScans scans;
+  private final Executor threads;
+
+  /**
+   * @param threads on which a new store is tried
+   */
+  public ArchiveService(
+      Archive archive,
+      ArchiveReporter reporter,
+      AccessOperations orders,
+      StreamedScans scans,
+      Executor threads) {
+    this.archive = archive;
+    this.reporter = reporter;
+    this.orders = orders;
+    this.scans = scans;
+    this.threads = threads;
+  }
+
+  @Override
+  public void setArchive(ArchivePolicy request, StreamObserver<AccessReply> out) {
+    Caller caller = Authentication.caller();
+    CompletableFuture.completedFuture(request)
+        .thenApplyAsync(this::checked, threads)
+        .thenAccept(
+            policy -> orders.submitSetting(caller, order -> order.setSetArchive(policy), out))
+        .exceptionally(
+            failure -> {
+              AccessOperations.fail(out, AccessReply.getDefaultInstance(), failure);
+              return null;
+            });
+  }
+
+  private ArchivePolicy checked(ArchivePolicy request) {
+    Reads.require(orders.unlessFormatSix());
+    if (request.getTo().isEmpty()) {
+      return ArchivePolicy.getDefaultInstance();
+    }
+    try {
+      if (request.getAfterMillis() < AFTER_MILLIS_MIN
+          || request.getAfterMillis() > AFTER_MILLIS_MAX) {
+        throw new IllegalArgumentException("events are archived after 1 second to 100 years");
+      }
+      StoreAddress address =
+          new StoreAddress(request.getTo(), request.getS3Endpoint(), request.getS3Region());
+      Reads.require(archive.tryStore(address).map(Refusal::invalid).orElse(null));
+      return ArchivePolicy.newBuilder()
+          .setTo(address.url())
+          .setS3Endpoint(address.endpoint())
+          .setS3Region(address.region())
+          .setAfterMillis(request.getAfterMillis())
+          .build();
+    } catch (IllegalArgumentException e) {
+      throw new CompletionException(new RefusedException(Refusal.invalid(e.getMessage())));
+    }
+  }
+
+  @Override
+  public void getArchive(GetArchiveRequest request, StreamObserver<ArchiveStatus> out) {
+    scans.run(
+        out,
+        Identity::mayOperate,
+        (view, replies) -> replies.accept(ArchiveMessages.status(view, reporter.voters())));
+  }
+
+  @Override
+  public void verifyArchive(VerifyArchiveRequest request, StreamObserver<ObjectCheck> out) {
+    scans.run(out, identity -> identity.mayAdminister("VerifyArchive"), archive::verify);
+  }
+
+  @Override
+  public void reportArchive(ArchiveNote request, StreamObserver<ReportArchiveReply> out) {
+    if (reporter.accept(request)) {
+      out.onNext(ReportArchiveReply.getDefaultInstance());
+      out.onCompleted();
+    } else {
+      out.onError(Status.INVALID_ARGUMENT.withDescription("no member's note").asException());
+    }
+  }
+}

@@ -1,0 +1,167 @@
+package io.rialto.node.machine.chassis;
+
+/**
+ * Moves the archive's watermark, and only after every voter has confirmed a segment. It does no I/O
+ * and deletes no event: each node does that by itself, outside the hash chain.
+ */
+final class ArchiveRules {
+  private final Rows rows;
+  private final ArchiveState state;
+  private final KnownUsers knownUsers;
+
+  ArchiveRules(Rows rows) {
+    this.rows = rows;
+    state = ArchiveState.in(rows);
+    knownUsers = new KnownUsers(rows);
+  }
+
+  Answer set(Operation.SetArchive policy, Moment moment) {
+    if (policy.afterMillis() == 0 && state.stores.isEmpty()) {
+      return Answer.done();
+    }
+    if (policy.afterMillis() > 0 && !state.stores.contains(policy.store())) {
+      if (state.stores.size() == ChassisLimits.ARCHIVE_STORES_MAX) {
+        return Answer.rejected(
+            Outcome.RULE_FAILED, "the archive has had " + state.stores.size() + " stores already");
+      }
+      if (state.stores.isEmpty()) {
+        state.knownFrom = moment.index();
+      }
+      state.stores.add(policy.store());
+    }
+    if (policy.afterMillis() > 0) {
+      state.currentStore = state.stores.indexOf(policy.store());
+    }
+    state.afterMillis = policy.afterMillis();
+    forgetReports();
+    return Answer.done();
+  }
+
+  /** What nodes said under another policy, or in another cluster incarnation, proves nothing. */
+  void forgetReports() {
+    if (!state.stores.isEmpty()) {
+      state.pending = null;
+      state.confirmed.clear();
+      state.faults.clear();
+      store();
+    }
+  }
+
+  void apply(ArchiveNote note, Moment moment) {
+    if (state.stores.isEmpty()) {
+      return;
+    }
+    if (note instanceof ArchiveNote.Propose propose) {
+      propose(propose.segment(), moment);
+    } else if (note instanceof ArchiveNote.Confirm confirm) {
+      confirm(confirm);
+    } else if (note instanceof ArchiveNote.Fault fault) {
+      state.faults.compute(
+          fault.node(), (node, was) -> fault.text().isEmpty() ? null : fault.text());
+      store();
+    } else if (note instanceof ArchiveNote.RequestRestore request) {
+      requestRestore(request.restore());
+    } else if (note instanceof ArchiveNote.RestoreProgress progress) {
+      noteProgress(progress.restore());
+    }
+  }
+
+  /**
+   * The open stretch of the audit index is rebuilt from its rows, so no segment reaches into it.
+   */
+  private void propose(Segment segment, Moment moment) {
+    Segment.Content content = segment.content();
+    if (state.takesSegments()
+        && !segment.equals(state.pending)
+        && segment.store() == state.currentStore
+        && content.firstIndex() == state.watermark + 1
+        && content.lastIndex() >= content.firstIndex()
+        && content.lastIndex() <= AuditIndex.indexedUpTo(rows)
+        && content.lastMillis() <= moment.logTimeMillis() - state.afterMillis) {
+      state.pending = segment;
+      state.proposedMillis = moment.logTimeMillis();
+      state.confirmed.clear();
+      store();
+    }
+  }
+
+  private void confirm(ArchiveNote.Confirm note) {
+    Segment segment = state.pending;
+    if (segment == null || segment.store() != note.store() || !segment.name().equals(note.name())) {
+      return;
+    }
+    state.confirmed.add(note.node());
+    if (!note.voters().isEmpty() && state.confirmed.containsAll(note.voters())) {
+      state.watermark = segment.content().lastIndex();
+      state.segments++;
+      state.storedBytes += segment.eventsBytes() + segment.usersBytes();
+      rows.put(
+          Table.SEGMENTS,
+          Keys.audit(state.watermark),
+          segment.encodeInto(new RowEncoder()).toBytes());
+      forgetReports();
+    } else {
+      store();
+    }
+  }
+
+  /** Has all of a user's archived history made readable. */
+  void requestRestore(String user) {
+    requestRestore(new Restore(user, 0, state.watermark, 0, 0));
+  }
+
+  private void requestRestore(Restore wanted) {
+    Restore before = Restore.of(rows, wanted.user());
+    if (state.watermark > 0 && (before == null || !before.covers(wanted))) {
+      Restore other = before == null ? wanted : before;
+      long fromIndex = Math.min(wanted.fromIndex(), other.fromIndex());
+      long upToIndex = Math.max(wanted.upToIndex(), other.upToIndex());
+      put(new Restore(wanted.user(), fromIndex, upToIndex, 0, 0));
+    }
+  }
+
+  private void noteProgress(Restore progress) {
+    Restore wanted = Restore.of(rows, progress.user());
+    if (wanted == null || !progress.covers(wanted)) {
+      return;
+    }
+    if (progress.ready() == progress.total()) {
+      rows.delete(Table.RESTORES, Keys.userStart(progress.user()));
+    } else {
+      put(progress);
+    }
+  }
+
+  private void put(Restore restore) {
+    rows.put(Table.RESTORES, Keys.userStart(restore.user()), restore.encode());
+  }
+
+  /**
+   * To be called after the entry's audit block is written.
+   *
+   * @param beforeMillis log time before this entry
+   */
+  void endEntry(AuditBlock.Writer block, AuditIndex index, long beforeMillis, Moment moment) {
+    if (state.stores.isEmpty()) {
+      return;
+    }
+    block.possiblyNewUsers().forEach(user -> knownUsers.note(user, moment.index()));
+    if (isMoreDue()) {
+      state.knownUpTo = knownUsers.catchUp(state.knownUpTo, state.knownFrom);
+      store();
+    }
+    long period = state.periodMillis();
+    if (period > 0 && beforeMillis / period != moment.logTimeMillis() / period) {
+      index.endStretch(moment.index());
+    }
+  }
+
+  /** Whether the table of known users is still being filled from older entries. */
+  boolean isMoreDue() {
+    return state.knownUpTo < state.knownFrom;
+  }
+
+  private void store() {
+    rows.put(Table.META, Keys.ARCHIVE, state.encode());
+  }
+}

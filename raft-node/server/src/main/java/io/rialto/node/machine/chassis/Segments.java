@@ -1,0 +1,56 @@
+package io.rialto.node.machine.chassis;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads the catalog of archived segments out of a consistent view; stateless, any thread. */
+public final class Segments {
+
+  private Segments() {}
+
+  /** The last log indexes of the segments that overlap a range, ascending. */
+  public static List<Long> ends(StateReader reader, long fromIndex, long upToIndex) {
+    List<Long> ends = new ArrayList<>();
+    if (fromIndex <= upToIndex) {
+      reader.scan(
+          Table.SEGMENTS,
+          Keys.audit(fromIndex),
+          null,
+          (key, row) -> {
+            long end = new RowDecoder(key).fixed8();
+            return ends.add(end) && end < upToIndex;
+          });
+    }
+    return ends;
+  }
+
+  public static Segment endingAt(StateReader reader, long lastIndex) {
+    return Segment.decode(new RowDecoder(reader.get(Table.SEGMENTS, Keys.audit(lastIndex))));
+  }
+
+  /** The rows without those of archived events, which replicas delete at different times. */
+  public static StateReader withoutArchived(StateReader reader) {
+    long watermark = ArchiveState.in(reader).watermark();
+    return new StateReader() {
+      @Override
+      public byte[] get(Table table, byte[] key) {
+        return isArchived(table, key, watermark) ? null : reader.get(table, key);
+      }
+
+      @Override
+      public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
+        reader.scan(
+            table,
+            from,
+            to,
+            (key, row) -> isArchived(table, key, watermark) || visitor.visit(key, row));
+      }
+    };
+  }
+
+  private static boolean isArchived(Table table, byte[] key, long watermark) {
+    boolean endsInIndex =
+        table == Table.AUDIT || table == Table.ACCESS_LOG || table == Table.AUDIT_INDEX;
+    return endsInIndex && new RowDecoder(key, key.length - Long.BYTES).fixed8() <= watermark;
+  }
+}

@@ -1,0 +1,110 @@
+package io.rialto.node.archive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rialto.node.machine.chassis.ArchiveState;
+import io.rialto.node.machine.chassis.AuditReader;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.ClusterLife;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.InMemoryState;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.Segment;
+import io.rialto.node.machine.trading.Command;
+import io.rialto.node.machine.trading.CommandKind;
+import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.Trading;
+import io.rialto.node.objects.FolderStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SegmentTransfersTest {
+  private static final Operation POLICY =
+      new Operation.SetArchive(new ArchiveState.Store("/archive", "", ""), 1_000);
+
+  @TempDir private Path work;
+
+  private static InMemoryState replica(long seed) {
+    InMemoryState state = new InMemoryState();
+    Chassis chassis = Trading.chassis(state, MachineLimits.standard());
+    ClusterLife life = new ClusterLife(7, ClusterLife.FIRST_SESSION_MIN, false);
+    state.write(
+        chassis
+            .apply(new Entry(1, 1, life, 6, null, "n1", 0, List.of(), List.of(POLICY)), false)
+            .changes());
+    Random random = new Random(seed);
+    for (long index = 2; index <= 600; index++) {
+      Command add =
+          new Command(CommandKind.ADD, "u" + random.nextInt(9), "", 1 + random.nextInt(99), "", 0);
+      List<Operation> operations = List.of(new Operation.RequestCommand("", "", add));
+      state.write(
+          chassis
+              .apply(new Entry(index, 1, "n1", index * 10, List.of(), operations), false)
+              .changes());
+    }
+    return state;
+  }
+
+  private SegmentTransfers on(String folder) {
+    return new SegmentTransfers(
+        new ArchiveStores(store -> new FolderStore(work.resolve(folder))),
+        new Scratch(work.resolve("scratch")));
+  }
+
+  @Test
+  void aVoterConfirmsOnlyWhatItCanReadAndHasItself() throws IOException {
+    InMemoryState rows = replica(1);
+    ArchiveState state = ArchiveState.in(rows);
+    Segment segment = on("shared").upload(rows, state, 1, 100);
+
+    on("shared").check(replica(1), state, segment);
+    assertThatThrownBy(() -> on("local").check(rows, state, segment))
+        .hasMessageEndingWith("is missing");
+    assertThatThrownBy(() -> on("shared").check(replica(2), state, segment))
+        .hasMessageContaining("differs");
+  }
+
+  @Test
+  void noObjectIsOverwritten() throws IOException {
+    InMemoryState rows = replica(1);
+    ArchiveState state = ArchiveState.in(rows);
+    Segment segment = on("shared").upload(rows, state, 1, 100);
+    assertThat(on("shared").upload(rows, state, 1, 100)).isEqualTo(segment);
+    assertThat(on("shared").upload(replica(2), state, 1, 100).name()).isNotEqualTo(segment.name());
+
+    Path object =
+        Files.writeString(work.resolve("shared/" + segment.name() + ".events.gz"), "damaged");
+
+    assertThat(on("shared").upload(rows, state, 1, 100).name()).isEqualTo(segment.name() + "-2");
+    assertThat(object).hasContent("damaged");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void aSegmentEndsWithItsStretchAndItsIndexNamesEachUsersEntries(long seed) throws IOException {
+    InMemoryState rows = replica(seed);
+    ArchiveState state = ArchiveState.in(rows);
+    SegmentPlan plan = SegmentPlan.next(rows, state, 500 * seed).orElseThrow();
+    assertThat(plan).isEqualTo(new SegmentPlan(1, 100, 1_000));
+    Segment segment = on("shared").upload(rows, state, 1, plan.lastIndex());
+
+    for (int user = 0; user < 10; user++) {
+      List<Long> entries = new ArrayList<>();
+      AuditReader.entriesOf(rows, "u" + user, 1, 100, entries::add);
+      assertThat(
+              SegmentReader.entriesOf(
+                  Files.newInputStream(work.resolve("shared/" + segment.name() + ".users.gz")),
+                  "u" + user))
+          .isEqualTo(entries);
+    }
+  }
+}

@@ -1,0 +1,110 @@
+package io.rialto.node.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.reflect.Reflection;
+import io.rialto.node.objects.FolderStore;
+import io.rialto.node.objects.ObjectStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A backup into an object store meets a crash and a full store at each of its writes. */
+class MirrorTest {
+  private static final Map<String, String> FOREIGN =
+      Map.of("log/log_2-3", "mine", "backups/README.txt", "mine");
+
+  @TempDir(factory = TestFolder.InMemory.class)
+  static Path directory;
+
+  private static RecordedCluster cluster;
+  private static TestFolder released;
+
+  @BeforeAll
+  static void prepare() throws IOException {
+    cluster = new RecordedCluster(directory);
+    released = TestFolder.releasedUpTo151(directory.resolve("old"));
+    released.write(FOREIGN);
+  }
+
+  /** After so many writes every further one fails; in a full store, deletions still work. */
+  private static ObjectStore failing(Path bucket, int[] writesLeft, boolean isFull) {
+    ObjectStore store = new FolderStore(bucket);
+    return Reflection.newProxy(
+        ObjectStore.class,
+        (proxy, method, arguments) -> {
+          boolean writes =
+              method.getName().equals("put") || (!isFull && method.getName().equals("delete"));
+          if (writes && writesLeft[0]-- <= 0) {
+            throw new IOException("the store fails");
+          }
+          return method.invoke(store, arguments);
+        });
+  }
+
+  private static boolean backUp(ObjectStore store, long end, Duration keep) throws IOException {
+    Clock clock = Clock.fixed(Instant.parse("2030-01-01T00:00:00Z"), ZoneOffset.UTC);
+    try (Mirror mirror = new Mirror(store, Files.createTempDirectory(directory, "copy-"))) {
+      new Backup(
+              new BackupFolder(mirror),
+              RecordedCluster.TRADING,
+              cluster.at(end),
+              new FileChecks(),
+              clock,
+              remark -> {})
+          .take(keep);
+      return true;
+    } catch (IOException failure) {
+      assertThat(failure).hasMessage("the store fails");
+      return false;
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void noFailedWriteHarmsAnEarlierBackupOrTheNext(boolean isFull) throws IOException {
+    int[] writesLeft = {-1};
+    for (int writes = 0; writesLeft[0] < 0; writes++) {
+      TestFolder bucket = released.copyTo(directory.resolve("bucket-" + isFull + writes));
+      writesLeft[0] = writes;
+
+      boolean isTaken = backUp(failing(bucket.root, writesLeft, isFull), 240, Duration.ofDays(1));
+
+      assertThat(Damage.in(bucket.inventory()).sentences()).as("after %d writes", writes).isEmpty();
+      assertThat(bucket.inventory().restorable().contains(isTaken ? 240 : 151)).isTrue();
+      if (writes % 4 == 3 || isTaken) {
+        assertThat(backUp(new FolderStore(bucket.root), 250, null)).isTrue();
+        assertThat(bucket.restore(Moment.LATEST).hash()).isEqualTo(cluster.stateAt(250).hash());
+        assertThat(bucket.files().keySet())
+            .noneMatch(key -> key.endsWith(".del") || key.startsWith("locks/"));
+      }
+      FOREIGN.forEach((name, text) -> assertThat(bucket.root.resolve(name)).hasContent(text));
+    }
+  }
+
+  @Test
+  void aDamagedObjectIsReplacedAndASecondBackupIsKeptOut() throws IOException {
+    TestFolder bucket = released.copyTo(directory.resolve("damaged"));
+    bucket.write(Map.of("log/log_56-151", "damaged"));
+    ObjectStore store = new FolderStore(bucket.root);
+    StoreLock lock = StoreLock.take(store, directory.resolve("empty"));
+    assertThatThrownBy(() -> StoreLock.take(store, directory.resolve("empty")))
+        .hasMessageContaining("another backup");
+    lock.close();
+
+    assertThat(backUp(store, 240, null)).isTrue();
+
+    assertThat(bucket.restore(100).hash()).isEqualTo(cluster.stateAt(100).hash());
+  }
+}
