@@ -3,6 +3,7 @@ package io.rialto.chaos.bench;
 import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.Programs;
 import io.rialto.chaos.terminal.ProgressScreen;
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,22 @@ public final class LoadBench {
   /** Blocks until all is done. The exception says why there are no figures. */
   public LoadOutcome run() throws IOException, InterruptedException {
     return BenchRun.onCluster(BenchRun.Setting.of(plan, false), programs, screen, this::measure);
+  }
+
+  /** The same while the sizes of the nodes' states are sampled. */
+  public LoadOutcome run(StateSizes sizes) throws IOException, InterruptedException {
+    return BenchRun.onCluster(
+        BenchRun.Setting.of(plan, false),
+        programs,
+        screen,
+        processes -> {
+          Closeable sampling = sizes.start(processes);
+          try {
+            return measure(processes);
+          } finally {
+            sampling.close();
+          }
+        });
   }
 
   private LoadOutcome measure(ProcessCluster processes) throws IOException, InterruptedException {

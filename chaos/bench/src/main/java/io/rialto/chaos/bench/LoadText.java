@@ -75,6 +75,12 @@ public final class LoadText {
         json.path("coldStart"),
         "after a {after} the first answer in {outageMillis:0} ms; then {commandsPerSecond:0} a"
             + " second, {sharePercent:0} % of that when warm: {perSecond}; p99 {p99Millis:1} ms");
+    for (JsonNode sample : json.path("sizes")) {
+      row(
+          filled("at {seconds} s", sample),
+          sample,
+          "{commands:0} commands; state {stateMegabytes} MB, snapshot {snapshotMegabytes} MB");
+    }
     table.replicas(json.path("replicasAgree").asBoolean());
   }
 

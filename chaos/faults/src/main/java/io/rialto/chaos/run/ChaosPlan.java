@@ -59,6 +59,9 @@ public record ChaosPlan(
       throw new IllegalArgumentException(
           scenario.word() + " needs --cluster processes, and no --machine");
     }
+    if (scenario.hasArchive() && cluster != ClusterKind.PROCESSES) {
+      throw new IllegalArgumentException(scenario.word() + " needs --cluster processes");
+    }
     machine.ifPresent(MachineJar::newModel);
     directory = directory.toAbsolutePath().normalize();
   }

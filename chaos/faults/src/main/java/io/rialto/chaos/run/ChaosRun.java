@@ -44,6 +44,9 @@ public final class ChaosRun implements AutoCloseable {
   private final EarlyEnd end = new EarlyEnd(this::takeAway);
   private volatile Cleanup cleanup;
 
+  /** Null unless the scenario has an archive. */
+  private ArchiveFaults archive;
+
   public ChaosRun(ChaosPlan plan, Programs programs, ChaosScreen screen) {
     this.plan = plan;
     this.programs = programs;
@@ -75,8 +78,13 @@ public final class ChaosRun implements AutoCloseable {
                 screen::event);
     Preparation preparation = Preparation.of(cluster, plan.scenario().kinds());
     Closeable prepared = plan.keep() ? preparation::closeAndKeepData : preparation;
-    try (Cleanup taking = Cleanup.whenClosed(cluster, prepared, data, plan.keep())) {
+    try (Cleanup taking = Cleanup.whenClosed(cluster, prepared, data, plan.keep());
+        ArchiveFaults archiving =
+            plan.scenario().hasArchive()
+                ? new ArchiveFaults((ProcessCluster) cluster, plan.seed())
+                : null) {
       cleanup = taking;
+      archive = archiving;
       FaultCatalogue catalogue = new FaultCatalogue(cluster, preparation);
       List<Offer> offers = plan.scenario().among(catalogue.offers());
       Map<String, String> lacking = new TreeMap<>();
@@ -156,7 +164,13 @@ public final class ChaosRun implements AutoCloseable {
   private RunReport run(
       Cluster cluster, FaultCatalogue catalogue, List<Offer> offers, Map<String, String> lacking)
       throws IOException, InterruptedException {
-    RecordedLife life = new RecordedLife(plan, cluster, catalogue, offers, lacking, screen, end);
+    FaultSource source =
+        plan.scenario().hitsInTurn() ? FaultSource.inTurn(cluster) : FaultSource.of(catalogue);
+    if (archive != null) {
+      archive.begin();
+      source = archive;
+    }
+    RecordedLife life = new RecordedLife(plan, cluster, source, offers, lacking, screen, end);
     if (!plan.scenario().isMadeAnew()) {
       return life.run(plan.directory(), List.of()).report();
     }

@@ -12,6 +12,9 @@ interface FaultSource {
 
   Fault prepare(PlannedFault planned);
 
+  /** The load has ended: notes what should have happened by now, and has not. */
+  default void finish(Problems problems) {}
+
   /** Whom a fault hits is settled by its own seed. */
   static FaultSource of(FaultCatalogue catalogue) {
     return planned -> catalogue.prepare(planned.offer(), new SplittableRandom(planned.seed()));

@@ -3,7 +3,6 @@ package io.rialto.chaos.run;
 import io.rialto.admin.cluster.Cluster;
 import io.rialto.chaos.audit.Claim;
 import io.rialto.chaos.check.HistoryCheck;
-import io.rialto.chaos.fault.FaultCatalogue;
 import io.rialto.chaos.fault.Offer;
 import io.rialto.chaos.history.HistoryRecord;
 import io.rialto.chaos.history.HistoryWriter;
@@ -42,7 +41,7 @@ final class RecordedLife {
 
   private final ChaosPlan plan;
   private final Cluster cluster;
-  private final FaultCatalogue catalogue;
+  private final FaultSource source;
   private final List<Offer> offers;
   private final Map<String, String> lacking;
   private final ChaosScreen screen;
@@ -55,14 +54,14 @@ final class RecordedLife {
   RecordedLife(
       ChaosPlan plan,
       Cluster cluster,
-      FaultCatalogue catalogue,
+      FaultSource source,
       List<Offer> offers,
       Map<String, String> lacking,
       ChaosScreen screen,
       EarlyEnd end) {
     this.plan = plan;
     this.cluster = cluster;
-    this.catalogue = catalogue;
+    this.source = source;
     this.offers = offers;
     this.lacking = lacking;
     this.screen = screen;
@@ -136,8 +135,6 @@ final class RecordedLife {
     long start = System.nanoTime();
     LoadRecorder recorder = new LoadRecorder(start, plan.seconds());
     RunFaults runFaults = new RunFaults(history);
-    FaultSource source =
-        plan.scenario().hitsInTurn() ? FaultSource.inTurn(cluster) : FaultSource.of(catalogue);
     screen.starts(plan.scenario().title(), plan.seconds());
     ScheduledExecutorService showing =
         Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "chaos-screen"));
@@ -160,6 +157,7 @@ final class RecordedLife {
       long stop = System.nanoTime();
       workload.stopSending();
       boolean settled = workload.settle();
+      source.finish(problems);
       showing.shutdownNow();
       screen.ends();
       clients = plan.scenario().isMadeAnew() ? workload.leaveClients() : List.of();

@@ -70,6 +70,10 @@ public enum Scenario {
       "Long tickers are priced by an HTTP source that fails in many ways, and leaders are killed.",
       60,
       QUOTE_SOURCE_DOWN.wanted.or(LEADER_KILLED.wanted)),
+  ARCHIVE(
+      "Nodes are killed at each step of archiving, while the store is slow, down, full or wrong.",
+      180,
+      offer -> offer.equals(new Offer(FaultKind.KILL, Target.FOLLOWER))),
   EVERYTHING(
       "All faults that this host supports, a changing few at a time.",
       120,
@@ -135,6 +139,10 @@ public enum Scenario {
 
   boolean hasHttpPrices() {
     return this == HTTP_PRICES;
+  }
+
+  boolean hasArchive() {
+    return this == ARCHIVE;
   }
 
   int atOnceMax() {

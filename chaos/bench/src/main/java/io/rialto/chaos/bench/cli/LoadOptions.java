@@ -14,9 +14,11 @@ import io.rialto.chaos.bench.LoadPlan;
 import io.rialto.chaos.bench.LoadText;
 import io.rialto.chaos.bench.NoopCeiling;
 import io.rialto.chaos.bench.SecurePeer;
+import io.rialto.chaos.bench.StateSizes;
 import io.rialto.chaos.bench.Upheaval;
 import io.rialto.chaos.cluster.EtcdCluster;
 import io.rialto.chaos.terminal.ProgressScreen;
+import io.rialto.proto.shape.DurationText;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -180,6 +182,15 @@ final class LoadOptions {
               + " second.")
   private LoadPeer peer;
 
+  @Option(names = "--sizes", description = "Show each node's state and snapshot size every 30 s.")
+  private boolean showsSizes;
+
+  @Option(
+      names = "--archive-after",
+      paramLabel = "TIME",
+      description = "Archive audit events to a folder once they are this old. Implies --sizes.")
+  private String archiveAfter;
+
   /** Puts per request and requests in flight, from the JVM that ran the sweep. */
   @Option(names = EtcdPeer.OPTION, split = ",", hidden = true)
   private List<Integer> etcdOnly = new ArrayList<>();
@@ -236,8 +247,11 @@ final class LoadOptions {
       return new BenchConsole.Figures(etcd, etcd + "\n", true);
     }
     requirePeer();
-    LoadOutcome outcome = new LoadBench(plan, programs, screen).run();
+    LoadBench bench = new LoadBench(plan, programs, screen);
+    Optional<StateSizes> sizes = sizes();
+    LoadOutcome outcome = sizes.isPresent() ? bench.run(sizes.get()) : bench.run();
     ObjectNode figures = LoadJson.of(name, outcome);
+    sizes.ifPresent(sampled -> sampled.putInto(figures));
     if (peer == LoadPeer.NOOP_RATIS) {
       LoadJson.putCeiling(figures, outcome, NoopCeiling.of(outcome, programs, screen));
     } else if (peer == LoadPeer.ETCD) {
@@ -246,6 +260,15 @@ final class LoadOptions {
       LoadJson.putSecure(figures, outcome, SecurePeer.of(plan, programs, screen));
     }
     return new BenchConsole.Figures(figures, LoadText.of(figures), outcome.holds());
+  }
+
+  private Optional<StateSizes> sizes() {
+    Optional<Duration> after = Optional.ofNullable(archiveAfter).flatMap(DurationText::parse);
+    if (archiveAfter != null && after.isEmpty()) {
+      throw new IllegalArgumentException(
+          "--archive-after must be a time such as 10s, not " + archiveAfter);
+    }
+    return showsSizes || after.isPresent() ? Optional.of(new StateSizes(after)) : Optional.empty();
   }
 
   /** Before anything is measured. */
