@@ -131,7 +131,7 @@ class AuditArchiveIT {
 
     try (Chromium chromium = Chromium.start();
         Page page = chromium.browser().newPage()) {
-      PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE.toMillis());
+      PlaywrightAssertions.setDefaultAssertionTimeout((double) PATIENCE.toMillis());
       page.navigate(said.substring(said.lastIndexOf("http")) + "#trade");
       Locator form = page.locator(".log-in form").first();
       form.locator("[name=user]").fill("fred");
