@@ -250,12 +250,14 @@ final class StreamedReads {
     @Override
     public void from(String endpoint, long firstMillis) throws StatusException, IOException {
       long position = 0;
+      boolean hasBegun = false;
       try (PulledStream<DumpLogChunk> chunks =
           PulledStream.start(wires, endpoint, TradingGrpc.getDumpLogMethod(), request)) {
         for (DumpLogChunk chunk = chunks.next(firstMillis);
             chunk != null;
             chunk = chunks.next(silenceMillis())) {
-          if (chunk.getUpToLogIndex() != 0) {
+          if (!hasBegun && chunk.getUpToLogIndex() != 0) {
+            hasBegun = true;
             begin(chunk);
           }
           position = append(chunk, position);
