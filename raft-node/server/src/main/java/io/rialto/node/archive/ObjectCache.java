@@ -13,9 +13,10 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -47,8 +48,13 @@ final class ObjectCache implements AutoCloseable {
           new ThreadFactoryBuilder().setDaemon(true).setNameFormat("rialto-download-%d").build());
   private final Cache<ArchiveObject, Scratch.File> files;
 
-  /** Those that the latest attempt found missing or damaged. */
-  private final Set<ArchiveObject> lost = ConcurrentHashMap.newKeySet();
+  /** Those found missing or damaged lately; a repair may be verified by another node. */
+  private final Set<ArchiveObject> lost =
+      Collections.newSetFromMap(
+          CacheBuilder.newBuilder()
+              .expireAfterWrite(Duration.ofHours(1))
+              .<ArchiveObject, Boolean>build()
+              .asMap());
 
   ObjectCache(ArchiveStores stores, Scratch scratch, int bytesMax) {
     this.stores = stores;
@@ -106,9 +112,9 @@ final class ObjectCache implements AutoCloseable {
     return noting(object, () -> stores.isReadable(state, object, restores));
   }
 
-  /** Whether an object was missing or damaged when it was last asked for. */
+  /** Whether an object was missing or damaged when it was last asked for, within an hour. */
   boolean hasLostObjects() {
-    return !lost.isEmpty();
+    return lost.iterator().hasNext();
   }
 
   private Scratch.File download(ArchiveState state, ArchiveObject object) throws IOException {

@@ -104,7 +104,8 @@ public final class AccessReads {
             }
           });
     } catch (ArchiveException fault) {
-      throw archive.restoreIfCold(fault, view, "", from, Long.MAX_VALUE);
+      // Opening the console's Users tab must not order a restore of the whole archive.
+      throw latest == 0 ? archive.restoreIfCold(fault, view, "", from, Long.MAX_VALUE) : fault;
     }
   }
 
