@@ -1,0 +1,106 @@
+package io.rialto.node.objects;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Replies that a real store gives only when it is large or broken. */
+final class S3StoreTest {
+  @TempDir Path directory;
+  private HttpServer server;
+  private ObjectStore store;
+
+  @BeforeEach
+  void start() throws IOException {
+    // First in the SDK's chain, so that it looks nowhere else.
+    System.setProperty("aws.accessKeyId", "test");
+    System.setProperty("aws.secretAccessKey", "test");
+    server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    server.start();
+    String endpoint = "http://127.0.0.1:" + server.getAddress().getPort();
+    store = new StoreAddress("s3://bucket/in", endpoint, "us-east-1").open();
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    store.close();
+    server.stop(0);
+    System.clearProperty("aws.accessKeyId");
+    System.clearProperty("aws.secretAccessKey");
+  }
+
+  @Test
+  void aListingHasEveryPage() throws IOException {
+    serve(
+        call ->
+            reply(
+                call,
+                200,
+                call.getRequestURI().getQuery().contains("continuation-token=next")
+                    ? page("b", "<IsTruncated>false</IsTruncated>")
+                    : page(
+                        "a",
+                        "<IsTruncated>true</IsTruncated>"
+                            + "<NextContinuationToken>next</NextContinuationToken>")));
+
+    assertThat(store.list("")).extracting(ObjectStore.Listed::key).containsExactly("a", "b");
+  }
+
+  @Test
+  void aDownloadThatIsCutOffFailsAndNamesTheObject() {
+    serve(
+        call -> {
+          call.sendResponseHeaders(200, 100);
+          call.getResponseBody().write(new byte[40]);
+          call.getResponseBody().flush();
+          throw new IOException("closes the connection");
+        });
+
+    assertThatThrownBy(() -> store.get("a", directory.resolve("a")))
+        .isInstanceOf(IOException.class)
+        .hasMessageStartingWith("s3://bucket/in/a: ");
+  }
+
+  @Test
+  void aMissingBucketIsNotAMissingObject() {
+    serve(
+        call -> {
+          String code = call.getRequestURI().getPath().endsWith("a") ? "NoSuchKey" : "NoSuchBucket";
+          reply(call, 404, "<Error><Code>" + code + "</Code></Error>");
+        });
+
+    assertThatThrownBy(() -> store.get("a", directory.resolve("a")))
+        .isInstanceOf(NoSuchFileException.class);
+    assertThatThrownBy(() -> store.get("b", directory.resolve("b")))
+        .hasMessage("s3://bucket/in/b: the store answered 404 NoSuchBucket");
+  }
+
+  private void serve(HttpHandler handler) {
+    server.createContext("/", handler);
+  }
+
+  private static String page(String key, String more) {
+    return "<ListBucketResult>%s<Contents><Key>in/%s</Key><Size>1</Size></Contents></ListBucketResult>"
+        .formatted(more, key);
+  }
+
+  private static void reply(HttpExchange call, int status, String xml) throws IOException {
+    byte[] body = xml.getBytes(UTF_8);
+    try (call) {
+      call.sendResponseHeaders(status, body.length);
+      call.getResponseBody().write(body);
+    }
+  }
+}
