@@ -8,11 +8,13 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.node.backup.BackupMain;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.machine.chassis.Keys;
 import io.rialto.node.machine.chassis.Table;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Trading;
+import io.rialto.node.offline.TestDisk;
 import io.rialto.node.raft.ServingCluster;
 import io.rialto.node.raft.StateView;
 import io.rialto.proto.access.AccessGrpc;
@@ -172,15 +174,7 @@ class ArchiveClusterTest {
     start("n3");
     awaitDeleted(index);
 
-    Path object;
-    try (Stream<Path> files = Files.list(work.resolve("first/audit"))) {
-      object =
-          files
-              .filter(file -> file.toString().endsWith(".events.gz"))
-              .sorted()
-              .findFirst()
-              .orElseThrow();
-    }
+    Path object = oldestEvents();
     byte[] bytes = Files.readAllBytes(object);
     Files.write(object, Arrays.copyOf(bytes, bytes.length / 2));
     assertThatThrownBy(() -> dump("n3", "")).hasMessageContaining(object + " is damaged");
@@ -192,6 +186,36 @@ class ArchiveClusterTest {
     archiveTo("second");
     awaitDeleted(cluster.execute(TestNode.add("carol", 2)).getLogIndex());
     assertThat(dump("n3", "")).isEqualTo(everyones);
+  }
+
+  private Path oldestEvents() throws IOException {
+    try (Stream<Path> files = Files.list(work.resolve("first/audit"))) {
+      return files
+          .filter(file -> file.toString().endsWith(".events.gz"))
+          .sorted()
+          .findFirst()
+          .orElseThrow();
+    }
+  }
+
+  @Test
+  void aBackupWhoseArchivedObjectIsGoneFailsVerification() throws IOException {
+    await().atMost(PATIENCE).until(() -> NODES.stream().allMatch(id -> cluster.node(id).ready()));
+    assertThat(backup("--endpoints", cluster.endpoint("n1")).exitCode()).isZero();
+
+    Path object = oldestEvents();
+    Path aside = Files.move(object, work.resolve("aside"));
+    TestDisk.Said without = backup("--verify", "--json");
+    Files.move(aside, object);
+
+    assertThat(without.exitCode()).as(without.text()).isOne();
+    assertThat(without.text()).contains(object + " is missing");
+    assertThat(backup("--verify", "--json").exitCode()).isZero();
+  }
+
+  private TestDisk.Said backup(String option, String more) {
+    return TestDisk.run(
+        BackupMain.commandLine().getCommand(), "backup", work.resolve("backup"), option, more);
   }
 
   @Test
