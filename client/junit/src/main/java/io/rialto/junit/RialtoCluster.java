@@ -96,7 +96,9 @@ public final class RialtoCluster implements BeforeAllCallback, AfterAllCallback 
             "--symbols=" + symbols.word(),
             "--no-console",
             "--json");
-    endpoints = ENDPOINT.matcher(status).results().map(found -> found.group(1)).toList();
+    // The nodes come first; the quote proxy and the simulator have endpoints too.
+    endpoints =
+        ENDPOINT.matcher(status).results().limit(nodes).map(found -> found.group(1)).toList();
     client = RialtoClient.connect(ClientOptions.of(endpoints));
   }
 

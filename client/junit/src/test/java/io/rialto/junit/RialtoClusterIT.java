@@ -28,6 +28,11 @@ class RialtoClusterIT {
   }
 
   @Test
+  void itsEndpointsAreThoseOfItsNodes() {
+    assertThat(CLUSTER.endpoints()).hasSize(3).doesNotHaveDuplicates();
+  }
+
+  @Test
   void itHasTheCoursesSymbolsUnlessItIsToldOtherwise() {
     assertThat(CLUSTER.client().quote("alice", "AAPL").reply().getMessage()).contains("1 to 3");
   }
