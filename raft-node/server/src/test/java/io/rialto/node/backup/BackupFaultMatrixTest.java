@@ -128,6 +128,17 @@ class BackupFaultMatrixTest {
 
   @TestFactory
   Stream<DynamicTest> eachFile() throws IOException {
+    return eachFileOf(whole);
+  }
+
+  /** {@code MirrorTest} has the steps. */
+  @Tag("full")
+  @TestFactory
+  Stream<DynamicTest> eachObjectOfABucket() throws IOException {
+    return eachFileOf(whole.asBucket());
+  }
+
+  private static Stream<DynamicTest> eachFileOf(TestFolder original) throws IOException {
     List<String> files = new ArrayList<>(whole.files().keySet());
     files.removeAll(FOREIGN.keySet());
     assertThat(files).hasSize(20);
@@ -135,11 +146,13 @@ class BackupFaultMatrixTest {
         .flatMap(
             file ->
                 Stream.of(FileFault.values())
-                    .map(fault -> dynamicTest(fault + " " + file, () -> damage(file, fault))));
+                    .map(
+                        fault ->
+                            dynamicTest(
+                                fault + " " + file, () -> damage(copy(original), file, fault))));
   }
 
-  private static void damage(String file, FileFault fault) throws IOException {
-    TestFolder folder = copy(whole);
+  private static void damage(TestFolder folder, String file, FileFault fault) throws IOException {
     fault.apply(folder.root.resolve(file));
     // Nothing shows that a record other than the newest was deleted, and no point needs it here.
     boolean isHarmless =

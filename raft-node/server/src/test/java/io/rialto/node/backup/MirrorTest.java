@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A backup into an object store meets a crash and a full store at each of its writes. */
@@ -89,6 +90,34 @@ class MirrorTest {
         assertThat(bucket.files().keySet())
             .noneMatch(key -> key.endsWith(".del") || key.startsWith("locks/"));
       }
+      FOREIGN.forEach((name, text) -> assertThat(bucket.root.resolve(name)).hasContent(text));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+  void noFailedWriteOfAFirstOrARepairingBackupHarmsTheNext(boolean repairs, boolean isFull)
+      throws IOException {
+    TestFolder original = new TestFolder(directory.resolve("original-" + repairs + isFull));
+    if (repairs) {
+      released.copyTo(original.root).write(Map.of("log/log_56-151", "damaged"));
+    } else {
+      original.write(FOREIGN);
+    }
+    int[] writesLeft = {-1};
+    for (int writes = 0; writesLeft[0] < 0; writes++) {
+      TestFolder bucket = original.copyTo(Path.of(original.root + "-" + writes)).asBucket();
+      writesLeft[0] = writes;
+
+      boolean isTaken = backUp(failing(bucket.root, writesLeft, isFull), 160, null);
+
+      Inventory left = bucket.inventory();
+      assertThat(left.restorable().contains(160) || !isTaken).isTrue();
+      assertThat(left.restorable().contains(55) || !repairs).isTrue();
+      assertThat(backUp(new FolderStore(bucket.root), 170, null)).isTrue();
+      Inventory next = bucket.inventory();
+      assertThat(Damage.in(next).sentences()).as("after %d writes", writes).isEmpty();
+      assertThat(next.restorable()).hasToString(RecordedCluster.FIRST + " to 170");
       FOREIGN.forEach((name, text) -> assertThat(bucket.root.resolve(name)).hasContent(text));
     }
   }

@@ -5,6 +5,7 @@ import static io.rialto.node.backup.RecordedCluster.TRADING;
 import com.google.common.hash.Hashing;
 import io.rialto.node.ReleasedData;
 import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.objects.FolderStore;
 import io.rialto.node.raft.backup.ReplayedState;
 import io.rialto.node.store.FragileDisk;
 import java.io.IOException;
@@ -32,8 +33,37 @@ final class TestFolder {
   final Path root;
   final List<String> remarks = new ArrayList<>();
 
+  /** Whether the folder stands for a bucket, which is used only through a {@link Mirror}. */
+  private final boolean isBucket;
+
   TestFolder(Path root) {
+    this(root, false);
+  }
+
+  private TestFolder(Path root, boolean isBucket) {
     this.root = root;
+    this.isBucket = isBucket;
+  }
+
+  TestFolder asBucket() {
+    return new TestFolder(root, true);
+  }
+
+  private Mirror mirror() throws IOException {
+    return new Mirror(new FolderStore(root), Files.createTempDirectory(root.getParent(), "copy-"));
+  }
+
+  private BackupFolder toWrite() throws IOException {
+    return isBucket ? new BackupFolder(mirror()) : new BackupFolder(root);
+  }
+
+  private BackupFolder toRead() throws IOException {
+    if (!isBucket) {
+      return new BackupFolder(root);
+    }
+    Mirror mirror = mirror();
+    mirror.pull();
+    return new BackupFolder(mirror);
   }
 
   /** In memory where there is such a place: thousands of fsyncs prove nothing here. */
@@ -64,7 +94,7 @@ final class TestFolder {
         Files.copy(path, other.resolve(root.relativize(path)));
       }
     }
-    return new TestFolder(other);
+    return new TestFolder(other, isBucket);
   }
 
   TestFolder on(FragileDisk disk) {
@@ -99,20 +129,19 @@ final class TestFolder {
   Backup.Taken backUp(Sources node, Duration keep) throws IOException {
     Instant now = EPOCH.plus(Duration.ofDays(node.members().get(0).status().getAppliedLogIndex()));
     Clock clock = Clock.fixed(now, ZoneOffset.UTC);
-    return new Backup(new BackupFolder(root), TRADING, node, new FileChecks(), clock, remarks::add)
-        .take(keep);
+    return new Backup(toWrite(), TRADING, node, new FileChecks(), clock, remarks::add).take(keep);
   }
 
   FolderCheck verify() throws IOException {
-    return FolderCheck.of(new BackupFolder(root), TRADING, root.resolveSibling("verifying"));
+    return FolderCheck.of(toRead(), TRADING, root.resolveSibling("verifying"));
   }
 
   Inventory inventory() throws IOException {
-    return Inventory.of(new BackupFolder(root), new FileChecks());
+    return Inventory.of(toRead(), new FileChecks());
   }
 
   Restoration restoration() throws IOException {
-    return new Restoration(new BackupFolder(root), TRADING, remarks::add);
+    return new Restoration(toRead(), TRADING, remarks::add);
   }
 
   AppliedMark restore(Moment moment) throws IOException {
