@@ -10,10 +10,13 @@ import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.node.backup.BackupMain;
 import io.rialto.node.ingress.TestNode;
+import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.Keys;
 import io.rialto.node.machine.chassis.Table;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Trading;
+import io.rialto.node.objects.FolderStore;
+import io.rialto.node.objects.ObjectStore;
 import io.rialto.node.offline.TestDisk;
 import io.rialto.node.raft.ServingCluster;
 import io.rialto.node.raft.StateView;
@@ -21,6 +24,7 @@ import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.AccessReply;
 import io.rialto.proto.access.ReadLogRequest;
 import io.rialto.proto.archive.ArchiveGrpc;
+import io.rialto.proto.archive.ArchiveNote;
 import io.rialto.proto.archive.ArchivePolicy;
 import io.rialto.proto.trading.DumpLogRequest;
 import io.rialto.proto.trading.ResultCode;
@@ -35,6 +39,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -196,6 +203,43 @@ class ArchiveClusterTest {
           .findFirst()
           .orElseThrow();
     }
+  }
+
+  @Test
+  void aNewcomerGetsNoVoteUntilItHasReadTheArchive() {
+    await().atMost(PATIENCE).until(() -> cluster.node("n1").hasCaughtUp());
+    ArchiveState state = cluster.ingress("n1").archive().state();
+    Archiver blind = newcomer(store -> new FolderStore(work.resolve("not-mounted")));
+    Archiver seeing = newcomer(store -> new FolderStore(Path.of(store.url())));
+    assertThat(seeing.whyNoVote(state)).isNotNull();
+
+    blind.look();
+    seeing.look();
+
+    assertThat(blind.whyNoVote(state)).endsWith(".users.gz is missing");
+    assertThat(seeing.whyNoVote(state)).isNull();
+  }
+
+  /** With the state of n1, as a listener has it once it has caught up. */
+  private Archiver newcomer(Function<ArchiveState.Store, ObjectStore> opener) {
+    ArchivePeers peers =
+        new ArchivePeers() {
+          @Override
+          public String nodeId() {
+            return "n4";
+          }
+
+          @Override
+          public SortedSet<String> voters() {
+            return new TreeSet<>(NODES);
+          }
+
+          @Override
+          public void report(ArchiveNote.Builder note) {}
+        };
+    ArchiveStores stores = new ArchiveStores(opener);
+    Scratch scratch = new Scratch(work.resolve("n4"));
+    return new Archiver(cluster.node("n1"), peers, new SegmentTransfers(stores, scratch), stores);
   }
 
   @Test
