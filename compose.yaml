@@ -13,6 +13,8 @@ x-node: &node
   <<: *service
   image: *image
   mem_limit: 1g
+  # For an archive in S3 (docs/operating/archive.md); passed on only if set here or in .env.
+  environment: [AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_SESSION_TOKEN, AWS_REGION]
   depends_on:
     quote-proxy:
       condition: service_healthy
