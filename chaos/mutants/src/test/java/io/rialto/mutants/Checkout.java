@@ -3,6 +3,7 @@ package io.rialto.mutants;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
 /** The built checkout: its sources, its classes, and what they need. */
@@ -31,6 +34,10 @@ final class Checkout {
 
   private final Path root;
   private final Path work;
+  private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+
+  /** Shared by all mutants: opening the jars takes longer than compiling a patched file. */
+  private StandardJavaFileManager libraries;
 
   /**
    * @param work a directory for what is made out of it
@@ -55,22 +62,29 @@ final class Checkout {
   Path compilePatched(Mutant mutant) throws IOException, SourcePatch.DoesNotApplyException {
     Path sources = work.resolve(mutant.name()).resolve("sources");
     Path classes = Files.createDirectories(work.resolve(mutant.name()).resolve("classes"));
-    List<String> arguments =
-        new ArrayList<>(
-            List.of("--release", "17", "-proc:none", "-nowarn", "-d", classes.toString()));
-    arguments.add("-cp");
-    arguments.add(classPath(builtClasses()));
+    List<Path> files = new ArrayList<>();
     for (SourcePatch patch : mutant.patches()) {
       Path broken = sources.resolve(patch.path());
       Files.createDirectories(broken.getParent());
       Files.write(broken, patch.apply(Files.readAllLines(root.resolve(patch.path()))));
-      arguments.add(broken.toString());
+      files.add(broken);
     }
-    JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-    if (compiler.run(null, null, null, arguments.toArray(String[]::new)) != 0) {
+    if (!javac(files, classes)) {
       throw new SourcePatch.DoesNotApplyException(mutant.name() + " does not compile any more");
     }
     return classes;
+  }
+
+  private boolean javac(List<Path> files, Path classes) throws IOException {
+    if (libraries == null) {
+      libraries = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8);
+      libraries.handleOption("-cp", List.of(classPath(builtClasses())).iterator());
+    }
+    libraries.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(classes));
+    List<String> options = List.of("-source", "17", "-target", "17", "-proc:none", "-nowarn");
+    return compiler
+        .getTask(null, libraries, null, options, null, libraries.getJavaFileObjectsFromPaths(files))
+        .call();
   }
 
   private static void copy(Path from, Path to) throws IOException {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** The scripts of {@code chaos/scripts}, on a cluster of their own. */
 @Tag("full")
+@Tag("extended")
 class ScriptsIT {
 
   private static LinkedCheckout checkout;

@@ -77,6 +77,12 @@ public record ChaosPlan(
     return quota.orElseGet(() -> Quota.ofSeconds(seconds));
   }
 
+  int commandsPerSecond() {
+    return quota.isPresent()
+        ? RunLimits.COMMANDS_PER_SECOND_WITH_QUOTA
+        : RunLimits.COMMANDS_PER_SECOND;
+  }
+
   /** The command that does it again. */
   public String command() {
     StringBuilder command = new StringBuilder("./rialto chaos");

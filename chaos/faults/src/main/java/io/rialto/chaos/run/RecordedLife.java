@@ -123,7 +123,7 @@ final class RecordedLife {
         plan.cluster().name().toLowerCase(Locale.ROOT),
         plan.nodes(),
         RunLimits.USERS,
-        RunLimits.COMMANDS_PER_SECOND,
+        plan.commandsPerSecond(),
         Surroundings.version(Checkout.root()),
         Surroundings.machine(),
         startedAt.truncatedTo(ChronoUnit.SECONDS).toString(),

@@ -26,6 +26,10 @@ public final class RunLimits {
   static final int USERS = 60;
   static final int SYMBOLS = 40;
   static final int COMMANDS_PER_SECOND = 200;
+
+  /** Of a run that ends on a quota: it mostly waits for nodes to start, which need the CPU. */
+  static final int COMMANDS_PER_SECOND_WITH_QUOTA = 60;
+
   static final int READS_PER_SECOND = 20;
 
   /** A fifth of the real quote server's delays: prices are slow, but do not set the pace. */

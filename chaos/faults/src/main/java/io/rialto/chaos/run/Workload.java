@@ -35,6 +35,7 @@ final class Workload implements AutoCloseable {
   private final List<String> userNames = new ArrayList<>();
   private final Reads reads;
   private final Random random;
+  private final int commandsPerSecond;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "chaos-workload"));
   private final ExecutorService dying =
@@ -59,6 +60,7 @@ final class Workload implements AutoCloseable {
       ChaosPlan plan) {
     this.recorder = recorder;
     this.sessions = sessions;
+    this.commandsPerSecond = plan.commandsPerSecond();
     this.random = new Random(plan.seed());
     this.wishes = Wishes.of(plan, random);
     ClientOptions options = reached.withDeadline(RunLimits.COMMAND_DEADLINE);
@@ -115,7 +117,7 @@ final class Workload implements AutoCloseable {
       return;
     }
     long elapsed = System.nanoTime() - startNanos;
-    long due = elapsed * RunLimits.COMMANDS_PER_SECOND / TimeUnit.SECONDS.toNanos(1);
+    long due = elapsed * commandsPerSecond / TimeUnit.SECONDS.toNanos(1);
     while (thoughtOf < due) {
       thoughtOf++;
       thinkOfOne();

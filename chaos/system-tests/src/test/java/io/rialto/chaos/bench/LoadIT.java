@@ -78,6 +78,7 @@ class LoadIT {
     assertThat(ceiling.commandsPerSecond()).isPositive();
   }
 
+  @Tag("extended")
   @ParameterizedTest
   @EnumSource
   void anOpenLoopGoesOnWhileColdNodesAreMeasured(Upheaval upheaval) throws Exception {
@@ -101,6 +102,7 @@ class LoadIT {
     assertThat(LoadText.of(json)).contains("after a " + upheaval);
   }
 
+  @Tag("extended")
   @Test
   void etcdIsMeasuredWithTransactionsAndSinglePutsFromANewJvm() throws Exception {
     Optional<String> lacking = EtcdCluster.lacking();
@@ -132,6 +134,7 @@ class LoadIT {
     assertThat(etcd.at("/serial/p50Millis").asDouble()).isPositive();
   }
 
+  @Tag("extended")
   @Test
   void whatCertificatesAndLogInsCostIsMeasured() throws Exception {
     SecurePeer secure =

@@ -55,6 +55,7 @@ class DemoIT {
   }
 
   @Tag("full")
+  @Tag("extended")
   @Test
   void soDoesOneWithCertificatesAndLogIns() throws IOException, InterruptedException {
     assertThat(run(true, Steps.none()).plan().secure()).isTrue();

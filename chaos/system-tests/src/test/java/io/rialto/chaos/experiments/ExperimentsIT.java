@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Small experiments against real processes: whether the figures are there and fit together. */
 @Tag("full")
+@Tag("extended")
 class ExperimentsIT {
 
   private static final double SHORT_DELAYS = 0.02;

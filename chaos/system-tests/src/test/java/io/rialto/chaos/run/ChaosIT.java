@@ -46,6 +46,19 @@ class ChaosIT {
     assertThat(directory.resolve("cluster/quote-proxy.log")).content().contains("price source");
   }
 
+  @Tag("full")
+  @Test
+  void aNodeIsKilledWhileArchivingToAStoreThatReturnsWrongBytes()
+      throws IOException, InterruptedException {
+    ShortRun run = new ShortRun(ClusterKind.PROCESSES, new Quota(1_000, 1, 1));
+    Path directory = Files.createTempDirectory(Path.of("target"), "archive-").resolve("run");
+
+    run.requirePass(run.run(Scenario.ARCHIVE, 4, directory, Optional.empty()), directory);
+
+    assertThat(run.events())
+        .anyMatch(event -> event.matches(".*wrong bytes.* as it checks another node's upload"));
+  }
+
   private static List<Long> started(List<String> events) {
     return events.stream()
         .map(PROCESS::matcher)

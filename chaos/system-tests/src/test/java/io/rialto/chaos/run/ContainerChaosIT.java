@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** A short run in containers, where an engine is there. */
 @Tag("full")
+@Tag("extended")
 class ContainerChaosIT {
 
   @Test

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** A short run in network namespaces, where the user may make them: every fault there is. */
 @Tag("full")
+@Tag("extended")
 class NamespaceChaosIT {
 
   @Test

@@ -50,10 +50,10 @@ class RestoredMomentsIT {
 
   private static final Pattern BACKED_UP = Pattern.compile("\"logIndex\":(\\d+)");
   private static final Pattern CHECKPOINT = Pattern.compile("\"checkpointLogIndex\":(\\d+)");
-  private static final Quota QUOTA = new Quota(5_000, 9, 9);
+  private static final Quota QUOTA = new Quota(3_000, 9, 9);
   private static final int MOMENTS = 100;
   private static final long SEED = 6;
-  private static final long PAUSE_MILLIS = 2_000;
+  private static final long PAUSE_MILLIS = 6_000;
 
   private final CountDownLatch over = new CountDownLatch(1);
   private final List<String> said = new CopyOnWriteArrayList<>();

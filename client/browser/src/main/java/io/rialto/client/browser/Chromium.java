@@ -35,7 +35,8 @@ public final class Chromium implements AutoCloseable {
             .launch(
                 new BrowserType.LaunchOptions()
                     .setExecutablePath(program)
-                    .setArgs(List.of("--no-sandbox")));
+                    // Emulating a GPU takes more CPU than drawing without one.
+                    .setArgs(List.of("--no-sandbox", "--disable-gpu")));
   }
 
   /**

@@ -60,6 +60,7 @@ final class SimulationTest {
   }
 
   @Tag("full")
+  @Tag("extended")
   @Test
   @Timeout(value = 1, unit = TimeUnit.DAYS)
   void noPromiseIsBrokenInAnotherThousandSeeds() throws IOException {
