@@ -151,21 +151,22 @@ final class Archiver {
   }
 
   private boolean isDue(ArchiveState state, long nowMillis) {
-    boolean isCurrent =
-        plan != null
-            && plan.firstIndex() == state.watermark() + 1
-            && plannedAfterMillis == state.afterMillis();
-    if (!isCurrent) {
-      plan = planning.isOver() ? nextPlan(state) : null;
+    if (plannedAfterMillis != state.afterMillis()) {
       plannedAfterMillis = state.afterMillis();
+      plan = nextPlan(state);
+    } else if (plan == null || plan.firstIndex() != state.watermark() + 1) {
+      plan = planning.isOver() ? nextPlan(state) : null;
     }
     return plan != null && plan.lastMillis() <= nowMillis - state.afterMillis();
   }
 
+  /** A view makes the store write its buffered rows, so one that finds nothing stays rare. */
   private SegmentPlan nextPlan(ArchiveState state) {
+    long pauseMillis =
+        Math.min(Limits.ARCHIVE_PLAN_MILLIS_MAX, Math.max(SECOND_MILLIS, state.afterMillis() / 4));
     try (StateView view = machine.view()) {
       SegmentPlan next = SegmentPlan.next(view, state, Limits.SEGMENT_BYTES).orElse(null);
-      planning.begin(next == null ? SECOND_MILLIS : 0);
+      planning.begin(next == null ? pauseMillis : 0);
       return next;
     }
   }

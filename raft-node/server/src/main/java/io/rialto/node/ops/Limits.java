@@ -481,6 +481,9 @@ public final class Limits {
   /** How often a node looks whether the archive has work for it. */
   public static final int ARCHIVE_LOOK_MILLIS = 250;
 
+  /** The longest pause between two searches for events that are old enough. */
+  public static final int ARCHIVE_PLAN_MILLIS_MAX = 60_000;
+
   /** After a failure the pause doubles from a second up to this. */
   public static final int ARCHIVE_RETRY_MILLIS_MAX = 30_000;
 
