@@ -54,6 +54,7 @@
     <picocli.version>4.7.7</picocli.version>
     <progressbar.version>0.10.2</progressbar.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <zstd.version>1.5.7-28</zstd.version>
     <jackson.version>2.22.4</jackson.version>
     <jmh.version>1.37</jmh.version>
     <jetty.version>12.1.15</jetty.version>
@@ -246,6 +247,12 @@
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>url-connection-client</artifactId>
         <version>${aws.version}</version>
+      </dependency>
+      <!-- Compresses the audit archive. -->
+      <dependency>
+        <groupId>com.github.luben</groupId>
+        <artifactId>zstd-jni</artifactId>
+        <version>${zstd.version}</version>
       </dependency>
       <!-- gRPC asks for Guava's Android build; every program gets the JRE build. -->
       <dependency>

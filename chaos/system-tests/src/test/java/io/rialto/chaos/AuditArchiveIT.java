@@ -161,7 +161,7 @@ class AuditArchiveIT {
         s3(
             HttpRequest.newBuilder(
                 URI.create(bucket + "?list-type=2&prefix=" + prefix.replaceFirst(".*/", ""))));
-    Matcher key = Pattern.compile("<Key>([^<]*events\\.gz)<").matcher(listing);
+    Matcher key = Pattern.compile("<Key>([^<]*events\\.zst)<").matcher(listing);
     assertThat(key.find()).as(listing).isTrue();
     do {
       s3(
@@ -176,7 +176,7 @@ class AuditArchiveIT {
                     URI.create(
                         bucket
                             + "/"
-                            + listing.replaceFirst("(?s).*?<Key>([^<]*events\\.gz)<.*", "$1")))))
+                            + listing.replaceFirst("(?s).*?<Key>([^<]*events\\.zst)<.*", "$1")))))
         .contains("InvalidObjectState");
   }
 

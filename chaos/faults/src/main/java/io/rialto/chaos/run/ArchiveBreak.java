@@ -116,7 +116,7 @@ final class ArchiveBreak implements Fault {
   private synchronized void meet(FaultyStore.Request request) {
     boolean isGet = request.method().equals("GET");
     boolean isPut = request.method().equals("PUT");
-    boolean isOfEvents = request.key().endsWith(".events.gz");
+    boolean isOfEvents = request.key().endsWith(".events.zst");
     boolean isUploader = request.node().equals(uploader);
     boolean isConfirming = isGet && !isUploader && !uploader.isEmpty();
     uploader = isGet ? uploader : request.node();

@@ -11,8 +11,8 @@ import java.util.List;
  * @param bytes compressed
  */
 record ArchiveObject(int store, String key, String sha256, long bytes) {
-  static final String EVENTS = ".events.gz";
-  static final String USERS = ".users.gz";
+  static final String EVENTS = ".events.zst";
+  static final String USERS = ".users.zst";
 
   static ArchiveObject events(Segment segment) {
     return new ArchiveObject(

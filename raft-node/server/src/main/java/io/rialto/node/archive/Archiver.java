@@ -91,7 +91,7 @@ final class Archiver {
     if (state.watermark() > 0 && deletion.isOver()) {
       machine.deleteArchived();
       deletion.begin(
-          Math.min(Limits.ARCHIVE_DELETE_MILLIS, Math.max(SECOND_MILLIS, state.afterMillis())));
+          Math.min(Limits.ARCHIVE_DELETE_MILLIS, 2 * Math.max(SECOND_MILLIS, state.afterMillis())));
     }
     if (retry.isOver() || storeTried != state.currentStore()) {
       storeTried = state.currentStore();

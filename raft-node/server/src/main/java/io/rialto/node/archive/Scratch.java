@@ -39,6 +39,7 @@ final class Scratch {
       isEmptied = true;
     }
     PrivateFiles.createDirectory(directory);
-    return new File(Files.createTempFile(directory, "", ".gz", PrivateFiles.FILE));
+    Compression.load(directory);
+    return new File(Files.createTempFile(directory, "", ".zst", PrivateFiles.FILE));
   }
 }

@@ -1,12 +1,12 @@
 package io.rialto.node.archive;
 
+import com.github.luben.zstd.ZstdIOException;
 import com.google.common.hash.Hashing;
 import com.google.common.hash.HashingInputStream;
 import io.rialto.node.machine.chassis.RowDecoder;
 import io.rialto.node.machine.chassis.Table;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -14,10 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.ZipException;
 
-/** Reads a segment's objects, as {@link SegmentWriter} wrote them and gzip compressed them. */
+/**
+ * Reads a segment's objects, as {@link SegmentWriter} wrote them and {@link Compression} compressed
+ * them.
+ */
 final class SegmentReader {
   private static final int BUFFER_BYTES = 64 << 10;
 
@@ -29,15 +30,14 @@ final class SegmentReader {
 
   private SegmentReader() {}
 
-  /** Whether a file is gzip of content with this SHA-256. Nothing else may parse it before. */
+  /** Whether a file decompresses to content with this SHA-256. Nothing else may parse it before. */
   static boolean isIntact(Path file, String sha256) throws IOException {
     try (InputStream compressed = Files.newInputStream(file);
         HashingInputStream in =
-            new HashingInputStream(
-                Hashing.sha256(), new GZIPInputStream(compressed, BUFFER_BYTES))) {
+            new HashingInputStream(Hashing.sha256(), Compression.decompressing(compressed))) {
       in.transferTo(OutputStream.nullOutputStream());
       return in.hash().toString().equals(sha256);
-    } catch (ZipException | EOFException damaged) {
+    } catch (ZstdIOException damaged) {
       return false;
     }
   }
@@ -46,7 +46,7 @@ final class SegmentReader {
   static boolean rows(InputStream compressed, Table table, RowVisitor visitor) throws IOException {
     try (DataInputStream in =
         new DataInputStream(
-            new BufferedInputStream(new GZIPInputStream(compressed, BUFFER_BYTES), BUFFER_BYTES))) {
+            new BufferedInputStream(Compression.decompressing(compressed), BUFFER_BYTES))) {
       in.skipNBytes(SegmentWriter.EVENTS_HEADER.length);
       for (int id = in.read(); id >= 0; id = in.read()) {
         long index = in.readLong();
@@ -62,7 +62,7 @@ final class SegmentReader {
   /** The log indexes of a user's entries, ascending. */
   static List<Long> entriesOf(InputStream compressed, String user) throws IOException {
     RowDecoder index;
-    try (InputStream in = new GZIPInputStream(compressed, BUFFER_BYTES)) {
+    try (InputStream in = Compression.decompressing(compressed)) {
       index = new RowDecoder(in.readAllBytes(), SegmentWriter.USERS_HEADER.length);
     }
     List<Long> entries = new ArrayList<>();

@@ -11,12 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.zip.Deflater;
-import java.util.zip.GZIPOutputStream;
 
 /** Uploads a segment, and checks one against this replica's own rows. Blocks; for one thread. */
 final class SegmentTransfers {
-  private static final int BUFFER_BYTES = 64 << 10;
   private static final int NAME_HASH_DIGITS = 16;
 
   private final ArchiveStores stores;
@@ -84,7 +81,7 @@ final class SegmentTransfers {
     return segment;
   }
 
-  /** Returns the stored size: another JDK may have compressed the same content differently. */
+  /** Returns the stored size: another version may have compressed the same content differently. */
   private static long putIfAbsent(ObjectStore store, String key, Path file) throws IOException {
     Optional<ObjectStore.Head> there = store.head(key);
     if (there.isPresent()) {
@@ -134,10 +131,6 @@ final class SegmentTransfers {
   }
 
   private static OutputStream compressing(Scratch.File file) throws IOException {
-    return new GZIPOutputStream(Files.newOutputStream(file.path()), BUFFER_BYTES) {
-      {
-        def.setLevel(Deflater.BEST_SPEED);
-      }
-    };
+    return Compression.compressing(Files.newOutputStream(file.path()));
   }
 }

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Objects under keys such as {@code audit/1-9.events.gz}. Calls block; thread-safe. */
+/** Objects under keys such as {@code audit/1-9.events.zst}. Calls block; thread-safe. */
 public interface ObjectStore extends AutoCloseable {
 
   /** Whether an object can be read now. */

@@ -491,7 +491,7 @@ public final class Limits {
   public static final int ARCHIVE_PENDING_MILLIS = 60_000;
 
   /** Deleting archived rows costs a flush and a compaction, so it is done no more often. */
-  public static final int ARCHIVE_DELETE_MILLIS = 20_000;
+  public static final int ARCHIVE_DELETE_MILLIS = 60_000;
 
   /** The pause before another copy of a damaged upload doubles from a second up to this. */
   public static final int SEGMENT_COPY_MILLIS_MAX = 86_400_000;

@@ -198,7 +198,7 @@ class ArchiveClusterTest {
   private Path oldestEvents() throws IOException {
     try (Stream<Path> files = Files.list(work.resolve("first/audit"))) {
       return files
-          .filter(file -> file.toString().endsWith(".events.gz"))
+          .filter(file -> file.toString().endsWith(".events.zst"))
           .sorted()
           .findFirst()
           .orElseThrow();
@@ -216,7 +216,7 @@ class ArchiveClusterTest {
     blind.look();
     seeing.look();
 
-    assertThat(blind.whyNoVote(state)).endsWith(".users.gz is missing");
+    assertThat(blind.whyNoVote(state)).endsWith(".users.zst is missing");
     assertThat(seeing.whyNoVote(state)).isNull();
   }
 

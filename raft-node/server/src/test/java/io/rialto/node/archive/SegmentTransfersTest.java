@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -74,6 +75,26 @@ class SegmentTransfersTest {
   }
 
   @Test
+  void anObjectThatIsCutOrChangedAnywhereIsDamagedOrDecompressesAsBefore() throws IOException {
+    InMemoryState rows = replica(1);
+    Segment segment = on("shared").upload(rows, ArchiveState.in(rows), 1, 100);
+    Path object = work.resolve("shared/" + segment.name() + ArchiveObject.EVENTS);
+    String sha256 = segment.content().eventsSha256();
+    byte[] bytes = Files.readAllBytes(object);
+    assertThat(SegmentReader.isIntact(object, sha256)).isTrue();
+
+    int harmless = 0;
+    for (int at = 0; at < bytes.length; at++) {
+      byte[] changed = bytes.clone();
+      changed[at] = (byte) ~changed[at];
+      harmless += SegmentReader.isIntact(Files.write(object, changed), sha256) ? 1 : 0;
+      Files.write(object, Arrays.copyOf(bytes, at));
+      assertThat(SegmentReader.isIntact(object, sha256)).as("cut at %d", at).isFalse();
+    }
+    assertThat(harmless).isLessThan(bytes.length / 100);
+  }
+
+  @Test
   void noObjectIsOverwritten() throws IOException {
     InMemoryState rows = replica(1);
     ArchiveState state = ArchiveState.in(rows);
@@ -82,7 +103,7 @@ class SegmentTransfersTest {
     assertThat(on("shared").upload(replica(2), state, 1, 100).name()).isNotEqualTo(segment.name());
 
     Path object =
-        Files.writeString(work.resolve("shared/" + segment.name() + ".events.gz"), "damaged");
+        Files.writeString(work.resolve("shared/" + segment.name() + ".events.zst"), "damaged");
 
     assertThat(on("shared").upload(rows, state, 1, 100).name()).isEqualTo(segment.name() + "-2");
     assertThat(object).hasContent("damaged");
@@ -102,7 +123,7 @@ class SegmentTransfersTest {
       AuditReader.entriesOf(rows, "u" + user, 1, 100, entries::add);
       assertThat(
               SegmentReader.entriesOf(
-                  Files.newInputStream(work.resolve("shared/" + segment.name() + ".users.gz")),
+                  Files.newInputStream(work.resolve("shared/" + segment.name() + ".users.zst")),
                   "u" + user))
           .isEqualTo(entries);
     }
