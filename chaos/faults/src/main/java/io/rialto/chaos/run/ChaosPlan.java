@@ -74,7 +74,7 @@ public record ChaosPlan(
 
   /** The work without which the run does not pass. */
   Quota required() {
-    return quota.orElseGet(() -> Quota.ofSeconds(seconds));
+    return quota.orElseGet(() -> Quota.ofSeconds(seconds, scenario));
   }
 
   int commandsPerSecond() {

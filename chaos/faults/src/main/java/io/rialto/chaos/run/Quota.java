@@ -16,10 +16,14 @@ public record Quota(long operations, int faults, int kinds) {
   }
 
   /** What is required of a run that ends on the clock. */
-  static Quota ofSeconds(int seconds) {
+  static Quota ofSeconds(int seconds, Scenario scenario) {
+    double faultsPerSecond =
+        scenario.hasArchive()
+            ? RunLimits.ARCHIVE_FAULTS_PER_SECOND_MIN
+            : RunLimits.FAULTS_PER_SECOND_MIN;
     return new Quota(
         (long) seconds * RunLimits.OPERATIONS_PER_SECOND_MIN,
-        Math.max(1, (int) (seconds * RunLimits.FAULTS_PER_SECOND_MIN)),
+        Math.max(1, (int) (seconds * faultsPerSecond)),
         Math.min(
             RunLimits.KINDS_NEEDED_MAX,
             Math.max(1, (int) (seconds * RunLimits.KINDS_PER_SECOND_MIN))));

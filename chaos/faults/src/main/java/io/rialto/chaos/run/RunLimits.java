@@ -125,6 +125,9 @@ public final class RunLimits {
 
   static final double FAULTS_PER_SECOND_MIN = 1 / 40.0;
 
+  /** Each of these waits for the alarm to clear and to be raised again, through retry pauses. */
+  static final double ARCHIVE_FAULTS_PER_SECOND_MIN = 1 / 120.0;
+
   static final double KINDS_PER_SECOND_MIN = 1 / 40.0;
 
   /** More kinds than this need not come in any run. */

@@ -8,14 +8,15 @@ import org.junit.jupiter.api.Test;
 
 class EnoughWorkTest {
 
-  private static final Quota QUOTA = Quota.ofSeconds(120);
+  private static final Quota QUOTA = Quota.ofSeconds(120, Scenario.EVERYTHING);
   private static final int KINDS = 20;
 
   @Test
   void aRunOnTheClockNeedsWorkInProportionToItsLength() {
-    assertThat(Quota.ofSeconds(10)).isEqualTo(new Quota(100, 1, 1));
-    assertThat(Quota.ofSeconds(120)).isEqualTo(new Quota(1_200, 3, 3));
-    assertThat(Quota.ofSeconds(3_600)).isEqualTo(new Quota(36_000, 90, 10));
+    assertThat(Quota.ofSeconds(10, Scenario.EVERYTHING)).isEqualTo(new Quota(100, 1, 1));
+    assertThat(Quota.ofSeconds(120, Scenario.EVERYTHING)).isEqualTo(new Quota(1_200, 3, 3));
+    assertThat(Quota.ofSeconds(3_600, Scenario.EVERYTHING)).isEqualTo(new Quota(36_000, 90, 10));
+    assertThat(Quota.ofSeconds(3_600, Scenario.ARCHIVE).faults()).isEqualTo(30);
   }
 
   @Test
