@@ -6,6 +6,7 @@ import io.rialto.client.cli.Checkout;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -15,15 +16,16 @@ final class BackupProgram {
   private BackupProgram() {}
 
   /**
-   * Blocks until it ends, and ends it if this process is told to.
+   * Blocks until it ends, and ends it if this process is told to, or is killed.
    *
    * @param environment what it finds there besides ours
    * @return its exit code
    */
   static int run(List<String> words, Map<String, String> environment)
       throws IOException, InterruptedException {
-    ProcessBuilder builder =
-        new ProcessBuilder(Programs.below(Checkout.root()).backup(words)).inheritIO();
+    List<String> command = new ArrayList<>(Programs.below(Checkout.root()).backup(words));
+    command.add(command.indexOf("-cp"), "-Drialto.parent=" + ProcessHandle.current().pid());
+    ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
     builder.environment().putAll(environment);
     Process program = builder.start();
     Runtime.getRuntime().addShutdownHook(new Thread(program::destroy, "end-backup"));
