@@ -34,10 +34,11 @@ final class ArchiveText {
             ? "nothing is archived"
             : String.format(
                 Locale.ROOT,
-                "archived up to log index %d (%s): %,d segments, %,d bytes",
+                "archived up to log index %d (%s): %,d segment%s, %,d bytes",
                 status.getArchivedLogIndex(),
                 Moments.dateTime(status.getArchivedTimeMillis()),
                 status.getSegments(),
+                status.getSegments() == 1 ? "" : "s",
                 status.getStoredBytes()));
     if (status.getUnconfirmedCount() > 0) {
       lines.add(

@@ -26,7 +26,10 @@ final class ReplyText {
       case RETRY -> {
         console.complain(
             verb + ": " + console.doubtful("nothing happened") + ", try again: " + why(reply));
-        console.complain("see how the nodes are: ./rialto cluster status");
+        console.complain(
+            reply.getMessage().startsWith("your tier allows")
+                ? "the limit frees up in " + Math.max(1, reply.getRetryAfterMillis() / 1000) + " s"
+                : "see how the nodes are: ./rialto cluster status");
       }
       case UNKNOWN -> {
         console.complain(verb + ": " + console.doubtful("outcome unknown") + ", " + why(reply));

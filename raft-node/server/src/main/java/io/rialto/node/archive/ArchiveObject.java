@@ -9,8 +9,9 @@ import java.util.List;
  * @param store its place among the cluster's stores
  * @param sha256 of its uncompressed content, in hex
  * @param bytes compressed
+ * @param lastIndex where its segment ends
  */
-record ArchiveObject(int store, String key, String sha256, long bytes) {
+record ArchiveObject(int store, String key, String sha256, long bytes, long lastIndex) {
   static final String EVENTS = ".events.zst";
   static final String USERS = ".users.zst";
 
@@ -19,7 +20,8 @@ record ArchiveObject(int store, String key, String sha256, long bytes) {
         segment.store(),
         segment.name() + EVENTS,
         segment.content().eventsSha256(),
-        segment.eventsBytes());
+        segment.eventsBytes(),
+        segment.content().lastIndex());
   }
 
   static ArchiveObject users(Segment segment) {
@@ -27,7 +29,8 @@ record ArchiveObject(int store, String key, String sha256, long bytes) {
         segment.store(),
         segment.name() + USERS,
         segment.content().usersSha256(),
-        segment.usersBytes());
+        segment.usersBytes(),
+        segment.content().lastIndex());
   }
 
   static List<ArchiveObject> of(Segment segment) {

@@ -11,15 +11,20 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The stores that a cluster's policies have named, and checked downloads from them. An object is
- * looked for in the current store first, so an archive can be moved by copying it. Thread-safe.
+ * looked for in the current store first and then in all others, so an archive can be moved by
+ * copying it. Thread-safe.
  */
 public final class ArchiveStores implements AutoCloseable {
   private final Function<ArchiveState.Store, ObjectStore> opener;
@@ -103,15 +108,31 @@ public final class ArchiveStores implements AutoCloseable {
   }
 
   private <T> T access(ArchiveState state, ArchiveObject object, Access<T> access) {
-    try {
-      return access(current(state), object, access);
-    } catch (ArchiveException inCurrent) {
-      if (object.store() == state.currentStore()
-          || inCurrent.kind() == ArchiveException.Kind.COLD) {
-        throw inCurrent;
+    List<ArchiveException> faults = new ArrayList<>();
+    for (int store : places(state, object)) {
+      try {
+        return access(of(state.stores().get(store)), object, access);
+      } catch (ArchiveException fault) {
+        if (fault.kind() == ArchiveException.Kind.COLD) {
+          throw fault;
+        }
+        faults.add(fault);
       }
-      return access(of(state.stores().get(object.store())), object, access);
     }
+    boolean isLost = faults.stream().allMatch(fault -> fault.kind() == ArchiveException.Kind.LOST);
+    throw new ArchiveException(
+        isLost ? ArchiveException.Kind.LOST : ArchiveException.Kind.UNREACHABLE,
+        faults.stream().map(Throwable::getMessage).collect(Collectors.joining("; ")),
+        faults.get(0));
+  }
+
+  /** Until an object is archived, only the store that it was written to proves anything. */
+  private static Set<Integer> places(ArchiveState state, ArchiveObject object) {
+    Set<Integer> places = new LinkedHashSet<>(List.of(state.currentStore(), object.store()));
+    if (object.lastIndex() <= state.watermark()) {
+      IntStream.range(0, state.stores().size()).forEach(places::add);
+    }
+    return places;
   }
 
   private static <T> T access(ObjectStore store, ArchiveObject object, Access<T> access) {

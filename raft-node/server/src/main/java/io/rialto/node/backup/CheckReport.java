@@ -22,6 +22,10 @@ final class CheckReport {
     int backups = inventory.backups().size();
     if (check.findings().isEmpty()) {
       out.println(backups + (backups == 1 ? " backup" : " backups") + " verified");
+    } else if (check.findings().stream().allMatch(finding -> finding.contains("archive object"))) {
+      out.println(
+          "No backup holds archived events. Put the objects back from a copy of the store; if the"
+              + " archive has been moved, take a new backup.");
     } else if (backups > 0) {
       out.println(
           "The next backup into this folder fetches again what the nodes still have. Files can also"

@@ -128,7 +128,7 @@ final class RestoreCommand implements Callable<Integer> {
               + archive.watermark()
               + " is in "
               + archive.stores().get(archive.currentStore()).url()
-              + ": the nodes need access to it");
+              + ": the nodes need access to it, or `archive set` with the place that it has moved to");
     }
     if (restored.hasAuthentication()) {
       out.println(

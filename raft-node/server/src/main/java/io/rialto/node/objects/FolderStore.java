@@ -5,6 +5,7 @@ import io.rialto.node.store.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -39,6 +40,11 @@ public final class FolderStore implements ObjectStore {
       copy(file, part);
       Directories.sync(part);
       Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      // A full disk's message names no file.
+      throw e instanceof FileSystemException
+          ? e
+          : new IOException(target + ": " + e.getMessage(), e);
     } finally {
       Files.deleteIfExists(part);
     }

@@ -29,7 +29,11 @@ public record StoreAddress(String url, String endpoint, String region) {
     url = url.replaceFirst("(?<=.)/+$", "");
     endpoint = endpoint.replaceFirst("/+$", "");
     if (isUrl(url)) {
-      require(S3.matcher(url).matches(), "'" + url + "' is not s3://BUCKET/PREFIX");
+      require(
+          S3.matcher(url).matches(),
+          "'"
+              + url
+              + "' is not s3://BUCKET/PREFIX, with only A-Z a-z 0-9 _ . = + @ - and / in PREFIX");
       require(
           endpoint.isEmpty() || ENDPOINT.matcher(endpoint).matches(),
           "the S3 endpoint is not http://HOST[:PORT] or https://HOST[:PORT]");

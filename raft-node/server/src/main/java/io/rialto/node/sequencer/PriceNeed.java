@@ -48,7 +48,7 @@ final class PriceNeed {
         rate == 0
             ? 0
             : lookups.take(waiting.caller(), TimeUnit.MINUTES.toNanos(1) / rate, rate, nowNanos);
-    return waitMillis == 0 ? null : Refusal.overTier(rate + " quote lookups a minute", waitMillis);
+    return waitMillis == 0 ? null : Refusal.overTier(rate, "quote lookup", "minute", waitMillis);
   }
 
   /** A price that cannot be had must not hide the first answer from a client that asks for it. */

@@ -42,8 +42,9 @@ public record Refusal(
   }
 
   /** The caller has reached a limit of their tier. */
-  public static Refusal overTier(String limit, int retryAfterMillis) {
-    return new Refusal(ResultCode.OVERLOADED, "your tier allows " + limit, retryAfterMillis, null);
+  public static Refusal overTier(int limit, String thing, String period, int retryAfterMillis) {
+    String rate = limit + " " + thing + (limit == 1 ? "" : "s") + " a " + period;
+    return new Refusal(ResultCode.OVERLOADED, "your tier allows " + rate, retryAfterMillis, null);
   }
 
   public static Refusal unavailable(String message) {

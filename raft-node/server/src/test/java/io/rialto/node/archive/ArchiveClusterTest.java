@@ -193,6 +193,23 @@ class ArchiveClusterTest {
     archiveTo("second");
     awaitDeleted(cluster.execute(TestNode.add("carol", 2)).getLogIndex());
     assertThat(dump("n3", "")).isEqualTo(everyones);
+
+    archiveTo("third");
+    Archive archive = cluster.ingress("n3").archive();
+    await().atMost(PATIENCE).until(() -> archive.state().currentStore() == 2);
+    Path moved = Files.move(object, work.resolve("second/audit").resolve(object.getFileName()));
+    assertThat(faults(archive)).isEmpty();
+    Files.write(moved, Arrays.copyOf(bytes, bytes.length / 2));
+    assertThat(faults(archive)).contains(object + " is missing", moved + " is damaged");
+    Files.write(object, bytes);
+  }
+
+  private String faults(Archive archive) throws IOException {
+    StringBuilder faults = new StringBuilder();
+    try (StateView view = cluster.node("n3").view()) {
+      archive.verify(view, check -> faults.append(check.getFault()));
+    }
+    return faults.toString();
   }
 
   private Path oldestEvents() throws IOException {
@@ -216,7 +233,7 @@ class ArchiveClusterTest {
     blind.look();
     seeing.look();
 
-    assertThat(blind.whyNoVote(state)).endsWith(".users.zst is missing");
+    assertThat(blind.whyNoVote(state)).contains(".users.zst is missing");
     assertThat(seeing.whyNoVote(state)).isNull();
   }
 

@@ -41,7 +41,7 @@ final class CommandRates {
             TimeUnit.SECONDS.toNanos(1) / rate,
             tier.burst() == 0 ? rate : tier.burst(),
             clock.nanos());
-    return waitMillis == 0 ? null : Refusal.overTier(rate + " commands a second", waitMillis);
+    return waitMillis == 0 ? null : Refusal.overTier(rate, "command", "second", waitMillis);
   }
 
   private Tiers tiers() {
