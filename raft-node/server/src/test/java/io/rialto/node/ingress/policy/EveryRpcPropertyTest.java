@@ -79,9 +79,11 @@ class EveryRpcPropertyTest {
   private ServingCluster cluster;
   private Channel leader;
   private Channel follower;
+  private long heapBeforeNodes;
 
   @BeforeEach
   void start() throws Exception {
+    heapBeforeNodes = usedHeap();
     Transport transport = new TestCa(work).transport("127.0.0.1");
     proxy = new ScriptedQuoteProxy("key1", transport);
     Path keys = work.resolve("quote-keys");
@@ -135,7 +137,6 @@ class EveryRpcPropertyTest {
             random, List.of("alice", "tom", "rex"), List.of(alicesSession, openSession(tom)));
     List<Object> before = othersState(callers.root);
     List<Long> terms = terms();
-    long heap = usedHeap();
     long from = cluster.node(cluster.leader()).standing().applied().index();
 
     for (int round = 0; round < ROUNDS; round++) {
@@ -154,7 +155,6 @@ class EveryRpcPropertyTest {
     assertThat(othersState(callers.root)).isEqualTo(before);
     assertThat(operationsAfter(from)).allSatisfy(EveryRpcPropertyTest::isTomsOwn);
     assertThat(proxy.requests()).extracting(QuoteRequest::getUser).isSubsetOf("tom");
-    assertThat(usedHeap() - heap).isLessThan(96L << 20);
     ResolveRequest untouched =
         ResolveRequest.newBuilder().setSession(alicesSession).setSequence(1).build();
     assertThat(trading(alice).resolve(untouched).getReply())
@@ -178,6 +178,7 @@ class EveryRpcPropertyTest {
             });
     assertThat(terms()).isEqualTo(terms);
     assertThat(cluster.halts).isEmpty();
+    assertThat(usedHeap() - heapBeforeNodes).isLessThan(96L << 20);
   }
 
   private static Operation unwrapped(Operation operation) {
@@ -224,6 +225,7 @@ class EveryRpcPropertyTest {
     return NODES.stream().map(id -> cluster.node(id).leadership().term()).toList();
   }
 
+  /** Pauses all nodes, on a busy host for long enough to end the term: only first and last. */
   private static long usedHeap() {
     ManagementFactory.getMemoryMXBean().gc();
     return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
