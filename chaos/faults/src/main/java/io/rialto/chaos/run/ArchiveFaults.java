@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * What the scenario {@code archive} changes: audit events are archived within seconds, to a store
@@ -91,15 +92,26 @@ final class ArchiveFaults implements FaultSource, AutoCloseable {
 
   /** Waits until the metric of {@code RialtoArchiveFailing} is 1 on some node, or 0 on all. */
   void awaitAlarm(boolean isRaised, Duration patience) throws IOException, InterruptedException {
+    if (!becomes(() -> hasAlarm() == isRaised, patience)) {
+      throw new IOException(
+          isRaised ? "no node raised the archive's alarm" : "the archive's alarm stays raised");
+    }
+  }
+
+  private boolean hasAlarm() {
+    return cluster.nodes().stream().anyMatch(node -> metric(node, "rialto_archive_alarm") == 1);
+  }
+
+  private static boolean becomes(BooleanSupplier condition, Duration patience)
+      throws InterruptedException {
     long deadline = System.nanoTime() + patience.toNanos();
-    while (cluster.nodes().stream().anyMatch(node -> metric(node, "rialto_archive_alarm") == 1)
-        != isRaised) {
+    while (!condition.getAsBoolean()) {
       if (System.nanoTime() - deadline > 0) {
-        throw new IOException(
-            isRaised ? "no node raised the archive's alarm" : "the archive's alarm stays raised");
+        return false;
       }
       TimeUnit.MILLISECONDS.sleep(500);
     }
+    return true;
   }
 
   /** 0 if the node does not answer. */
@@ -125,8 +137,11 @@ final class ArchiveFaults implements FaultSource, AutoCloseable {
   }
 
   @Override
-  public void finish(Problems problems) {
-    if (cluster.nodes().stream().anyMatch(node -> watermark(node) == 0)) {
+  public void finish(Problems problems) throws InterruptedException {
+    // After a short run the nodes may still be in their pause before a retry.
+    if (!becomes(
+        () -> cluster.nodes().stream().allMatch(node -> watermark(node) > 0),
+        RunLimits.HEALTH_MAX)) {
       problems.add("not-archived", "no audit event was archived");
     }
   }

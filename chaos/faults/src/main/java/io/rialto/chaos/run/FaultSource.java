@@ -13,7 +13,7 @@ interface FaultSource {
   Fault prepare(PlannedFault planned);
 
   /** The load has ended: notes what should have happened by now, and has not. */
-  default void finish(Problems problems) {}
+  default void finish(Problems problems) throws InterruptedException {}
 
   /** Whom a fault hits is settled by its own seed. */
   static FaultSource of(FaultCatalogue catalogue) {

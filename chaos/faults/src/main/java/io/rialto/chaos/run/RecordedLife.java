@@ -207,7 +207,8 @@ final class RecordedLife {
         && EnoughWork.claims(
                 plan.required(),
                 kindsOffered(),
-                recorder.answers(),
+                // The checker counts no answer that had to be resolved.
+                recorder.answers() - recorder.counts().resolved(),
                 runFaults.all(),
                 leaderTerms.changes())
             .stream()
