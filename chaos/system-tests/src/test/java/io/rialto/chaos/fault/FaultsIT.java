@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * lost. {@code -Dfaults=KILL,BRIDGE} runs some of them.
  */
 @Tag("full")
+@Tag("extended")
 @TestInstance(Lifecycle.PER_CLASS)
 class FaultsIT {
 

@@ -29,6 +29,7 @@ class ChaosIT {
   }
 
   @Tag("full")
+  @Tag("extended")
   @Test
   void clientsOfAClusterThatIsMadeAnewGoOnInItsNextLife() throws IOException, InterruptedException {
     ShortRun run = new ShortRun(ClusterKind.PROCESSES, new Quota(1_000, 1, 1));
@@ -38,6 +39,7 @@ class ChaosIT {
   }
 
   @Tag("full")
+  @Tag("extended")
   @Test
   void longTickersFromAFailingHttpSourcePassTheChecker() throws IOException, InterruptedException {
     ShortRun run = new ShortRun(ClusterKind.PROCESSES, new Quota(1_500, 2, 2));
