@@ -214,14 +214,6 @@ class SecureConsoleIT {
       assertThat(page.locator(".users .outcome")).containsText("valid for one hour");
       assertThat(page.locator(".access-log")).containsText("Reset code issued");
       assertThat(page.locator(".access-log")).containsText("role viewer");
-      page.locator("form[name=premium] [name=history]").fill("soon");
-      press(page, "Set premium tier");
-      assertThat(page.locator(".users .outcome")).containsText("soon");
-      page.locator("form[name=premium] [name=history]").fill("90d");
-      press(page, "Set premium tier");
-      assertThat(page.locator(".users .outcome")).hasText("The premium tier is saved.");
-      page.reload();
-      assertThat(page.locator("form[name=premium] [name=history]")).hasValue("90d");
       assertThat(Chromium.faults(page)).isEmpty();
 
       Page joe = open(joes);
@@ -241,6 +233,15 @@ class SecureConsoleIT {
       press(page, "Disable joe");
       assertThat(row).containsText("disabled");
       assertThat(joe.locator(".log-in")).isVisible();
+
+      page.locator("form[name=premium] [name=history]").fill("soon");
+      press(page, "Set premium tier");
+      assertThat(page.locator(".users .outcome")).containsText("History is a time such as");
+      page.locator("form[name=premium] [name=history]").fill("90d");
+      press(page, "Set premium tier");
+      assertThat(page.locator(".users .outcome")).hasText("The premium tier is saved.");
+      page.reload();
+      assertThat(page.locator("form[name=premium] [name=history]")).hasValue("90d");
     }
   }
 
