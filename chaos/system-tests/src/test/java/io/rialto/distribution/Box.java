@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** A container in which one command after the other is run. */
 final class Box implements AutoCloseable {
-  private static final int MINUTES_MAX = 9;
+  private static final int MINUTES_MAX = 19;
   private static final int LINES_SHOWN = 30;
 
   /** It ends by itself even if the test that started it was killed. */

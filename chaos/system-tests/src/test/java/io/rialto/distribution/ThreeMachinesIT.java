@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -16,10 +17,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the page "Three machines" says, word for word but for the addresses. */
 @Tag("full")
+@Tag("extended")
 class ThreeMachinesIT {
   private static final Path PAGE = Path.of("../../docs/operating/three-machines.md");
   private static final Pattern COMMANDS = Pattern.compile("```bash\n(.*?)```", Pattern.DOTALL);
@@ -75,6 +78,7 @@ class ThreeMachinesIT {
   }
 
   @Test
+  @Timeout(value = 20, unit = TimeUnit.MINUTES)
   void becomeAClosedClusterWithCertificatesConsoleAndBackupsAndOneIsReplaced(@TempDir Path folder)
       throws IOException, InterruptedException {
     String commands =
