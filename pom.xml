@@ -285,6 +285,12 @@
         <artifactId>bcpkix-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
       </dependency>
+      <!-- Checks the HTTP API's answers against its OpenAPI file, in tests. -->
+      <dependency>
+        <groupId>com.atlassian.oai</groupId>
+        <artifactId>swagger-request-validator-core</artifactId>
+        <version>2.46.0</version>
+      </dependency>
       <!-- Caffeine: the quote proxy's cache, with single flight for a symbol. -->
       <dependency>
         <groupId>com.github.ben-manes.caffeine</groupId>

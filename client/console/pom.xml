@@ -85,6 +85,14 @@
         </includes>
         <targetPath>io/rialto/client/console/web/runbook</targetPath>
       </resource>
+      <!-- The HTTP API serves its own description. -->
+      <resource>
+        <directory>${project.basedir}/../../docs/reference</directory>
+        <includes>
+          <include>openapi.yaml</include>
+        </includes>
+        <targetPath>io/rialto/client/console/api</targetPath>
+      </resource>
       <!-- Where the page's libraries stand in their jars follows from their versions. -->
       <resource>
         <directory>src/main/versions</directory>

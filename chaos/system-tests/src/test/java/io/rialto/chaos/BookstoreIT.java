@@ -7,6 +7,8 @@ import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import io.rialto.chaos.cluster.GuardedServer;
 import io.rialto.client.cli.ClusterFile;
+import io.rialto.client.console.ConsoleServer;
+import io.rialto.client.console.ops.ConsoleOptions;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.Commands;
 import io.rialto.client.sdk.RialtoClient;
@@ -21,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -60,6 +63,27 @@ class BookstoreIT {
             new LinkedCheckout.Ended(1, "lookup: rejected, RULE_FAILED: there is no item 9\n"));
     assertThat(checkout.run("rialto", "add", "alice", "1").words())
         .contains("whose subcommands are search TOPIC");
+  }
+
+  @Test
+  void aGatewayServesItsMethods() throws IOException, InterruptedException {
+    try (ConsoleServer gateway =
+        new ConsoleServer(
+            ClusterFile.load(directory).clientOptions(),
+            ConsoleOptions.onLoopback(0, checkout.path("keys")),
+            Optional.of(BuiltPrograms.find().machine("bookstore").contract()))) {
+      ValidatedApi api = new ValidatedApi(gateway.address(), "");
+      String[] key = {"Idempotency-Key", "once"};
+      ValidatedApi.Answer bought = api.post("/methods/Buy?user=eve", "{'item':1}", key);
+      assertThat(bought.at("/reply/customer")).isEqualTo("eve");
+      assertThat(api.post("/methods/Buy?user=eve", "{'item':1}", key).at("/duplicate"))
+          .isEqualTo("true");
+      assertThat(api.post("/methods/Lookup", "{'item':1}").at("/reply/stock"))
+          .isEqualTo(bought.at("/reply/book/stock"));
+      assertThat(api.post("/methods/Lookup", "{'item':9}").status()).isEqualTo(409);
+      assertThat(api.post("/methods/Lookup", "{'itme':1}").status()).isEqualTo(400);
+      assertThat(api.post("/methods/Buy?user=eve", "{'item':1}").status()).isEqualTo(400);
+    }
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.rialto.client.console.ops.Refusals.Reason;
+import io.rialto.client.sdk.CommandResult;
 import java.util.Locale;
 
 /**
@@ -23,6 +24,12 @@ final class ConsoleMetrics implements MeterBinder {
     Gauge.builder("rialto.console.viewers", server, ConsoleServer::viewers)
         .description("Pages that are open now.")
         .register(registry);
+    for (CommandResult.Kind kind : CommandResult.Kind.values()) {
+      FunctionCounter.builder("rialto.console.api.answers", server.api(), api -> api.answered(kind))
+          .description("Answers of the HTTP API.")
+          .tag("kind", kind.name().toLowerCase(Locale.ROOT))
+          .register(registry);
+    }
     for (Reason reason : Reason.values()) {
       FunctionCounter.builder(
               "rialto.console.refusals", server.refusals(), all -> all.count(reason))

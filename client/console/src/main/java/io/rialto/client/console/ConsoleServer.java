@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.rialto.client.console.access.AccessCalls;
 import io.rialto.client.console.access.UserCalls;
 import io.rialto.client.console.access.Visitors;
+import io.rialto.client.console.api.Api;
 import io.rialto.client.console.machines.AgentScript;
 import io.rialto.client.console.machines.MachineDesk;
 import io.rialto.client.console.machines.MachineKeys;
@@ -19,6 +20,7 @@ import io.rialto.client.console.trade.AuditLogFile;
 import io.rialto.client.console.trade.TradeCalls;
 import io.rialto.client.console.view.History;
 import io.rialto.client.console.view.NodePoller;
+import io.rialto.client.console.web.GracefulStop;
 import io.rialto.client.console.web.LogInCookie;
 import io.rialto.client.console.web.OriginGuard;
 import io.rialto.client.console.web.PageCalls;
@@ -31,12 +33,14 @@ import io.rialto.client.console.web.Router;
 import io.rialto.client.console.web.Viewers;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.machine.plugin.Contract;
 import io.rialto.proto.access.Role;
 import io.rialto.tls.TlsFolder;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -76,6 +80,8 @@ public final class ConsoleServer implements AutoCloseable {
   private final Refusals refusals = new Refusals();
   private final Broadcast broadcast;
   private final Router router;
+  private final Api api;
+  private final GracefulStop gracefulStop;
 
   /**
    * Serves at once.
@@ -85,10 +91,17 @@ public final class ConsoleServer implements AutoCloseable {
    * @throws IOException if the port cannot be had, or the certificate cannot be used
    */
   public ConsoleServer(ClientOptions cluster, ConsoleOptions options) throws IOException {
+    this(cluster, options, Optional.empty());
+  }
+
+  /** The same, and the HTTP API also serves the methods of a custom state machine. */
+  public ConsoleServer(ClientOptions cluster, ConsoleOptions options, Optional<Contract> machine)
+      throws IOException {
     this.options = options;
     nodes = RialtoClient.connect(cluster);
     visitors = new Visitors(cluster);
     access = new AccessCalls(visitors, options.authenticationMarker(cluster.endpoints()), refusals);
+    api = new Api(cluster, access, machine);
     playground = new Playground(visitors, options.helper(), this::tell);
     MachineDesk machines = new MachineDesk();
     broadcast = new Broadcast(options, access, playground, machines, viewers, history);
@@ -117,8 +130,9 @@ public final class ConsoleServer implements AutoCloseable {
     router = new Router(routes(sockets));
     context.setHandler(
         new PolicyFilter(
-            router, new RequestCredentials(access, cookie, reports), sockets, refusals));
-    server.setHandler(new OriginGuard(options, refusals, context));
+            router, new RequestCredentials(access, cookie, reports, api), sockets, refusals));
+    gracefulStop = new GracefulStop(context);
+    server.setHandler(new OriginGuard(options, refusals, gracefulStop));
     start();
   }
 
@@ -138,6 +152,7 @@ public final class ConsoleServer implements AutoCloseable {
     Map<String, Request.Handler> routes = new HashMap<>(new PageFiles().routes());
     routes.putAll(new PageCalls(calls(), cookie).routes());
     routes.putAll(reports.routes());
+    routes.putAll(api.routes());
     routes.put("/audit-log.xml", new AuditLogFile(visitors, cookie));
     routes.put("/live", socket(sockets, this::viewer));
     routes.put(
@@ -253,6 +268,14 @@ public final class ConsoleServer implements AutoCloseable {
     return router.paths();
   }
 
+  Api api() {
+    return api;
+  }
+
+  GracefulStop gracefulStop() {
+    return gracefulStop;
+  }
+
   public Refusals refusals() {
     return refusals;
   }
@@ -270,6 +293,7 @@ public final class ConsoleServer implements AutoCloseable {
     } catch (Exception failure) {
       throw new IllegalStateException("the console's server did not stop", failure);
     } finally {
+      api.close();
       visitors.close();
       nodes.close();
     }

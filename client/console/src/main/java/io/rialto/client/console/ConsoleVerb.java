@@ -2,11 +2,14 @@ package io.rialto.client.console;
 
 import io.rialto.client.cli.ClusterPlace;
 import io.rialto.client.cli.Home;
+import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.console.access.AccessCalls;
 import io.rialto.client.console.ops.ConsoleOptions;
 import io.rialto.client.console.ops.ReverseProxy;
 import io.rialto.client.sdk.AccessClient;
 import io.rialto.client.sdk.ClientOptions;
+import io.rialto.machine.plugin.Contract;
+import io.rialto.machine.plugin.MachineJar;
 import io.rialto.metrics.CertificateMetrics;
 import io.rialto.metrics.Metrics;
 import io.rialto.metrics.PagePort;
@@ -15,13 +18,16 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -32,7 +38,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Serves the web console for monitoring and trading. It shows the leader,"
+      "Serves the web console for monitoring and trading, and the HTTP API. The console shows the leader,"
           + " unavailable nodes and how to repair them, command latency, and the resource"
           + " usage of each host.",
       "By default only browsers on this host can connect. Remote access with --listen"
@@ -136,6 +142,17 @@ public final class ConsoleVerb implements Callable<Integer> {
               + " Prometheus.")
   private String health;
 
+  @Option(
+      names = "--drain-seconds",
+      paramLabel = "N",
+      defaultValue = "0",
+      description =
+          "After SIGTERM, keep serving for so long while /ready fails, so that a load balancer"
+              + " can notice (default: ${DEFAULT-VALUE}). Requests in flight always finish.")
+  private int drainSeconds;
+
+  @Mixin private MachineChoice machine = new MachineChoice();
+
   @Option(names = "--helper", paramLabel = "FILE", hidden = true)
   private Path helper;
 
@@ -163,11 +180,15 @@ public final class ConsoleVerb implements Callable<Integer> {
         return complain(
             host + " is this computer's own loopback: name the address that others reach");
       }
+      if (drainSeconds < 0) {
+        return complain("--drain-seconds must be 0 or more");
+      }
       ClientOptions cluster = place.options();
       if ((!options.isOnLoopback() || options.proxy().isUsed()) && !isOpen) {
         requireLocks(cluster, options);
       }
-      try (ConsoleServer server = new ConsoleServer(cluster, options)) {
+      try (ConsoleServer server = new ConsoleServer(cluster, options, contract())) {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> drain(server), "rialto-drain"));
         if (health != null) {
           serveHealth(server);
         }
@@ -186,6 +207,25 @@ public final class ConsoleVerb implements Callable<Integer> {
     }
   }
 
+  /** The page works without the cluster's jar, so only one that was named must load. */
+  private Optional<Contract> contract() throws IOException {
+    try {
+      return (machine.jar().isPresent() ? machine.jar() : place.machine().map(MachineJar::load))
+          .map(MachineJar::contract);
+    } catch (IllegalArgumentException fault) {
+      complain("the HTTP API serves no methods: " + fault.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  private void drain(ConsoleServer server) {
+    try {
+      server.gracefulStop().drain(Duration.ofSeconds(drainSeconds));
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
   /** Until the process ends. */
   private void serveHealth(ConsoleServer server) throws IOException {
     URI address = URI.create("http://" + health);
@@ -198,7 +238,9 @@ public final class ConsoleVerb implements Callable<Integer> {
       metrics.with(new CertificateMetrics(() -> end, () -> false));
     }
     PagePort.of(
-        new InetSocketAddress(address.getHost(), address.getPort()), () -> List.of(), metrics);
+        new InetSocketAddress(address.getHost(), address.getPort()),
+        () -> server.gracefulStop().isDraining() ? List.of("stopping") : List.of(),
+        metrics);
   }
 
   /** Beyond this computer: nobody on the way listens, and nobody acts without a log-in. */

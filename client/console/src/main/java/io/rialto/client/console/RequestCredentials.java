@@ -3,9 +3,11 @@ package io.rialto.client.console;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.rialto.client.console.access.AccessCalls;
+import io.rialto.client.console.api.Api;
 import io.rialto.client.console.machines.MachineReports;
 import io.rialto.client.console.policy.Caller;
 import io.rialto.client.console.policy.Credentials;
+import io.rialto.client.console.web.JsonAnswer;
 import io.rialto.client.console.web.LogInCookie;
 import io.rialto.proto.access.Role;
 import java.util.Optional;
@@ -13,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.server.Request;
 
 /** Nodes judge logins; the console judges invitations and machine keys. */
-record RequestCredentials(AccessCalls access, LogInCookie cookie, MachineReports reports)
+record RequestCredentials(AccessCalls access, LogInCookie cookie, MachineReports reports, Api api)
     implements Credentials {
 
   @Override
@@ -23,7 +25,8 @@ record RequestCredentials(AccessCalls access, LogInCookie cookie, MachineReports
 
   @Override
   public Optional<String> identity(Request request) {
-    String user = access.knownUser(cookie.token(request));
+    boolean isOfApi = Request.getPathInContext(request).startsWith(JsonAnswer.API);
+    String user = isOfApi ? api.knownUser(request) : access.knownUser(cookie.token(request));
     return user.isEmpty()
         ? reports.machine(request).map(id -> "machine " + id)
         : Optional.of("user " + user);

@@ -174,16 +174,8 @@ public final class AccessClient implements AutoCloseable {
   /** What is under way ends at once. As a part of another client it ends with that one. */
   @Override
   public void close() {
-    if (!ownsWires) {
-      return;
+    if (ownsWires) {
+      wires.shutDown();
     }
-    wires
-        .loop()
-        .execute(
-            () -> {
-              wires.close();
-              wires.disconnect();
-              wires.loop().shutdown();
-            });
   }
 }

@@ -52,7 +52,7 @@ final class Identity extends CallCredentials {
     shown = token.isEmpty() ? null : header(token);
   }
 
-  private static Metadata header(String token) {
+  static Metadata header(String token) {
     Metadata header = new Metadata();
     header.put(AUTHORIZATION, "Bearer " + token);
     return header;

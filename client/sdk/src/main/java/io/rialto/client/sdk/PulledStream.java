@@ -57,7 +57,7 @@ final class PulledStream<R> extends ClientCall.Listener<R> implements AutoClosea
 
   private <Q> void begin(String endpoint, MethodDescriptor<Q, R> method, Q request) {
     wires.whenClosed(abandonment);
-    ClientCall<Q, R> started = wires.channels().to(endpoint).newCall(method, CallOptions.DEFAULT);
+    ClientCall<Q, R> started = wires.channelTo(endpoint).newCall(method, CallOptions.DEFAULT);
     call = started;
     started.start(this, new Metadata());
     started.request(AHEAD);

@@ -138,7 +138,7 @@ final class RetryingCall<Q, R> {
     attempts++;
     UnaryCall<R> call =
         UnaryCall.start(
-            wires.channels().to(endpoint),
+            wires.channelTo(endpoint),
             method,
             asked,
             // Who gives a call up that may not be made again gives up what it was for.

@@ -1,9 +1,12 @@
 package io.rialto.client.sdk;
 
 import com.google.protobuf.MessageLite;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import io.grpc.Deadline;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.grpc.stub.MetadataUtils;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -34,12 +38,15 @@ final class Wires {
   private final Identity identity;
   private final Channels channels;
   private final EndpointRing ring;
-  private final Routes routes = new Routes(this);
+  private final Routes routes;
+
+  /** Shown with calls instead of the identity; null in a client's own wires. */
+  private final String token;
 
   /** Synchronized: after the loop's end its tasks run on the callers' threads. */
-  private final Set<Runnable> endings = Collections.synchronizedSet(new LinkedHashSet<>());
+  private final Set<Runnable> endings;
 
-  private volatile boolean closed;
+  private final AtomicBoolean closed;
 
   /**
    * On the system's clock, threads and network.
@@ -65,6 +72,38 @@ final class Wires {
     this.identity = new Identity(options, this);
     this.channels = new Channels(transport, loop, options, identity);
     this.ring = new EndpointRing(options.endpoints(), pace, clock::nanoTime);
+    this.routes = new Routes(this);
+    this.endings = Collections.synchronizedSet(new LinkedHashSet<>());
+    this.closed = new AtomicBoolean();
+    this.token = null;
+  }
+
+  /** The same wires, whose calls show a token instead of the client's identity. */
+  Wires(Wires shared, String token) {
+    this.scheduler = shared.scheduler;
+    this.clock = shared.clock;
+    this.clusterClock = shared.clusterClock;
+    this.loop = shared.loop;
+    this.pace = shared.pace;
+    this.identity = shared.identity;
+    this.channels = shared.channels;
+    this.ring = shared.ring;
+    this.routes = shared.routes;
+    this.endings = shared.endings;
+    this.closed = shared.closed;
+    this.token = token;
+  }
+
+  /** For calls that say who makes them. */
+  Channel channelTo(String endpoint) {
+    if (token == null) {
+      return channels.to(endpoint);
+    }
+    Channel anonymous = channels.anonymousTo(endpoint);
+    return token.isEmpty()
+        ? anonymous
+        : ClientInterceptors.intercept(
+            anonymous, MetadataUtils.newAttachHeadersInterceptor(Identity.header(token)));
   }
 
   Scheduler scheduler() {
@@ -110,7 +149,7 @@ final class Wires {
   }
 
   boolean isClosed() {
-    return closed;
+    return closed.get();
   }
 
   /** What to run when the client closes before a call has ended. Loop only. */
@@ -124,8 +163,18 @@ final class Wires {
 
   /** Ends all calls; the connections stand until {@link #disconnect}. On the loop. */
   void close() {
-    closed = true;
+    closed.set(true);
     List.copyOf(endings).forEach(Runnable::run);
+  }
+
+  /** Ends all calls, the connections and the loop. Any thread. */
+  void shutDown() {
+    loop.execute(
+        () -> {
+          close();
+          disconnect();
+          loop.shutdown();
+        });
   }
 
   void disconnect() {

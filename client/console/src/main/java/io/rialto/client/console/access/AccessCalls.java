@@ -207,6 +207,23 @@ public final class AccessCalls {
         question, client -> logIn(client.access(), question, question.text("password")));
   }
 
+  /** A login for a program: the token is in the answer, and not in a cookie. */
+  public CompletableFuture<Answer> issueToken(Question question) {
+    return throttled(
+        question,
+        client -> {
+          LogInReply reply =
+              client.access().logIn(question.text("user"), question.text("password"));
+          ObjectNode json = outcome(reply.getCode(), reply.getMessage());
+          if (reply.getCode() == ResultCode.OK) {
+            json.put("token", reply.getToken())
+                .put("expiresAt", reply.getEndMillis())
+                .put("role", lower(reply.getRole()));
+          }
+          return Answer.of(json);
+        });
+  }
+
   /** The browser forgets it, whether a node can be told or not. */
   private CompletableFuture<Answer> logOut(Question question) {
     return visitors.send(

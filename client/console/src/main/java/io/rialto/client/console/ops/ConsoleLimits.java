@@ -104,5 +104,20 @@ public final class ConsoleLimits {
   /** A machine key expires after so many days. */
   public static final int MACHINE_KEY_DAYS = 365;
 
+  /** Bearer tokens whose user is cached; others count as anonymous for one request. */
+  public static final int API_TOKENS_KEPT = 50_000;
+
+  /** How far a command's {@code Rialto-Sent-Millis} may be from this host's clock. */
+  public static final int API_DELAY_MILLIS_MAX = 25_000;
+
+  /** Log entries in a page of history. */
+  public static final int API_HISTORY_ENTRIES_MAX = 500;
+
+  /** The XML behind such a page; a larger one gets fewer entries. */
+  public static final int API_HISTORY_BYTES_MAX = 524_288;
+
+  /** How long a stopping console waits for requests in flight: longer than any is tried. */
+  public static final int STOP_MILLIS_MAX = 10_000;
+
   private ConsoleLimits() {}
 }

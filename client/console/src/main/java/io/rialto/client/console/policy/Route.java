@@ -7,7 +7,6 @@ import static io.rialto.client.console.ops.ConsoleLimits.MACHINE_LINE_BYTES_MAX;
 import static io.rialto.client.console.ops.ConsoleLimits.VIEWERS_MAX;
 import static io.rialto.client.console.ops.ConsoleLimits.WATCHES_MAX;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,19 +15,33 @@ import java.util.Optional;
  * requests may be in flight: in all, of one caller, and of all anonymous callers together.
  */
 public enum Route {
-  PAGE("/ /*.js /*.css /icon.svg /exit-codes.md", Caller.ANYBODY, 0, 1_024, 128, 768),
+  PAGE(
+      "/ /*.js /*.css /icon.svg /exit-codes.md /api/v1/openapi.yaml",
+      Caller.ANYBODY,
+      0,
+      1_024,
+      128,
+      768),
   LIVE("/live", Caller.ANYBODY, 0, VIEWERS_MAX, 32, 100),
   WHO("/call/who", Caller.ANYBODY, CALL_BYTES_MAX, 256, 16, 48),
   HISTORY("/call/history", Caller.ANYBODY, CALL_BYTES_MAX, 64, 8, 16),
   LOG_IN(
-      "/call/log-in /call/sign-up /call/password",
+      "/call/log-in /call/sign-up /call/password /api/v1/login",
       Caller.ANYBODY,
       CALL_BYTES_MAX,
       LOGINS_MAX,
       4,
       LOGINS_MAX),
-  LOG_OUT("/call/log-out", Caller.NODE_DECIDES, CALL_BYTES_MAX, 32, 4, 8),
+  LOG_OUT("/call/log-out /api/v1/logout", Caller.NODE_DECIDES, CALL_BYTES_MAX, 32, 4, 8),
   COMMAND("/call/command", Caller.NODE_DECIDES, CALL_BYTES_MAX, 512, 64, 128),
+  API(
+      "/api/v1/commands /api/v1/summary /api/v1/methods/*",
+      Caller.NODE_DECIDES,
+      CALL_BYTES_MAX,
+      1_024,
+      128,
+      512),
+  API_HISTORY("/api/v1/history", Caller.NODE_DECIDES, 0, 8, 2, 4),
   ACCOUNT("/account", Caller.NODE_DECIDES, 0, WATCHES_MAX, 32, 100),
   EVENT("/call/event", Caller.LOGIN, CALL_BYTES_MAX, 32, 2, 8),
   PRICES("/call/prices", Caller.LOGIN, CALL_BYTES_MAX, 32, 4, 8),
@@ -50,7 +63,9 @@ public enum Route {
   /** Its body never ends, so the size is that of a line. A broken connection lingers a while. */
   MACHINE("/machine", Caller.MACHINE_KEY, MACHINE_LINE_BYTES_MAX, 2 * MACHINES_MAX, 4, 32);
 
-  private final String patterns;
+  @SuppressWarnings("ImmutableEnumChecker") // List.of makes an immutable one.
+  private final List<String> patterns;
+
   final Caller caller;
   final int bodyBytesMax;
   final int inFlightMax;
@@ -64,7 +79,7 @@ public enum Route {
       int inFlightMax,
       int perCallerMax,
       int anonymousMax) {
-    this.patterns = patterns;
+    this.patterns = List.of(patterns.split(" "));
     this.caller = caller;
     this.bodyBytesMax = bodyBytesMax;
     this.inFlightMax = inFlightMax;
@@ -74,13 +89,18 @@ public enum Route {
 
   /** The row of a path; empty if it has none. */
   static Optional<Route> of(String path) {
-    return Arrays.stream(values())
-        .filter(route -> route.patterns().stream().anyMatch(pattern -> matches(pattern, path)))
-        .findFirst();
+    for (Route route : values()) {
+      for (String pattern : route.patterns) {
+        if (matches(pattern, path)) {
+          return Optional.of(route);
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   List<String> patterns() {
-    return List.of(patterns.split(" "));
+    return patterns;
   }
 
   /** A star stands for any text without a slash. */

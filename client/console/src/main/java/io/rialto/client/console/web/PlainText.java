@@ -6,7 +6,10 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/** Answers in a line of text, as programs show it: why something is not done. */
+/**
+ * Answers in a line of text, as programs show it: why something is not done. In the HTTP API, as
+ * JSON.
+ */
 public final class PlainText {
 
   private static final int DRAINED_BYTES_MAX = 65_536;
@@ -39,6 +42,10 @@ public final class PlainText {
   }
 
   private static boolean write(int status, String why, Response response, Callback callback) {
+    if (response.getRequest().getHttpURI().getPath().startsWith(JsonAnswer.API)) {
+      JsonAnswer.refusal(status, why).write(response, callback);
+      return true;
+    }
     response.setStatus(status);
     response.getHeaders().remove(HttpHeader.CONTENT_DISPOSITION);
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, "text/plain; charset=utf-8");

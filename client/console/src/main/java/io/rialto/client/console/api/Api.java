@@ -1,0 +1,183 @@
+package io.rialto.client.console.api;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.client.console.access.AccessCalls;
+import io.rialto.client.console.ops.ConsoleLimits;
+import io.rialto.client.console.web.JsonAnswer;
+import io.rialto.client.console.web.PageCalls;
+import io.rialto.client.console.web.PlainText;
+import io.rialto.client.sdk.ClientOptions;
+import io.rialto.client.sdk.CommandResult;
+import io.rialto.client.sdk.GatewayClient;
+import io.rialto.machine.plugin.Contract;
+import io.rialto.proto.access.AccessGrpc;
+import io.rialto.proto.access.AccessReply;
+import io.rialto.proto.access.LogOutRequest;
+import io.rialto.proto.trading.ResultCode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpMethod;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.Promise;
+
+/** Version 1 of the HTTP API: its routes, and what all of them have in common. Thread-safe. */
+public final class Api implements AutoCloseable {
+  private static final String V1 = JsonAnswer.API + "v1/";
+
+  /** Answers without blocking; throws {@link IllegalArgumentException} for a malformed request. */
+  @FunctionalInterface
+  private interface Operation {
+    CompletableFuture<JsonAnswer> answer(ApiRequest request);
+  }
+
+  private final GatewayClient cluster;
+  private final AccessCalls access;
+  private final TokenOwners owners;
+  private final Optional<Contract> machine;
+  private final Map<CommandResult.Kind, Long> answered = new ConcurrentHashMap<>();
+
+  /** For the SDK's calls that block. The route policy bounds how many there are. */
+  private final ExecutorService threads = Executors.newCachedThreadPool(Api::daemon);
+
+  /**
+   * @param machine of a custom state machine, whose methods are served too
+   */
+  public Api(ClientOptions nodes, AccessCalls access, Optional<Contract> machine) {
+    this.cluster =
+        GatewayClient.connect(nodes.withDeadline(Duration.ofMillis(ConsoleLimits.CALL_MILLIS_MAX)));
+    this.access = access;
+    this.owners = new TokenOwners(cluster);
+    this.machine = machine;
+  }
+
+  private static Thread daemon(Runnable task) {
+    Thread thread = new Thread(task, "rialto-api");
+    thread.setDaemon(true);
+    return thread;
+  }
+
+  /** By their paths. */
+  public Map<String, Request.Handler> routes() throws IOException {
+    CommandOperations commands = new CommandOperations(cluster, machine);
+    HistoryPages history = new HistoryPages(cluster, threads);
+    return Map.of(
+        V1 + "openapi.yaml", specification(),
+        V1 + "login", route(HttpMethod.POST, this::logIn),
+        V1 + "logout", route(HttpMethod.POST, this::logOut),
+        V1 + "commands", route(HttpMethod.POST, commands::trade),
+        V1 + "methods/*", route(HttpMethod.POST, commands::call),
+        V1 + "summary", route(HttpMethod.GET, commands::summary),
+        V1 + "history", route(HttpMethod.GET, history::page));
+  }
+
+  /** Whose bearer token a request has, if a node has confirmed that; else empty. */
+  public String knownUser(Request request) {
+    return owners.of(ApiRequest.token(request));
+  }
+
+  /** How many requests that the route policy let in were answered so. */
+  public long answered(CommandResult.Kind kind) {
+    return answered.getOrDefault(kind, 0L);
+  }
+
+  private static Request.Handler specification() throws IOException {
+    byte[] text;
+    try (InputStream file = Api.class.getResourceAsStream("openapi.yaml")) {
+      text = file.readAllBytes();
+    }
+    return (request, response, callback) -> {
+      response.getHeaders().put(HttpHeader.CONTENT_TYPE, "application/yaml");
+      response.write(true, ByteBuffer.wrap(text), callback);
+      return true;
+    };
+  }
+
+  private Request.Handler route(HttpMethod method, Operation operation) {
+    return (request, response, callback) -> {
+      if (!method.is(request.getMethod())) {
+        response.getHeaders().put(HttpHeader.ALLOW, method.asString());
+        return PlainText.refuse(
+            HttpStatus.METHOD_NOT_ALLOWED_405, "use " + method.asString(), response, callback);
+      }
+      CompletableFuture<byte[]> body = new CompletableFuture<>();
+      Content.Source.asByteArrayAsync(
+          request, ConsoleLimits.CALL_BYTES_MAX, Promise.Invocable.toPromise(body));
+      body.thenCompose(bytes -> answer(operation, new ApiRequest(request, bytes)))
+          .thenAccept(answer -> write(answer, request, response, callback))
+          .exceptionally(
+              failure -> {
+                PageCalls.refuse(failure, response, callback);
+                return null;
+              });
+      return true;
+    };
+  }
+
+  private static CompletableFuture<JsonAnswer> answer(Operation operation, ApiRequest request) {
+    try {
+      return operation.answer(request);
+    } catch (IllegalArgumentException malformed) {
+      return CompletableFuture.completedFuture(
+          JsonAnswer.of(ResultCode.INVALID_ARGUMENT_VALUE, malformed.getMessage()));
+    }
+  }
+
+  private void write(JsonAnswer answer, Request request, Response response, Callback callback) {
+    answered.merge(answer.kind(), 1L, Long::sum);
+    if (answer.status() == HttpStatus.UNAUTHORIZED_401) {
+      owners.forget(ApiRequest.token(request));
+    } else if (answer.kind() == CommandResult.Kind.DONE && !access.isOpen()) {
+      owners.learn(ApiRequest.token(request));
+    }
+    answer.write(response, callback);
+  }
+
+  private CompletableFuture<JsonAnswer> logIn(ApiRequest request) {
+    JsonBody body = JsonBody.parse(request.body()).only(List.of("user", "password"));
+    if (body.text("user").isEmpty() || body.text("password").isEmpty()) {
+      throw new IllegalArgumentException("user and password are needed");
+    }
+    return access
+        .issueToken(new PageCalls.Question(body.json(), "", request.address()))
+        .thenApply(
+            told -> {
+              ResultCode code = ResultCode.valueOf(told.body().get("name").asText());
+              JsonAnswer answer = JsonAnswer.of(code.getNumber(), "");
+              answer.body().setAll((ObjectNode) told.body());
+              return answer;
+            });
+  }
+
+  private CompletableFuture<JsonAnswer> logOut(ApiRequest request) {
+    String token = request.token();
+    return CompletableFuture.supplyAsync(
+        () -> {
+          AccessReply reply =
+              cluster
+                  .access(token)
+                  .call(AccessGrpc.getLogOutMethod(), LogOutRequest.getDefaultInstance());
+          return JsonAnswer.of(reply.getCodeValue(), reply.getMessage());
+        },
+        threads);
+  }
+
+  @Override
+  public void close() {
+    threads.shutdownNow();
+    cluster.close();
+  }
+}

@@ -1,0 +1,117 @@
+package io.rialto.client.console.api;
+
+import io.rialto.client.console.ops.ConsoleLimits;
+import io.rialto.client.console.web.RemoteAddress;
+import io.rialto.proto.shape.CommandShape;
+import io.rialto.proto.trading.Consistency;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.util.Fields;
+
+/**
+ * A request whose body has been read. What is malformed throws {@link IllegalArgumentException}
+ * with words for the caller.
+ */
+record ApiRequest(Request http, byte[] body) {
+  private static final String KEY = "Idempotency-Key";
+  private static final String SENT = "Rialto-Sent-Millis";
+  private static final Pattern BEARER = Pattern.compile("(?i:Bearer) +([!-~]{1,512})");
+  private static final Pattern KEY_TEXT = Pattern.compile("[ -~]{1,255}");
+  private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]{0,17}");
+
+  /** The bearer token; empty without a well-formed one. Cookies do not count. */
+  static String token(Request http) {
+    String header = http.getHeaders().get(HttpHeader.AUTHORIZATION);
+    Matcher bearer = BEARER.matcher(header == null ? "" : header);
+    return bearer.matches() ? bearer.group(1) : "";
+  }
+
+  String token() {
+    return token(http);
+  }
+
+  String address() {
+    return RemoteAddress.of(http);
+  }
+
+  /** The query's parameters. Another name than these is a mistake that must not go unnoticed. */
+  Map<String, String> parameters(String... names) {
+    Map<String, String> given = new HashMap<>();
+    for (Fields.Field field : Request.extractQueryParameters(http)) {
+      if (!List.of(names).contains(field.getName()) || field.hasMultipleValues()) {
+        throw new IllegalArgumentException(
+            "the parameter "
+                + field.getName()
+                + " is unknown or repeated; there are "
+                + List.of(names));
+      }
+      given.put(field.getName(), field.getValue());
+    }
+    return given;
+  }
+
+  static String user(Map<String, String> parameters) {
+    String user = parameters.getOrDefault("user", "");
+    CommandShape.checkUser(user)
+        .ifPresent(
+            fault -> {
+              throw new IllegalArgumentException(fault);
+            });
+    return user;
+  }
+
+  static Consistency consistency(Map<String, String> parameters) {
+    return switch (parameters.getOrDefault("consistency", "strict")) {
+      case "strict" -> Consistency.STRICT;
+      case "stale" -> Consistency.STALE;
+      default -> throw new IllegalArgumentException("consistency must be strict or stale");
+    };
+  }
+
+  static long number(String name, String text) {
+    if (!NUMBER.matcher(text).matches()) {
+      throw new IllegalArgumentException(name + " must be a whole number from 1");
+    }
+    return Long.parseLong(text);
+  }
+
+  String idempotencyKey() {
+    List<String> keys = http.getHeaders().getValuesList(KEY);
+    if (keys.size() != 1 || !KEY_TEXT.matcher(keys.get(0)).matches()) {
+      throw new IllegalArgumentException(
+          "a command needs one " + KEY + " header of 1 to 255 ASCII characters, such as a UUID");
+    }
+    return keys.get(0);
+  }
+
+  /**
+   * The same on every instance, and in every version of this API. Nodes keep the ids of different
+   * logins apart; the account does so where authentication is disabled.
+   */
+  String requestId(String account) {
+    try {
+      byte[] digest =
+          MessageDigest.getInstance("SHA-256")
+              .digest((account + "\n" + idempotencyKey()).getBytes(StandardCharsets.UTF_8));
+      return Base64.getUrlEncoder().withoutPadding().encodeToString(digest);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java has SHA-256", e);
+    }
+  }
+
+  /** Whether it was held up so long that its key may have expired; false if it does not say. */
+  boolean isLate(long nowMillis) {
+    String sent = http.getHeaders().get(SENT);
+    return sent != null
+        && Math.abs(nowMillis - number(SENT, sent)) > ConsoleLimits.API_DELAY_MILLIS_MAX;
+  }
+}

@@ -1,0 +1,147 @@
+package io.rialto.client.console.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
+import io.rialto.client.cli.ReplyJson;
+import io.rialto.client.cli.SummaryJson;
+import io.rialto.client.console.web.JsonAnswer;
+import io.rialto.client.sdk.CommandResult;
+import io.rialto.client.sdk.Commands;
+import io.rialto.client.sdk.GatewayClient;
+import io.rialto.machine.plugin.Contract;
+import io.rialto.proto.trading.Command;
+import io.rialto.proto.trading.Consistency;
+import io.rialto.proto.trading.Reply;
+import io.rialto.proto.trading.ResultCode;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.eclipse.jetty.server.Request;
+
+/**
+ * Commands and reads of the state machine.
+ *
+ * @param machine empty for trading
+ */
+record CommandOperations(GatewayClient cluster, Optional<Contract> machine) {
+  CompletableFuture<JsonAnswer> trade(ApiRequest request) {
+    request.parameters();
+    Command command = JsonBody.parse(request.body()).command();
+    String key = request.idempotencyKey();
+    return send(request, command)
+        .thenApply(result -> JsonAnswer.of(ReplyJson.of(command, key, result)));
+  }
+
+  private CompletableFuture<CommandResult> send(ApiRequest request, Command command) {
+    String requestId = request.requestId(command.getUser());
+    long nowMillis = System.currentTimeMillis();
+    if (!request.isLate(nowMillis)) {
+      return cluster.request(request.token(), requestId, command);
+    }
+    Reply late =
+        Reply.newBuilder()
+            .setCode(ResultCode.UNAVAILABLE)
+            .setMessage("Rialto-Sent-Millis is too far from this gateway's clock, " + nowMillis)
+            .build();
+    return CompletableFuture.completedFuture(
+        new CommandResult(CommandResult.Kind.RETRY, late, 0, 0, 0));
+  }
+
+  CompletableFuture<JsonAnswer> summary(ApiRequest request) {
+    Map<String, String> parameters = request.parameters("user", "consistency");
+    return cluster
+        .summary(request.token(), ApiRequest.user(parameters), ApiRequest.consistency(parameters))
+        .thenApply(
+            reply -> {
+              JsonAnswer answer = JsonAnswer.of(reply.getCodeValue(), reply.getMessage());
+              if (reply.hasSummary()) {
+                answer
+                    .body()
+                    .set(
+                        "summary",
+                        SummaryJson.of(
+                            reply.getSummary(), reply.getLogIndex(), reply.getLogTimeMillis()));
+              }
+              return answer;
+            });
+  }
+
+  /** A command or a query of a custom state machine, in Protocol Buffers' JSON. */
+  CompletableFuture<JsonAnswer> call(ApiRequest request) {
+    String path = Request.getPathInContext(request.http());
+    Contract.Method method = method(path.substring(path.lastIndexOf('/') + 1));
+    Message message = parse(method, request.body());
+    if (method.isQuery()) {
+      Consistency consistency = ApiRequest.consistency(request.parameters("consistency"));
+      return cluster
+          .query(request.token(), message, consistency)
+          .thenApply(
+              reply ->
+                  answer(
+                      method,
+                      Reply.newBuilder()
+                          .setCodeValue(reply.getCodeValue())
+                          .setMessage(reply.getMessage())
+                          .setLogIndex(reply.getLogIndex())
+                          .setBody(reply.getBody())
+                          .build()));
+    }
+    Command command = Commands.call(ApiRequest.user(request.parameters("user")), message);
+    return send(request, command).thenApply(result -> answer(method, result.reply()));
+  }
+
+  private Contract.Method method(String name) {
+    List<Contract.Method> methods =
+        machine
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "this gateway knows no custom state machine: start it with --machine"))
+            .methods();
+    return methods.stream()
+        .filter(method -> method.name().equals(name))
+        .findAny()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "there is no such method; there are "
+                        + methods.stream().map(Contract.Method::name).toList()));
+  }
+
+  private static Message parse(Contract.Method method, byte[] body) {
+    Message.Builder message = method.request().newBuilderForType();
+    // Protocol Buffers' own parser takes repeated fields and trailing text.
+    JsonBody.parse(body);
+    try {
+      JsonFormat.parser().merge(new String(body, StandardCharsets.UTF_8), message);
+      return message.build();
+    } catch (InvalidProtocolBufferException malformed) {
+      throw new IllegalArgumentException(malformed.getMessage(), malformed);
+    }
+  }
+
+  private static JsonAnswer answer(Contract.Method method, Reply reply) {
+    JsonAnswer answer = JsonAnswer.of(reply.getCodeValue(), reply.getMessage());
+    answer.body().put("logIndex", reply.getLogIndex()).put("duplicate", reply.getDuplicate());
+    if (answer.kind() == CommandResult.Kind.DONE) {
+      answer.body().set("reply", json(method, reply.getBody()));
+    }
+    return answer;
+  }
+
+  /** A reply that cannot be read must not look like a rejection: the command was applied. */
+  private static JsonNode json(Contract.Method method, ByteString body) {
+    try {
+      String text =
+          JsonFormat.printer().alwaysPrintFieldsWithNoPresence().print(method.parseReply(body));
+      return JsonBody.parse(text.getBytes(StandardCharsets.UTF_8)).json();
+    } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
+      throw new IllegalStateException("the reply of " + method.name() + " does not fit the jar", e);
+    }
+  }
+}

@@ -1,0 +1,124 @@
+package io.rialto.client.console.api;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.grpc.Status;
+import io.rialto.client.console.ops.ConsoleLimits;
+import io.rialto.client.console.web.JsonAnswer;
+import io.rialto.client.sdk.GatewayClient;
+import io.rialto.proto.trading.DumpLogChunk;
+import io.rialto.proto.trading.DumpLogRequest;
+import io.rialto.proto.trading.ResultCode;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+
+/** An account's audit log as JSON, a page at a time, from the newest page back. */
+record HistoryPages(GatewayClient cluster, Executor threads) {
+  private static final Set<String> NUMBERS =
+      Set.of("timestamp", "transactionNum", "quoteServerTime", "logIndex", "signedAt");
+
+  CompletableFuture<JsonAnswer> page(ApiRequest request) {
+    Map<String, String> parameters = request.parameters("user", "limit", "upTo");
+    long limit = ApiRequest.number("limit", parameters.getOrDefault("limit", "50"));
+    String upTo = parameters.get("upTo");
+    DumpLogRequest dump =
+        DumpLogRequest.newBuilder()
+            .setUser(ApiRequest.user(parameters))
+            .setUpToLogIndex(upTo == null ? 0 : ApiRequest.number("upTo", upTo))
+            .setLatestEntries((int) Math.min(limit, ConsoleLimits.API_HISTORY_ENTRIES_MAX))
+            .setWithFills(true)
+            .setAcceptsLimitedHistory(true)
+            .build();
+    String token = request.token();
+    return CompletableFuture.supplyAsync(() -> read(token, dump), threads);
+  }
+
+  private JsonAnswer read(String token, DumpLogRequest dump) {
+    AtomicReference<DumpLogChunk> header = new AtomicReference<>(DumpLogChunk.getDefaultInstance());
+    PageBuffer xml = new PageBuffer();
+    try {
+      cluster.dumpLog(token, dump, header::set, xml);
+    } catch (PageFullException full) {
+      return dump.getLatestEntries() > 1
+          ? read(token, dump.toBuilder().setLatestEntries(dump.getLatestEntries() / 2).build())
+          : JsonAnswer.of(
+              ResultCode.INVALID_ARGUMENT_VALUE,
+              "one log entry has more events than a page holds: use ./rialto dumplog");
+    } catch (IOException failure) {
+      return refusal(failure);
+    }
+    long from = header.get().getFromLogIndex();
+    JsonAnswer answer = JsonAnswer.of(ResultCode.OK_VALUE, "");
+    answer
+        .body()
+        .put("logIndex", header.get().getUpToLogIndex())
+        .put("next", from > 1 ? Long.valueOf(from - 1) : null)
+        .put("limited", header.get().getLimitedBeforeLogIndex() > 0)
+        .set("events", events(xml.toByteArray()));
+    return answer;
+  }
+
+  private static JsonAnswer refusal(IOException failure) {
+    int code =
+        switch (Status.fromThrowable(failure).getCode()) {
+          case UNAUTHENTICATED -> ResultCode.NOT_LOGGED_IN_VALUE;
+          case PERMISSION_DENIED -> ResultCode.PERMISSION_DENIED_VALUE;
+          case INVALID_ARGUMENT, OUT_OF_RANGE -> ResultCode.INVALID_ARGUMENT_VALUE;
+          default -> ResultCode.UNAVAILABLE_VALUE;
+        };
+    return JsonAnswer.of(code, failure.getMessage());
+  }
+
+  /** Each element below the root becomes an object, with its name as {@code event}. */
+  private static ArrayNode events(byte[] dump) {
+    ArrayNode events = JsonNodeFactory.instance.arrayNode();
+    XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+    factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+    try {
+      XMLStreamReader xml = factory.createXMLStreamReader(new ByteArrayInputStream(dump));
+      xml.nextTag();
+      while (xml.nextTag() == XMLStreamConstants.START_ELEMENT) {
+        putFields(xml, events.addObject().put("event", xml.getLocalName()));
+      }
+      return events;
+    } catch (XMLStreamException e) {
+      throw new IllegalStateException("a node sent a malformed audit log", e);
+    }
+  }
+
+  private static void putFields(XMLStreamReader xml, ObjectNode event) throws XMLStreamException {
+    while (xml.nextTag() == XMLStreamConstants.START_ELEMENT) {
+      String name = xml.getLocalName();
+      if (NUMBERS.contains(name)) {
+        event.put(name, Long.parseLong(xml.getElementText()));
+      } else {
+        event.put(name, xml.getElementText());
+      }
+    }
+  }
+
+  private static final class PageFullException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  private static final class PageBuffer extends ByteArrayOutputStream {
+    @Override
+    public synchronized void write(byte[] bytes, int offset, int length) {
+      if (size() + length > ConsoleLimits.API_HISTORY_BYTES_MAX) {
+        throw new PageFullException();
+      }
+      super.write(bytes, offset, length);
+    }
+  }
+}

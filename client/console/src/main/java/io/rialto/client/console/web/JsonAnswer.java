@@ -1,0 +1,93 @@
+package io.rialto.client.console.web;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.client.sdk.CommandResult;
+import io.rialto.proto.trading.ResultCode;
+import java.util.Locale;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+
+/**
+ * An answer of the HTTP API. Its body says {@code kind}, {@code code}, {@code name} and {@code
+ * message}, and its status follows from the code.
+ */
+public record JsonAnswer(int status, ObjectNode body) {
+  /** What the API's paths begin with. */
+  public static final String API = "/api/";
+
+  /** For a body that has those four fields. */
+  public static JsonAnswer of(ObjectNode body) {
+    return new JsonAnswer(status(body.get("code").asInt()), body);
+  }
+
+  /** With those four fields alone; more may be put into its body. */
+  public static JsonAnswer of(int code, String message) {
+    ResultCode known = ResultCode.forNumber(code);
+    return of(
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("kind", CommandResult.Kind.of(code).name().toLowerCase(Locale.ROOT))
+            .put("code", code)
+            .put("name", known == null ? String.valueOf(code) : known.name())
+            .put("message", message));
+  }
+
+  /** The console's own refusal, with the status that it has on other routes. */
+  static JsonAnswer refusal(int status, String why) {
+    int code =
+        switch (status) {
+          case HttpStatus.FORBIDDEN_403 -> ResultCode.PERMISSION_DENIED_VALUE;
+          case HttpStatus.SERVICE_UNAVAILABLE_503 -> ResultCode.UNAVAILABLE_VALUE;
+          default ->
+              HttpStatus.isClientError(status)
+                  ? ResultCode.INVALID_ARGUMENT_VALUE
+                  : ResultCode.UNKNOWN_OUTCOME_VALUE;
+        };
+    return new JsonAnswer(status, of(code, why).body());
+  }
+
+  private static int status(int code) {
+    return switch (CommandResult.Kind.of(code)) {
+      case DONE -> HttpStatus.OK_200;
+      case REJECTED -> rejection(code);
+      case RETRY -> HttpStatus.SERVICE_UNAVAILABLE_503;
+      case UNKNOWN -> HttpStatus.GATEWAY_TIMEOUT_504;
+    };
+  }
+
+  private static int rejection(int code) {
+    return switch (code) {
+      case ResultCode.INVALID_ARGUMENT_VALUE -> HttpStatus.BAD_REQUEST_400;
+      case ResultCode.NOT_LOGGED_IN_VALUE, ResultCode.WRONG_PASSWORD_VALUE ->
+          HttpStatus.UNAUTHORIZED_401;
+      case ResultCode.PERMISSION_DENIED_VALUE -> HttpStatus.FORBIDDEN_403;
+      case ResultCode.UNKNOWN_USER_VALUE -> HttpStatus.NOT_FOUND_404;
+      case ResultCode.SEQUENCE_REUSED_VALUE -> HttpStatus.UNPROCESSABLE_ENTITY_422;
+      default -> HttpStatus.CONFLICT_409;
+    };
+  }
+
+  public CommandResult.Kind kind() {
+    return CommandResult.Kind.of(body.get("code").asInt());
+  }
+
+  /** Ends the response. */
+  public void write(Response response, Callback callback) {
+    response.setStatus(status);
+    HttpFields.Mutable headers = response.getHeaders();
+    headers
+        .put(HttpHeader.CONTENT_TYPE, "application/json")
+        .put(HttpHeader.CACHE_CONTROL, "no-store");
+    if (status == HttpStatus.UNAUTHORIZED_401) {
+      headers.put(HttpHeader.WWW_AUTHENTICATE, "Bearer");
+    } else if (status == HttpStatus.SERVICE_UNAVAILABLE_503) {
+      headers.put(HttpHeader.RETRY_AFTER, "1");
+    }
+    Content.Sink.write(response, true, body + "\n", callback);
+  }
+}

@@ -1,0 +1,146 @@
+package io.rialto.client.sdk;
+
+import com.google.protobuf.Message;
+import io.grpc.MethodDescriptor;
+import io.rialto.proto.access.AccessGrpc;
+import io.rialto.proto.access.WhoAmIReply;
+import io.rialto.proto.access.WhoAmIRequest;
+import io.rialto.proto.shape.CommandShape;
+import io.rialto.proto.shape.MachineCalls;
+import io.rialto.proto.shape.SymbolRules;
+import io.rialto.proto.trading.Command;
+import io.rialto.proto.trading.Consistency;
+import io.rialto.proto.trading.DumpLogChunk;
+import io.rialto.proto.trading.DumpLogRequest;
+import io.rialto.proto.trading.ExecuteRequest;
+import io.rialto.proto.trading.QueryReply;
+import io.rialto.proto.trading.ResultCode;
+import io.rialto.proto.trading.SummaryReply;
+import io.rialto.proto.trading.TradingGrpc;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * A connection for a server that acts for many users: each call carries its caller's token, and all
+ * share one connection per node and two threads. It has no session and no rights of its own.
+ * Thread-safe.
+ *
+ * <p>The methods behave as those of {@link RialtoClient}. An empty token is nobody's.
+ */
+public final class GatewayClient implements AutoCloseable {
+  private final ClientOptions options;
+  private final Wires wires;
+  private final ResultThread resultThread;
+  private final UnknownRequests unknownRequests = new UnknownRequests();
+  private final SeenLog seenLog = new SeenLog();
+
+  private GatewayClient(ClientOptions options) {
+    this.options = options;
+    this.wires = new Wires(options);
+    this.resultThread = new ResultThread(wires.scheduler(), () -> {});
+  }
+
+  /** Returns at once. The options' credentials are not used. */
+  public static GatewayClient connect(ClientOptions options) {
+    return new GatewayClient(options.withToken(""));
+  }
+
+  /**
+   * See {@link RialtoClient#request}.
+   *
+   * @param requestId must not be empty
+   */
+  public CompletableFuture<CommandResult> request(String token, String requestId, Command command) {
+    Optional<String> fault =
+        requestId.isEmpty()
+            ? Optional.of("a request id is needed")
+            : CommandShape.check(command, SymbolRules.EXCHANGE);
+    if (fault.isPresent()) {
+      return CompletableFuture.completedFuture(
+          Readings.notSent(CommandResult.Kind.REJECTED, ResultCode.INVALID_ARGUMENT, fault.get()));
+    }
+    ExecuteRequest request =
+        ExecuteRequest.newBuilder().setRequestId(requestId).setCommand(command).build();
+    ResultFuture<CommandResult> future = new ResultFuture<>(resultThread);
+    new RequestCall(new Wires(wires, token), unknownRequests, request)
+        .start(
+            options.deadlineNanos(),
+            result -> {
+              seenLog.seen(0, result.reply().getLogIndex());
+              future.deliver(result);
+            });
+    return future;
+  }
+
+  /** See {@link RialtoClient#summary}. All callers share one session for {@code SESSION} reads. */
+  public CompletableFuture<SummaryReply> summary(
+      String token, String user, Consistency consistency) {
+    SummaryRead read = new SummaryRead(user, consistency, seenLog);
+    return call(
+        token,
+        TradingGrpc.getSummaryMethod(),
+        read::request,
+        read::answered,
+        Readings::summaryReply);
+  }
+
+  /** See {@link RialtoClient#query}. */
+  public CompletableFuture<QueryReply> query(String token, Message query, Consistency consistency) {
+    QueryRead read = new QueryRead(MachineCalls.of(query), consistency, seenLog);
+    return call(
+        token, TradingGrpc.getQueryMethod(), read::request, read::answered, Readings::queryReply);
+  }
+
+  /** Whose token it is; empty if it is nobody's, or if no node tells by the deadline. */
+  public CompletableFuture<String> userOf(String token) {
+    return call(
+        token,
+        AccessGrpc.getWhoAmIMethod(),
+        WhoAmIRequest::getDefaultInstance,
+        (WhoAmIReply who) ->
+            new RetryingCall.RefusalNote(who.getCodeValue(), who.getMessage(), 0, ""),
+        ending -> ending.settled() ? ending.reply().getUser() : "");
+  }
+
+  /** See {@link RialtoClient#dumpLog(DumpLogRequest, Consumer, OutputStream)}; blocks. */
+  public long dumpLog(
+      String token, DumpLogRequest request, Consumer<DumpLogChunk> header, OutputStream out)
+      throws IOException {
+    resultThread.refuseToBlock();
+    return new StreamedReads(new Wires(wires, token), options.deadlineNanos())
+        .dumpLog(request, header, out);
+  }
+
+  /** Users and logins, with a token's rights; it ends with this client. */
+  public AccessClient access(String token) {
+    return AccessClient.within(options, new Wires(wires, token));
+  }
+
+  private <Q, R, T> CompletableFuture<T> call(
+      String token,
+      MethodDescriptor<Q, R> method,
+      Supplier<Q> request,
+      RetryingCall.Reading<R> reading,
+      Function<RetryingCall.Ending<R>, T> result) {
+    ResultFuture<T> future = new ResultFuture<>(resultThread);
+    new Wires(wires, token)
+        .call(
+            method,
+            request,
+            reading,
+            options.deadlineNanos(),
+            ending -> future.deliver(result.apply(ending)));
+    return future;
+  }
+
+  /** What is in flight ends at once: as retry if it was never sent, else as unknown. */
+  @Override
+  public void close() {
+    wires.shutDown();
+  }
+}

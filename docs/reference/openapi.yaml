@@ -1,0 +1,315 @@
+openapi: 3.0.3
+info:
+  title: Rialto HTTP API
+  version: "1"
+  license: {name: Apache-2.0}
+  description: |
+    Any gateway serves any request. Version 1 may gain fields and routes, and never loses or renames one.
+    Money is a decimal string, and a time is in milliseconds since the Unix epoch.
+
+    After 503, 504 or no answer, send the same request again with the same `Idempotency-Key`. **A key lasts ten minutes**, so stop
+    nine minutes after the first attempt, and read the account instead.
+servers:
+  - url: /api/v1
+security:
+  - bearer: []
+  - {}
+paths:
+  /login:
+    post:
+      operationId: logIn
+      summary: Exchanges a password for a token that lasts 12 hours.
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [user, password]
+              properties:
+                user: {type: string}
+                password: {type: string, format: password}
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Login"}}}
+        "503": {$ref: "#/components/responses/Retry"}
+        "504": {$ref: "#/components/responses/Unknown"}
+        default: {$ref: "#/components/responses/Other"}
+  /logout:
+    post:
+      operationId: logOut
+      summary: Ends the token.
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Outcome"}}}
+        "503": {$ref: "#/components/responses/Retry"}
+        "504": {$ref: "#/components/responses/Unknown"}
+        default: {$ref: "#/components/responses/Other"}
+  /commands:
+    post:
+      operationId: sendCommand
+      summary: Applies a trading command once.
+      parameters:
+        - {name: Idempotency-Key, in: header, required: true, schema: {$ref: "#/components/schemas/Key"}}
+        - $ref: "#/components/parameters/SentMillis"
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/Command"}}}
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/CommandReply"}}}
+        "503": {$ref: "#/components/responses/Retry"}
+        "504": {$ref: "#/components/responses/Unknown"}
+        default: {$ref: "#/components/responses/Other"}
+  /summary:
+    get:
+      operationId: readSummary
+      summary: Reads an account.
+      parameters:
+        - $ref: "#/components/parameters/User"
+        - $ref: "#/components/parameters/Consistency"
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/SummaryReply"}}}
+        "503": {$ref: "#/components/responses/Retry"}
+        "504": {$ref: "#/components/responses/Unknown"}
+        default: {$ref: "#/components/responses/Other"}
+  /history:
+    get:
+      operationId: readHistory
+      summary: Reads a page of an account's audit log. The first page is the newest; events in a page are oldest first.
+      parameters:
+        - $ref: "#/components/parameters/User"
+        - name: limit
+          in: query
+          description: Log entries in the page, each with one or more events. A page has at most 500, and fewer if they are large.
+          schema: {type: integer, minimum: 1, default: 50}
+        - name: upTo
+          in: query
+          description: The previous page's `next`.
+          schema: {type: integer, format: int64, minimum: 1}
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/HistoryPage"}}}
+        "503": {$ref: "#/components/responses/Retry"}
+        "504": {$ref: "#/components/responses/Unknown"}
+        default: {$ref: "#/components/responses/Other"}
+  /methods/{method}:
+    post:
+      operationId: callMethod
+      summary: Calls a command or a query of a custom state machine, in Protocol Buffers JSON.
+      parameters:
+        - {name: method, in: path, required: true, description: As the .proto file names it., schema: {type: string}}
+        - {name: user, in: query, description: Required for a command; not allowed for a query., schema: {type: string}}
+        - {name: Idempotency-Key, in: header, description: Required for a command., schema: {$ref: "#/components/schemas/Key"}}
+        - $ref: "#/components/parameters/SentMillis"
+        - $ref: "#/components/parameters/Consistency"
+      requestBody:
+        required: true
+        content: {application/json: {schema: {type: object, additionalProperties: true}}}
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/MethodReply"}}}
+        "503": {$ref: "#/components/responses/Retry"}
+        "504": {$ref: "#/components/responses/Unknown"}
+        default: {$ref: "#/components/responses/Other"}
+components:
+  securitySchemes:
+    bearer: {type: http, scheme: bearer, description: Not needed while authentication is disabled.}
+  parameters:
+    User: {name: user, in: query, required: true, schema: {type: string, minLength: 1, maxLength: 64}}
+    Consistency:
+      name: consistency
+      in: query
+      description: For reads. `strict` is linearizable; `stale` works without a quorum.
+      schema: {type: string, enum: [strict, stale]}
+    SentMillis:
+      name: Rialto-Sent-Millis
+      in: header
+      description: When this attempt was sent. If that is over 25 s from the gateway's clock, the answer is 503.
+      schema: {type: integer, format: int64}
+  responses:
+    Retry:
+      description: This request did nothing. Send it again, with the same key.
+      headers: {Retry-After: {schema: {type: integer}}}
+      content: {application/json: {schema: {$ref: "#/components/schemas/Outcome"}}}
+    Unknown:
+      description: It may or may not have been applied. Send it again, with the same key.
+      content: {application/json: {schema: {$ref: "#/components/schemas/Outcome"}}}
+    Other:
+      description: |
+        4xx is a rejection: 400 malformed, 401 no valid token or password, 403 not allowed, 404 no such account, 409 a rule failed,
+        413 too large, 422 the key belongs to another command. 500 is an unknown outcome. The answer to a well-formed command
+        has the fields of `CommandReply` too.
+      content: {application/json: {schema: {$ref: "#/components/schemas/Outcome"}}}
+  schemas:
+    Key:
+      type: string
+      pattern: "^[ -~]{1,255}$"
+      description: Chosen by the client for each command, such as a UUID. Its scope is the logged-in user and the account.
+    Money: {type: string, pattern: '^[0-9]+(\.[0-9]{1,2})?$', example: "123.45"}
+    MoneyOrNull: {type: string, pattern: '^[0-9]+\.[0-9]{2}$', nullable: true}
+    Count: {type: integer, format: int64}
+    CountOrNull: {type: integer, format: int64, nullable: true}
+    TextOrNull: {type: string, nullable: true}
+    Outcome:
+      type: object
+      required: [kind, code, name, message]
+      properties:
+        kind: {type: string, enum: [done, rejected, retry, unknown]}
+        code: {type: integer, description: The result code.}
+        name: {type: string, example: INSUFFICIENT_FUNDS}
+        message: {type: string}
+    Login:
+      allOf:
+        - $ref: "#/components/schemas/Outcome"
+        - type: object
+          required: [token, expiresAt, role]
+          properties:
+            token: {type: string}
+            expiresAt: {$ref: "#/components/schemas/Count"}
+            role: {type: string}
+    Command:
+      type: object
+      additionalProperties: false
+      required: [command]
+      description: Fields that the command does not take must be absent.
+      properties:
+        command:
+          type: string
+          enum: [ADD, QUOTE, BUY, COMMIT_BUY, CANCEL_BUY, SELL, COMMIT_SELL, CANCEL_SELL, SET_BUY_AMOUNT, SET_BUY_TRIGGER,
+                 CANCEL_SET_BUY, SET_SELL_AMOUNT, SET_SELL_TRIGGER, CANCEL_SET_SELL, DUMPLOG, DISPLAY_SUMMARY]
+        user: {type: string, description: The account. Only DUMPLOG may lack it.}
+        symbol: {type: string}
+        amount: {$ref: "#/components/schemas/Money"}
+        shares: {type: integer, format: int64, minimum: 1, description: Instead of an amount.}
+        limit: {$ref: "#/components/schemas/Money"}
+        order: {type: integer, format: int64, minimum: 1, description: The pending order to commit or cancel.}
+        filename: {type: string, description: What the audit log records of a DUMPLOG.}
+    CommandReply:
+      allOf:
+        - $ref: "#/components/schemas/Outcome"
+        - type: object
+          required: [command, user, logIndex, duplicate, requestId]
+          properties:
+            command: {type: string}
+            user: {$ref: "#/components/schemas/TextOrNull"}
+            detail: {$ref: "#/components/schemas/TextOrNull"}
+            logIndex: {$ref: "#/components/schemas/CountOrNull"}
+            term: {$ref: "#/components/schemas/CountOrNull"}
+            logTime: {$ref: "#/components/schemas/CountOrNull"}
+            number: {$ref: "#/components/schemas/CountOrNull"}
+            duplicate: {type: boolean, description: "This is the first reply, given again."}
+            requestId: {type: string, description: The key.}
+            attempts: {type: integer, description: How often the gateway sent it.}
+            symbol: {$ref: "#/components/schemas/TextOrNull"}
+            price: {$ref: "#/components/schemas/MoneyOrNull"}
+            shares: {$ref: "#/components/schemas/CountOrNull"}
+            amount: {$ref: "#/components/schemas/MoneyOrNull"}
+            order: {$ref: "#/components/schemas/CountOrNull"}
+            expiresAt: {$ref: "#/components/schemas/CountOrNull"}
+            quoteTime: {$ref: "#/components/schemas/CountOrNull"}
+            sourceTime: {$ref: "#/components/schemas/CountOrNull"}
+            cryptokey: {$ref: "#/components/schemas/TextOrNull"}
+            needed: {nullable: true, description: "Money for INSUFFICIENT_FUNDS, a count for INSUFFICIENT_SHARES."}
+            available: {nullable: true, description: As `needed`.}
+            summary: {type: object, nullable: true, description: A `Summary` for DISPLAY_SUMMARY.}
+    SummaryReply:
+      allOf:
+        - $ref: "#/components/schemas/Outcome"
+        - type: object
+          required: [summary]
+          properties:
+            summary: {$ref: "#/components/schemas/Summary"}
+    Summary:
+      type: object
+      required: [user, logIndex, logTime, cash, available, reserved, holdings, pendingBuys, pendingSells, buyTriggers, sellTriggers,
+                 transactions]
+      properties:
+        user: {type: string}
+        logIndex: {$ref: "#/components/schemas/Count"}
+        logTime: {$ref: "#/components/schemas/Count"}
+        cash: {$ref: "#/components/schemas/Money"}
+        available: {$ref: "#/components/schemas/Money"}
+        reserved: {$ref: "#/components/schemas/Money"}
+        holdings: {type: array, items: {$ref: "#/components/schemas/Holding"}}
+        pendingBuys: {type: array, items: {$ref: "#/components/schemas/PendingOrder"}}
+        pendingSells: {type: array, items: {$ref: "#/components/schemas/PendingOrder"}}
+        buyTriggers: {type: array, items: {$ref: "#/components/schemas/Trigger"}}
+        sellTriggers: {type: array, items: {$ref: "#/components/schemas/Trigger"}}
+        transactions: {type: array, items: {$ref: "#/components/schemas/Transaction"}}
+    Holding:
+      type: object
+      required: [symbol, shares, available, reserved, cost]
+      properties:
+        symbol: {type: string}
+        shares: {$ref: "#/components/schemas/Count"}
+        available: {$ref: "#/components/schemas/Count"}
+        reserved: {$ref: "#/components/schemas/Count"}
+        cost: {$ref: "#/components/schemas/MoneyOrNull"}
+    PendingOrder:
+      type: object
+      required: [symbol, shares, price, amount, expiresAt, order]
+      properties:
+        symbol: {type: string}
+        shares: {$ref: "#/components/schemas/Count"}
+        price: {$ref: "#/components/schemas/Money"}
+        amount: {$ref: "#/components/schemas/Money"}
+        expiresAt: {$ref: "#/components/schemas/Count"}
+        order: {$ref: "#/components/schemas/CountOrNull"}
+    Trigger:
+      type: object
+      required: [symbol, amount, trigger, shares]
+      properties:
+        symbol: {type: string}
+        amount: {$ref: "#/components/schemas/Money"}
+        trigger: {$ref: "#/components/schemas/MoneyOrNull"}
+        shares: {$ref: "#/components/schemas/Count"}
+    Transaction:
+      type: object
+      required: [logIndex, logTime, number, command, symbol, amount, result]
+      properties:
+        logIndex: {$ref: "#/components/schemas/Count"}
+        logTime: {$ref: "#/components/schemas/Count"}
+        number: {$ref: "#/components/schemas/Count"}
+        command: {type: string}
+        symbol: {type: string}
+        amount: {$ref: "#/components/schemas/Money"}
+        result: {type: string}
+    HistoryPage:
+      allOf:
+        - $ref: "#/components/schemas/Outcome"
+        - type: object
+          required: [logIndex, next, limited, events]
+          properties:
+            logIndex: {$ref: "#/components/schemas/Count"}
+            next: {$ref: "#/components/schemas/CountOrNull"}
+            limited: {type: boolean, description: The user's tier hides older events.}
+            events:
+              type: array
+              items:
+                type: object
+                description: An element of the audit log, with its children as fields.
+                required: [event, timestamp, server, transactionNum]
+                properties:
+                  event: {type: string, example: accountTransaction}
+                  timestamp: {$ref: "#/components/schemas/Count"}
+                  server: {type: string}
+                  transactionNum: {$ref: "#/components/schemas/Count"}
+    MethodReply:
+      allOf:
+        - $ref: "#/components/schemas/Outcome"
+        - type: object
+          required: [logIndex, duplicate, reply]
+          properties:
+            logIndex: {$ref: "#/components/schemas/Count"}
+            duplicate: {type: boolean}
+            reply: {type: object}
