@@ -54,7 +54,7 @@ class ArrowsTest {
     "history, ''",
     "chart, ''",
     "check, audit history",
-    "bench, audit cluster experiments terminal",
+    "bench, audit chart cluster experiments terminal",
     "experiments, bench chart cluster terminal",
     "fault, cluster",
     "report, audit chart check terminal",

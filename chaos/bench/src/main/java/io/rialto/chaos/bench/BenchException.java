@@ -6,7 +6,7 @@ import java.io.IOException;
 public final class BenchException extends IOException {
   private static final long serialVersionUID = 1;
 
-  BenchException(String message) {
+  public BenchException(String message) {
     super(message);
   }
 }

@@ -10,14 +10,14 @@ import io.rialto.proto.trading.ResultCode;
 import java.util.UUID;
 
 /** A trader that a benchmark has made on its cluster. */
-record BenchUser(String name, String password) {
+public record BenchUser(String name, String password) {
 
   /**
    * Makes one.
    *
    * @param administrator of a cluster with authentication
    */
-  static BenchUser make(ClientOptions administrator, String name) throws BenchException {
+  public static BenchUser make(ClientOptions administrator, String name) throws BenchException {
     String password = UUID.randomUUID().toString();
     try (AccessClient access = AccessClient.connect(administrator)) {
       access.call(

@@ -18,6 +18,7 @@ import picocli.CommandLine.Spec;
       BenchSnapshotVerb.class,
       BenchQuotesVerb.class,
       BenchRefusalsVerb.class,
+      BenchScaleVerb.class,
       BenchFiguresVerb.class
     })
 public final class BenchVerb implements Runnable {
@@ -29,6 +30,6 @@ public final class BenchVerb implements Runnable {
     throw new ParameterException(
         spec.commandLine(),
         "missing subcommand: throughput, latency, failover, restart, snapshot, quotes,"
-            + " refusals or figures");
+            + " refusals, scale or figures");
   }
 }

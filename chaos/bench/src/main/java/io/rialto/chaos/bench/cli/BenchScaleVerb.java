@@ -1,0 +1,110 @@
+package io.rialto.chaos.bench.cli;
+
+import io.rialto.chaos.bench.scale.ScaleBench;
+import io.rialto.chaos.bench.scale.ScaleOutcome;
+import io.rialto.chaos.bench.scale.ScalePlan;
+import io.rialto.client.cli.Checkout;
+import io.rialto.client.cli.Reason;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code bench scale}. */
+@Command(
+    name = "scale",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = {
+      "Ramps load up and down with Locust through HAProxy, adds and removes gateways as"
+          + " Kubernetes' autoscaler would, kills the leader, and checks every balance.",
+      "Needs haproxy, locust, and Linux control groups for the gateways' CPU quota."
+          + " Takes about five minutes."
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:measured; no request failed, and all balances are right",
+      "1:measured, but one of these checks failed, or the control run did not saturate",
+      "2:invalid options",
+      "3:the run could not be completed; there are no results"
+    })
+final class BenchScaleVerb implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
+  @Option(
+      names = "--users",
+      paramLabel = "N",
+      defaultValue = "200",
+      description = "Authenticated users (default: ${DEFAULT-VALUE}).")
+  private int users;
+
+  @Option(
+      names = "--gateways",
+      paramLabel = "N",
+      description =
+          "The most gateways; the run starts and ends with 2 (default: 2 per core, at least 4).")
+  private int gateways = Math.min(32, Math.max(4, 2 * Runtime.getRuntime().availableProcessors()));
+
+  @Option(
+      names = "--quota",
+      paramLabel = "CORES",
+      defaultValue = "0.06",
+      description = "CPU quota of each gateway (default: ${DEFAULT-VALUE}).")
+  private double quotaCores;
+
+  @Option(
+      names = "--seconds",
+      paramLabel = "N",
+      defaultValue = "30",
+      description = "Length of each ramp and measured window (default: ${DEFAULT-VALUE}).")
+  private int seconds;
+
+  @Option(
+      names = "--cgroup",
+      paramLabel = "DIR",
+      description = "A control group that you may write to, if you are not root.")
+  private Optional<Path> cgroup = Optional.empty();
+
+  @Option(
+      names = "--chart",
+      paramLabel = "FILE",
+      description = "Where to write the SVG chart (default: .rialto/reports/scale.svg).")
+  private Path chart = Checkout.state(Checkout.root()).resolve("reports/scale.svg");
+
+  @Option(names = "--keep", description = "Keep the cluster directory (data and logs).")
+  private boolean keep;
+
+  @Option(names = "--json", description = "Print the results as one JSON object.")
+  private boolean json;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    return new BenchConsole(spec, json)
+        .carryThrough(
+            "scale",
+            "open " + chart,
+            (programs, screen) -> {
+              ScalePlan plan =
+                  new ScalePlan(users, gateways, quotaCores, Duration.ofSeconds(seconds), cgroup);
+              Files.createDirectories(chart.toAbsolutePath().getParent());
+              ScaleOutcome outcome = new ScaleBench(plan, programs, screen).run(keep);
+              writeChart(outcome);
+              return new BenchConsole.Figures(outcome.json(), outcome.text(), outcome.holds());
+            });
+  }
+
+  /** The figures took minutes, and are worth having without it. */
+  private void writeChart(ScaleOutcome outcome) {
+    try {
+      Files.writeString(chart, outcome.chart());
+    } catch (IOException e) {
+      spec.commandLine().getErr().println("bench scale: there is no chart: " + Reason.of(e));
+    }
+  }
+}

@@ -1,0 +1,197 @@
+package io.rialto.chaos.bench.scale;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.chaos.chart.LineChart;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToDoubleFunction;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+
+/**
+ * What a run came to.
+ *
+ * @param control the fewest gateways at the peak rate
+ * @param scaled the most, at the same rate
+ * @param wrongBalances accounts whose cash in the end is not what their user was told
+ */
+public record ScaleOutcome(
+    ScalePlan plan,
+    List<Sample> samples,
+    Window control,
+    Window scaled,
+    String killed,
+    long wrongBalances) {
+  private static final int SECONDS_PER_POINT = 3;
+
+  /** A second of the load, with the gateways that there were. */
+  record Sample(Locust.Second second, int gateways) {}
+
+  /**
+   * Consecutive seconds, after the one that says when they began.
+   *
+   * @param utilization the gateways' mean share of their quota
+   */
+  record Window(List<Sample> samples, double utilization) {
+    private Stream<Locust.Second> seconds() {
+      return samples.stream().skip(1).map(Sample::second);
+    }
+
+    private Sample last() {
+      return samples.get(samples.size() - 1);
+    }
+
+    double served() {
+      long millis = last().second().at() - samples.get(0).second().at();
+      return seconds().mapToInt(second -> second.millis().size()).sum() * 1e3 / millis;
+    }
+
+    double offered() {
+      return last().second().offered();
+    }
+
+    int sum(ToIntFunction<Locust.Second> count) {
+      return seconds().mapToInt(count).sum();
+    }
+
+    /** NaN if nothing was served. */
+    double percentile(double share) {
+      List<Double> sorted = seconds().flatMap(second -> second.millis().stream()).sorted().toList();
+      return sorted.isEmpty() ? Double.NaN : sorted.get((int) Math.ceil(share * sorted.size()) - 1);
+    }
+
+    ObjectNode json() {
+      return JsonNodeFactory.instance
+          .objectNode()
+          .put("gateways", last().gateways())
+          .put("offeredPerSecond", Math.round(offered()))
+          .put("servedPerSecond", Math.round(served()))
+          .put("p50Millis", Math.round(percentile(0.5)))
+          .put("p99Millis", Math.round(percentile(0.99)))
+          .put("quotaPercent", Math.round(100 * utilization));
+    }
+  }
+
+  private int total(ToIntFunction<Locust.Second> count) {
+    return samples.stream().map(Sample::second).mapToInt(count).sum();
+  }
+
+  /** Else the gateways were not the bottleneck, and the speedup says nothing. */
+  private boolean controlSaturated() {
+    return control.utilization() > 0.9 && control.served() < 0.9 * control.offered();
+  }
+
+  /** Whether nothing failed, the balances are right, and the control run saturated. */
+  public boolean holds() {
+    return total(Locust.Second::failed) + total(Locust.Second::wrong) + wrongBalances == 0
+        && controlSaturated();
+  }
+
+  public ObjectNode json() {
+    Window whole = new Window(samples, 0);
+    ObjectNode json =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("bench", "scale")
+            .put("speedup", Math.round(100 * scaled.served() / control.served()) / 100.0)
+            .put("failed", total(Locust.Second::failed))
+            .put("served", total(second -> second.millis().size()))
+            .put("writes", total(Locust.Second::writes))
+            .put("retries", total(Locust.Second::retries))
+            .put("wrongReads", total(Locust.Second::wrong))
+            .put("wrongBalances", wrongBalances)
+            .put("p50Millis", Math.round(whole.percentile(0.5)))
+            .put("p99Millis", Math.round(whole.percentile(0.99)))
+            .put("maxMillis", Math.round(whole.percentile(1)))
+            .put("users", plan.users())
+            .put("quotaCores", plan.quotaCores())
+            .put("seconds", plan.step().toSeconds())
+            .put("killed", killed)
+            .put("controlSaturated", controlSaturated());
+    json.set("control", control.json());
+    return json.set("scaled", scaled.json());
+  }
+
+  public String text() {
+    ObjectNode json = json();
+    return String.format(
+            Locale.ROOT,
+            "%d users; each gateway may use %s cores%n%ngateways  offered/s  served/s  p50 ms  p99 ms  quota used%n",
+            plan.users(),
+            plan.quotaCores())
+        + row(control)
+        + row(scaled)
+        + String.format(
+            Locale.ROOT,
+            "%nspeedup %s%s%n%s requests served, %s failed, %s retries; the leader %s was killed%n"
+                + "%s wrong reads, %s wrong balances%n",
+            json.get("speedup"),
+            controlSaturated() ? "" : " is void: the control run did not saturate; lower --quota",
+            json.get("served"),
+            json.get("failed"),
+            json.get("retries"),
+            killed,
+            json.get("wrongReads"),
+            wrongBalances);
+  }
+
+  private static String row(Window window) {
+    return String.format(
+        Locale.ROOT,
+        "%8d  %9.0f  %8.0f  %6.0f  %6.0f  %8.0f %%%n",
+        window.last().gateways(),
+        window.offered(),
+        window.served(),
+        window.percentile(0.5),
+        window.percentile(0.99),
+        100 * window.utilization());
+  }
+
+  /** An SVG file of the whole run. */
+  public String chart() {
+    List<Window> points = new ArrayList<>();
+    for (int from = 0; from + 1 < samples.size(); from += SECONDS_PER_POINT) {
+      points.add(
+          new Window(
+              samples.subList(from, Math.min(samples.size(), from + SECONDS_PER_POINT + 1)), 0));
+    }
+    long startMillis = samples.get(0).second().at();
+    return new LineChart(
+            "Scaling out and in: "
+                + plan.users()
+                + " users, "
+                + plan.quotaCores()
+                + " cores per gateway",
+            "seconds",
+            line("", points, point -> (point.last().second().at() - startMillis) / 1e3).values(),
+            List.of(
+                panel(
+                    "requests/s",
+                    line(
+                        "offered",
+                        points,
+                        point -> point.offered() > 0 ? point.offered() : Double.NaN),
+                    line("served", points, Window::served)),
+                panel("instances", line("gateways", points, point -> point.last().gateways())),
+                panel(
+                    "latency, ms",
+                    line("p50", points, point -> point.percentile(0.5)),
+                    line("p99", points, point -> point.percentile(0.99))),
+                panel(
+                    "requests in " + SECONDS_PER_POINT + " s",
+                    line("retries", points, point -> point.sum(Locust.Second::retries)),
+                    line("failed", points, point -> point.sum(Locust.Second::failed)))))
+        .svg();
+  }
+
+  private static LineChart.Panel panel(String unit, LineChart.Line... lines) {
+    return new LineChart.Panel(unit, List.of(lines));
+  }
+
+  private static LineChart.Line line(
+      String name, List<Window> points, ToDoubleFunction<Window> value) {
+    return new LineChart.Line(name, points.stream().map(value::applyAsDouble).toList());
+  }
+}
