@@ -1,5 +1,5 @@
-# Three nodes, a simulated price source with its proxy, the console, and Prometheus with its dashboard, on one machine
-# (docs/operating/install.md). Ports are published to this machine alone: everybody who reaches them may do everything.
+# Three nodes, a simulated price source with its proxy, the console, gateways behind HAProxy, and Prometheus with its dashboard,
+# on one machine (docs/operating/install.md). Ports are published to this machine alone: everybody who reaches them may do everything.
 
 x-image: &image ${RIALTO_IMAGE:-rialto}
 
@@ -77,6 +77,28 @@ services:
     ports: ["127.0.0.1:${CONSOLE_PORT:-7400}:7400"]
     volumes: ["console:/data"]
 
+  # Scale with `docker compose up -d --no-recreate --scale gateway=N` (docs/operating/scaling.md).
+  gateway:
+    <<: *service
+    image: *image
+    command: >-
+      console --endpoints n1:7001,n2:7001,n3:7001 --listen 0.0.0.0 --open --drain-seconds 5 --trusted-proxies 10.78.0.10
+      --machine-keys /tmp/machine-keys
+    mem_limit: 384m
+    stop_grace_period: 20s
+    depends_on: [n1, n2, n3]
+    deploy:
+      replicas: 2
+
+  haproxy:
+    <<: *service
+    image: haproxy:2.8
+    ports: ["127.0.0.1:${API_PORT:-7480}:7480"]
+    networks:
+      default:
+        ipv4_address: 10.78.0.10
+    volumes: ["./distribution/scale/haproxy.cfg:/usr/local/etc/haproxy/haproxy.cfg:ro"]
+
   prometheus:
     <<: *service
     image: prom/prometheus:v3.5.0
@@ -100,6 +122,9 @@ networks:
     ipam:
       config:
         - subnet: 10.78.0.0/24
+          # Added gateways must not take the address of a node that is down.
+          ip_range: 10.78.0.128/25
+          gateway: 10.78.0.1
 
 volumes:
   quotes:

@@ -69,6 +69,16 @@
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
+    <fileSet>
+      <directory>.</directory>
+      <includes>
+        <include>scale/*</include>
+        <include>helm/**</include>
+      </includes>
+      <outputDirectory/>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
     <!-- Messages point to its pages. -->
     <fileSet>
       <directory>../docs</directory>

@@ -13,12 +13,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -37,6 +42,8 @@ class ComposeIT {
       List.of("n1", "n2", "n3", "quote-proxy", "quote-simulator", "console");
   private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final ObjectMapper JSON = new ObjectMapper();
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   /** Queries that rightly find nothing in a cluster without certificates, backups and faults. */
   private static final Pattern EMPTY = Pattern.compile("certificate|backup|faults|code!=");
@@ -50,10 +57,11 @@ class ComposeIT {
     root = Box.unpackArchive();
     Box.assumeImage(named("Dockerfile", "FROM (\\S+)"));
     Box.assumeImage(named("compose.yaml", "image: (prom/\\S+)"));
+    Box.assumeImage(named("compose.yaml", "image: (haproxy:\\S+)"));
     compose = installedCompose();
     ok(Box.docker("build", "--tag", NAME, root.toString()));
     compose("down --volumes --timeout 0");
-    compose("up -d prometheus " + String.join(" ", PROGRAMS));
+    compose("up -d prometheus haproxy gateway " + String.join(" ", PROGRAMS));
     prometheus = published("prometheus 9090");
   }
 
@@ -73,7 +81,8 @@ class ComposeIT {
             () -> {
               assertThat(query("up == 1").findValuesAsText("instance"))
                   .map(instance -> instance.replace(":7201", ""))
-                  .containsExactlyInAnyOrderElementsOf(PROGRAMS);
+                  .containsAll(PROGRAMS)
+                  .hasSize(PROGRAMS.size() + 2);
               assertThat(query("rialto_ready == 1")).hasSize(3);
               assertThat(
                       JSON.readTree(get(prometheus + "/api/v1/rules")).findValuesAsText("health"))
@@ -114,6 +123,46 @@ class ComposeIT {
     assertThat(compose("--env-file " + variables + " config"))
         .containsPattern("--prices\\s+(- )?finnhub")
         .contains("FINNHUB_API_KEY: k3y");
+  }
+
+  @Test
+  void gatewaysComeAndGoUnderLoadWithoutAFailedRequest() throws Exception {
+    String api = published("haproxy 7480") + "/api/v1";
+    soon().until(() -> deposit(api, 0) == 200);
+    AtomicBoolean isScaled = new AtomicBoolean();
+    FutureTask<List<Integer>> load =
+        new FutureTask<>(
+            () -> {
+              List<Integer> statuses = new ArrayList<>();
+              while (!isScaled.get()) {
+                statuses.add(deposit(api, statuses.size() + 1));
+              }
+              return statuses;
+            });
+    new Thread(load).start();
+    try {
+      compose("up -d --no-recreate --no-deps --scale gateway=3 gateway");
+      soon().until(() -> query("rialto_console_api_answers_total{kind='done'} > 0").size() == 3);
+      compose("up -d --no-recreate --no-deps --scale gateway=2 gateway");
+    } finally {
+      isScaled.set(true);
+    }
+
+    assertThat(load.get()).containsOnly(200);
+    assertThat(JSON.readTree(get(api + "/summary?user=scaled")).at("/summary/cash").asText())
+        .isEqualTo((load.get().size() + 1) + ".00");
+  }
+
+  private static int deposit(String api, int key) throws IOException, InterruptedException {
+    return HTTP.send(
+            HttpRequest.newBuilder(URI.create(api + "/commands"))
+                .header("Idempotency-Key", "deposit-" + key)
+                .POST(
+                    HttpRequest.BodyPublishers.ofString(
+                        "{\"command\":\"ADD\",\"user\":\"scaled\",\"amount\":\"1\"}"))
+                .build(),
+            HttpResponse.BodyHandlers.discarding())
+        .statusCode();
   }
 
   @Test
@@ -159,6 +208,7 @@ class ComposeIT {
                 "env",
                 "RIALTO_IMAGE=" + NAME,
                 "CONSOLE_PORT=0",
+                "API_PORT=0",
                 "PROMETHEUS_PORT=0",
                 "RIALTO_SYMBOLS=exchange"));
     command.addAll(compose);

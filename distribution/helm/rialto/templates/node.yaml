@@ -1,0 +1,115 @@
+{{- $self := list . "node" }}
+{{- if gt (len .Release.Name) 24 }}
+{{- fail "the release's name becomes part of node ids, and may have 24 characters" }}
+{{- end }}
+{{- if not (has (int .Values.node.count) (list 3 5 7)) }}
+{{- fail "node.count must be 3, 5 or 7" }}
+{{- end }}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-node" .Release.Name) }}
+{{- if ne (get .metadata.annotations "rialto.io/voters") (toString $.Values.node.count) }}
+{{- fail "node.count cannot change: the members are in the Raft log, and a StatefulSet does not change them" }}
+{{- end }}
+{{- end }}
+apiVersion: v1
+kind: Service
+metadata: {{- include "rialto.metadata" $self | nindent 2 }}
+spec:
+  clusterIP: None
+  # Nodes must find each other before any of them is ready.
+  publishNotReadyAddresses: true
+  selector: {{- include "rialto.selector" $self | nindent 4 }}
+  ports:
+    - {name: grpc, port: 7001}
+    - {name: raft, port: 7101}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {{- include "rialto.metadata" $self | nindent 2 }}
+  annotations:
+    rialto.io/voters: {{ .Values.node.count | quote }}
+spec:
+  serviceName: {{ .Release.Name }}-node
+  replicas: {{ .Values.node.count }}
+  # No node is ready without a quorum. Updates still go one pod at a time.
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels: {{- include "rialto.selector" $self | nindent 6 }}
+  template:
+    metadata:
+      labels: {{- include "rialto.selector" $self | nindent 8 }}
+    spec: {{- include "rialto.pod" . | nindent 6 }}
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: {{ .Values.node.topologyKey }}
+              labelSelector:
+                matchLabels: {{- include "rialto.selector" $self | nindent 18 }}
+      containers:
+        - name: node
+          {{- include "rialto.container" . | nindent 10 }}
+          args:
+            - node
+            - --id=$(POD_NAME)
+            - --members={{ include "rialto.members" . }}
+            - --bootstrap
+            - --symbols={{ .Values.node.symbols }}
+            # Not the volume's root, which may hold lost+found.
+            - --data=/data/node
+            - --tls=/tls
+            - --quote-proxy={{ .Release.Name }}-quote-proxy.{{ include "rialto.domain" . }}:7300
+            - --quote-keys=/quotes/quote-keys.txt
+            {{- range .Values.node.extraArgs }}
+            - {{ . | quote }}
+            {{- end }}
+          env:
+            - name: POD_NAME
+              valueFrom: {fieldRef: {fieldPath: metadata.name}}
+          envFrom: {{ toJson .Values.node.envFrom }}
+          ports:
+            - {name: grpc, containerPort: 7001}
+            - {name: raft, containerPort: 7101}
+            - {name: metrics, containerPort: 7201}
+          {{- include "rialto.probes" . | nindent 10 }}
+          resources: {{ toJson .Values.node.resources }}
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            - {name: tmp, mountPath: /tmp}
+            - {name: tls, mountPath: /tls, readOnly: true}
+            - {name: quotes, mountPath: /quotes, readOnly: true}
+      volumes:
+        - {name: tmp, emptyDir: {}}
+        - name: tls
+          secret: {secretName: {{ .Values.secrets.tls }}, defaultMode: 0440}
+        - name: quotes
+          secret:
+            secretName: {{ .Values.secrets.quoteKeys }}
+            items: [{key: quote-keys.txt, path: quote-keys.txt}]
+  volumeClaimTemplates:
+    - metadata: {name: data}
+      spec: {{- include "rialto.claim" (list . .Values.node.storage) | nindent 8 }}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {{- include "rialto.metadata" $self | nindent 2 }}
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: {{- include "rialto.selector" $self | nindent 6 }}
+---
+# Until the job has enabled authentication, whoever reaches a node is an administrator.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {{- include "rialto.metadata" $self | nindent 2 }}
+spec:
+  podSelector:
+    matchLabels: {{- include "rialto.selector" $self | nindent 6 }}
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels: {{- include "rialto.selector" (list .) | nindent 14 }}
+    - ports: [{port: 7201}]
+    {{- with .Values.networkPolicy.clients }}
+    - from: {{ toJson . }}
+      ports: [{port: 7001}]
+    {{- end }}

@@ -1,0 +1,65 @@
+{{- $self := list . "quote-proxy" }}
+apiVersion: v1
+kind: Service
+metadata: {{- include "rialto.metadata" $self | nindent 2 }}
+spec:
+  clusterIP: None
+  # An unready proxy still serves cached prices, and finds out by requests that its source is back.
+  publishNotReadyAddresses: true
+  selector: {{- include "rialto.selector" $self | nindent 4 }}
+  ports: [{name: grpc, port: 7300}]
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {{- include "rialto.metadata" $self | nindent 2 }}
+spec:
+  serviceName: {{ .Release.Name }}-quote-proxy
+  replicas: 1
+  selector:
+    matchLabels: {{- include "rialto.selector" $self | nindent 6 }}
+  template:
+    metadata:
+      labels: {{- include "rialto.selector" $self | nindent 8 }}
+    spec: {{- include "rialto.pod" . | nindent 6 }}
+      # The proxy keeps its request budget beside its key, so that folder cannot be the Secret.
+      initContainers:
+        - name: key
+          {{- include "rialto.container" . | nindent 10 }}
+          command: [sh, -c, "umask 077 && cat /key/quote-signing-key.pem >/data/quote-signing-key.pem"]
+          resources: {{ toJson .Values.quoteProxy.resources }}
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            - {name: key, mountPath: /key, readOnly: true}
+      containers:
+        - name: quote-proxy
+          {{- include "rialto.container" . | nindent 10 }}
+          args:
+            - quote-proxy
+            - --tls=/tls
+            {{- if .Values.quoteProxy.prices }}
+            - --prices={{ .Values.quoteProxy.prices }}
+            {{- else }}
+            - --source={{ .Release.Name }}-quote-simulator.{{ include "rialto.domain" . }}:4444
+            {{- end }}
+            {{- range .Values.quoteProxy.extraArgs }}
+            - {{ . | quote }}
+            {{- end }}
+          envFrom: {{ toJson .Values.quoteProxy.envFrom }}
+          ports:
+            - {name: grpc, containerPort: 7300}
+            - {name: metrics, containerPort: 7201}
+          {{- include "rialto.probes" . | nindent 10 }}
+          resources: {{ toJson .Values.quoteProxy.resources }}
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            - {name: tmp, mountPath: /tmp}
+            - {name: tls, mountPath: /tls, readOnly: true}
+      volumes:
+        - {name: tmp, emptyDir: {}}
+        - name: tls
+          secret: {secretName: {{ .Values.secrets.tls }}, defaultMode: 0440}
+        - name: key
+          secret: {secretName: {{ .Values.secrets.quoteKeys }}, defaultMode: 0440}
+  volumeClaimTemplates:
+    - metadata: {name: data}
+      spec: {{- include "rialto.claim" (list . "1Gi") | nindent 8 }}
