@@ -153,16 +153,19 @@ class ComposeIT {
         .isEqualTo((load.get().size() + 1) + ".00");
   }
 
+  /** A gateway that the nodes keep waiting asks for a retry; any other failure is the scaling's. */
   private static int deposit(String api, int key) throws IOException, InterruptedException {
-    return HTTP.send(
+    HttpResponse<String> response =
+        HTTP.send(
             HttpRequest.newBuilder(URI.create(api + "/commands"))
                 .header("Idempotency-Key", "deposit-" + key)
                 .POST(
                     HttpRequest.BodyPublishers.ofString(
                         "{\"command\":\"ADD\",\"user\":\"scaled\",\"amount\":\"1\"}"))
                 .build(),
-            HttpResponse.BodyHandlers.discarding())
-        .statusCode();
+            HttpResponse.BodyHandlers.ofString());
+    boolean nodesAreSlow = response.statusCode() > 500 && response.body().contains("\"attempts\"");
+    return nodesAreSlow ? deposit(api, key) : response.statusCode();
   }
 
   @Test

@@ -25,7 +25,7 @@ record RequestCredentials(AccessCalls access, LogInCookie cookie, MachineReports
 
   @Override
   public Optional<String> identity(Request request) {
-    boolean isOfApi = Request.getPathInContext(request).startsWith(JsonAnswer.API);
+    boolean isOfApi = JsonAnswer.isExpectedBy(request);
     String user = isOfApi ? api.knownUser(request) : access.knownUser(cookie.token(request));
     return user.isEmpty()
         ? reports.machine(request).map(id -> "machine " + id)

@@ -1,6 +1,7 @@
 package io.rialto.client.console.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.ByteString;
 import io.rialto.client.console.access.AccessCalls;
 import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.console.web.JsonAnswer;
@@ -116,7 +117,8 @@ public final class Api implements AutoCloseable {
       CompletableFuture<byte[]> body = new CompletableFuture<>();
       Content.Source.asByteArrayAsync(
           request, ConsoleLimits.CALL_BYTES_MAX, Promise.Invocable.toPromise(body));
-      body.thenCompose(bytes -> answer(operation, new ApiRequest(request, bytes)))
+      body.thenCompose(
+              bytes -> answer(operation, new ApiRequest(request, ByteString.copyFrom(bytes))))
           .thenAccept(answer -> write(answer, request, response, callback))
           .exceptionally(
               failure -> {
@@ -147,7 +149,7 @@ public final class Api implements AutoCloseable {
   }
 
   private CompletableFuture<JsonAnswer> logIn(ApiRequest request) {
-    JsonBody body = JsonBody.parse(request.body()).only(List.of("user", "password"));
+    JsonBody body = JsonBody.parse(request.body().toByteArray()).only(List.of("user", "password"));
     if (body.text("user").isEmpty() || body.text("password").isEmpty()) {
       throw new IllegalArgumentException("user and password are needed");
     }

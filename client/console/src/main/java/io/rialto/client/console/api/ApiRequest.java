@@ -1,5 +1,6 @@
 package io.rialto.client.console.api;
 
+import com.google.protobuf.ByteString;
 import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.console.web.RemoteAddress;
 import io.rialto.proto.shape.CommandShape;
@@ -21,7 +22,7 @@ import org.eclipse.jetty.util.Fields;
  * A request whose body has been read. What is malformed throws {@link IllegalArgumentException}
  * with words for the caller.
  */
-record ApiRequest(Request http, byte[] body) {
+record ApiRequest(Request http, ByteString body) {
   private static final String KEY = "Idempotency-Key";
   private static final String SENT = "Rialto-Sent-Millis";
   private static final Pattern BEARER = Pattern.compile("(?i:Bearer) +([!-~]{1,512})");

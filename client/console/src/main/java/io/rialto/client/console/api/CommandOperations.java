@@ -31,7 +31,7 @@ import org.eclipse.jetty.server.Request;
 record CommandOperations(GatewayClient cluster, Optional<Contract> machine) {
   CompletableFuture<JsonAnswer> trade(ApiRequest request) {
     request.parameters();
-    Command command = JsonBody.parse(request.body()).command();
+    Command command = JsonBody.parse(request.body().toByteArray()).command();
     String key = request.idempotencyKey();
     return send(request, command)
         .thenApply(result -> JsonAnswer.of(ReplyJson.of(command, key, result)));
@@ -75,7 +75,7 @@ record CommandOperations(GatewayClient cluster, Optional<Contract> machine) {
   CompletableFuture<JsonAnswer> call(ApiRequest request) {
     String path = Request.getPathInContext(request.http());
     Contract.Method method = method(path.substring(path.lastIndexOf('/') + 1));
-    Message message = parse(method, request.body());
+    Message message = parse(method, request.body().toByteArray());
     if (method.isQuery()) {
       Consistency consistency = ApiRequest.consistency(request.parameters("consistency"));
       return cluster

@@ -32,7 +32,7 @@ public final class GracefulStop extends Handler.Wrapper {
   @Override
   public boolean handle(Request request, Response response, Callback callback) throws Exception {
     String path = request.getHttpURI().getPath();
-    if (!path.startsWith(JsonAnswer.API) && !path.equals("/call/command")) {
+    if (!JsonAnswer.isExpectedBy(request) && !"/call/command".equals(path)) {
       return super.handle(request, response, callback);
     }
     if (isDraining) {

@@ -9,6 +9,7 @@ import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
@@ -19,6 +20,12 @@ import org.eclipse.jetty.util.Callback;
 public record JsonAnswer(int status, ObjectNode body) {
   /** What the API's paths begin with. */
   public static final String API = "/api/";
+
+  /** Whether a request is one of the API; one without a path is not. */
+  public static boolean isExpectedBy(Request request) {
+    String path = request.getHttpURI().getCanonicalPath();
+    return path != null && path.startsWith(API);
+  }
 
   /** For a body that has those four fields. */
   public static JsonAnswer of(ObjectNode body) {

@@ -42,7 +42,7 @@ public final class PlainText {
   }
 
   private static boolean write(int status, String why, Response response, Callback callback) {
-    if (response.getRequest().getHttpURI().getPath().startsWith(JsonAnswer.API)) {
+    if (JsonAnswer.isExpectedBy(response.getRequest())) {
       JsonAnswer.refusal(status, why).write(response, callback);
       return true;
     }
