@@ -133,8 +133,10 @@ class HttpApiIT {
     }
 
     assertThat(pages).isGreaterThan(2);
+    // The price of alice's trigger is fetched meanwhile, which may add an event.
     assertThat(one.get("/history?user=alice").body().get("events"))
-        .containsExactlyElementsOf(paged);
+        .startsWith(paged.toArray(JsonNode[]::new));
+    assertThat(paged).anyMatch(event -> event.path("command").asText().equals("DISPLAY_SUMMARY"));
     assertThat(paged.get(0).get("funds").asText()).isEqualTo("5000.00");
   }
 

@@ -31,6 +31,7 @@ import io.rialto.node.raft.ratis.LearnerMode;
 import io.rialto.node.raft.ratis.LogScan;
 import io.rialto.node.raft.ratis.PeerServiceOnly;
 import io.rialto.node.raft.ratis.SilentPeers;
+import io.rialto.node.raft.ratis.SnapshotGuard;
 import io.rialto.node.raft.ratis.Submissions;
 import io.rialto.node.raft.ratis.ThreadSwitches;
 import io.rialto.node.raft.snapshot.SnapshotFigures;
@@ -163,7 +164,9 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
         parameters,
         new PeerServiceOnly(
             new EntriesAtOnce(
-                new EntriesInTurn(new CommitIndexGuard(earlyElection.lines())), this::isFollower)));
+                new EntriesInTurn(
+                    new SnapshotGuard(new CommitIndexGuard(earlyElection.lines()), this::division)),
+                this::isFollower)));
     server =
         RaftServer.newBuilder()
             .setServerId(self)

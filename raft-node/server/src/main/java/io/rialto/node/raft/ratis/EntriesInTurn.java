@@ -3,6 +3,7 @@ package io.rialto.node.raft.ratis;
 import java.util.EnumSet;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
@@ -15,7 +16,8 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
  *
  * <p>The engine (3.3.0) checks such a request under its lock, and appends the entries when it has
  * left it: those of a leader that is deposed in between would take the place of its successor's,
- * which may have been acknowledged already. Heartbeats have no entries and do not wait.
+ * which may have been acknowledged already. The last chunk of a snapshot changes the log too.
+ * Heartbeats do not wait.
  */
 public final class EntriesInTurn implements GrpcServices.Customizer, ServerInterceptor {
   private final GrpcServices.Customizer others;
@@ -40,7 +42,7 @@ public final class EntriesInTurn implements GrpcServices.Customizer, ServerInter
     return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
       @Override
       public void onMessage(Q message) {
-        if (message instanceof AppendEntriesRequestProto append && append.getEntriesCount() > 0) {
+        if (changesLog(message)) {
           synchronized (turn) {
             super.onMessage(message);
           }
@@ -49,5 +51,11 @@ public final class EntriesInTurn implements GrpcServices.Customizer, ServerInter
         }
       }
     };
+  }
+
+  private static boolean changesLog(Object message) {
+    return (message instanceof AppendEntriesRequestProto append && append.getEntriesCount() > 0)
+        || (message instanceof InstallSnapshotRequestProto install
+            && install.getSnapshotChunk().getDone());
   }
 }

@@ -8,15 +8,21 @@ import io.rialto.node.ops.Member;
 import io.rialto.node.raft.RaftSettings;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.LongStream;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.FileChunkProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -28,14 +34,18 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.ExitUtils;
+import org.apache.ratis.util.LifeCycle;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +62,7 @@ class TwoLeadersTest {
   private static final String FOLLOWER = "n1";
 
   @TempDir Path directory;
+  private volatile RaftServer server;
 
   @BeforeAll
   static void neverExitTheTest() {
@@ -103,6 +114,87 @@ class TwoLeadersTest {
     }
   }
 
+  /** The leader lost track of what this follower holds, and has purged those entries. */
+  @Test
+  void aSnapshotInsideAMatchingLogLosesNoEntryAndAppendsGoOn() throws Exception {
+    int port = FreePorts.next();
+    try (RaftServer follower = follower(port);
+        Leader leader = new Leader("n2", port)) {
+      follower.start();
+      leader.sendEntries(100, null, 10).get(PATIENCE_SECONDS, SECONDS);
+
+      leader.sendSnapshot(100, 5);
+
+      assertThat(termsOfLog(follower)).hasSize(10);
+      assertThat(
+              leader
+                  .sendEntries(100, TermIndex.valueOf(100, 9), 1)
+                  .get(PATIENCE_SECONDS, SECONDS)
+                  .getResult())
+          .isEqualTo(AppendResult.SUCCESS);
+      assertThat(termsOfLog(follower)).hasSize(11).containsOnly(100L);
+    }
+  }
+
+  /** Else this node, once it leads, could replicate the deposed leader's entries as committed. */
+  @Test
+  void aSnapshotInsideADeposedLeadersLogLeavesNoneOfItsEntries() throws Exception {
+    int port = FreePorts.next();
+    try (RaftServer follower = follower(port);
+        Leader deposed = new Leader("n2", port);
+        Leader successor = new Leader("n3", port)) {
+      follower.start();
+      deposed.sendEntries(100, null, 10).get(PATIENCE_SECONDS, SECONDS);
+
+      successor.sendSnapshot(101, 5);
+
+      assertThat(
+              successor
+                  .sendEntries(101, TermIndex.valueOf(101, 5), 2)
+                  .get(PATIENCE_SECONDS, SECONDS)
+                  .getResult())
+          .isEqualTo(AppendResult.SUCCESS);
+      assertThat(termsOfLog(follower)).containsExactly(101L, 101L);
+    }
+  }
+
+  private static List<Long> termsOfLog(RaftServer server) throws IOException {
+    RaftLog log = server.getDivision(GROUP).getRaftLog();
+    return LongStream.range(log.getStartIndex(), log.getNextIndex())
+        .mapToObj(index -> log.getTermIndex(index).getTerm())
+        .toList();
+  }
+
+  /** Holds nothing, but can be sent a snapshot. */
+  private static final class EmptyMachine extends BaseStateMachine {
+    private final SimpleStateMachineStorage snapshots = new SimpleStateMachineStorage();
+
+    @Override
+    public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage)
+        throws IOException {
+      super.initialize(server, group, storage);
+      getLifeCycle().startAndTransition(() -> snapshots.init(storage));
+    }
+
+    @Override
+    public StateMachineStorage getStateMachineStorage() {
+      return snapshots;
+    }
+
+    @Override
+    public void pause() {
+      getLifeCycle().transition(LifeCycle.State.PAUSING);
+      getLifeCycle().transition(LifeCycle.State.PAUSED);
+    }
+
+    @Override
+    public void reinitialize() {
+      getLifeCycle()
+          .startAndTransition(
+              () -> setLastAppliedTermIndex(snapshots.loadLatestSnapshot().getTermIndex()));
+    }
+  }
+
   private RaftServer follower(int port) throws IOException {
     Member self =
         new Member(
@@ -112,15 +204,21 @@ class TwoLeadersTest {
             new Member.Address("127.0.0.1", 1));
     Parameters parameters = new Parameters();
     GrpcConfigKeys.Server.setServicesCustomizer(
-        parameters, new EntriesInTurn(new CommitIndexGuard((builder, types) -> builder)));
-    return RaftServer.newBuilder()
-        .setServerId(RaftPeerId.valueOf(FOLLOWER))
-        .setGroup(RaftGroup.valueOf(GROUP, peer(FOLLOWER, port), peer("n2", 2), peer("n3", 3)))
-        .setStateMachine(new BaseStateMachine())
-        .setProperties(RaftSettings.standard().properties(directory, self))
-        .setParameters(parameters)
-        .setOption(RaftStorage.StartupOption.FORMAT)
-        .build();
+        parameters,
+        new EntriesInTurn(
+            new SnapshotGuard(
+                new CommitIndexGuard((builder, types) -> builder),
+                () -> server.getDivision(GROUP))));
+    server =
+        RaftServer.newBuilder()
+            .setServerId(RaftPeerId.valueOf(FOLLOWER))
+            .setGroup(RaftGroup.valueOf(GROUP, peer(FOLLOWER, port), peer("n2", 2), peer("n3", 3)))
+            .setStateMachine(new EmptyMachine())
+            .setProperties(RaftSettings.standard().properties(directory, self))
+            .setParameters(parameters)
+            .setOption(RaftStorage.StartupOption.FORMAT)
+            .build();
+    return server;
   }
 
   private static RaftPeer peer(String id, int port) {
@@ -153,18 +251,64 @@ class TwoLeadersTest {
 
     /** Sends the first entry of the log, as of this term. */
     CompletableFuture<AppendEntriesReplyProto> sendEntry(long term) {
-      return send(
-          term,
-          AppendEntriesRequestProto.newBuilder()
-              .setLeaderCommit(RaftLog.INVALID_LOG_INDEX)
-              .addEntries(
-                  LogEntryProto.newBuilder()
-                      .setTerm(term)
-                      .setIndex(RaftLog.LEAST_VALID_LOG_INDEX)
-                      .setStateMachineLogEntry(
-                          StateMachineLogEntryProto.newBuilder()
-                              .setClientId(ClientId.randomId().toByteString())
-                              .setLogData(ByteString.copyFromUtf8(id)))));
+      return sendEntries(term, null, 1);
+    }
+
+    CompletableFuture<AppendEntriesReplyProto> sendEntries(
+        long term, TermIndex previous, int count) {
+      var request =
+          AppendEntriesRequestProto.newBuilder().setLeaderCommit(RaftLog.INVALID_LOG_INDEX);
+      long first = RaftLog.LEAST_VALID_LOG_INDEX;
+      if (previous != null) {
+        request.setPreviousLog(previous.toProto());
+        first = previous.getIndex() + 1;
+      }
+      for (long index = first; index < first + count; index++) {
+        request.addEntries(
+            LogEntryProto.newBuilder()
+                .setTerm(term)
+                .setIndex(index)
+                .setStateMachineLogEntry(
+                    StateMachineLogEntryProto.newBuilder()
+                        .setClientId(ClientId.randomId().toByteString())
+                        .setLogData(ByteString.copyFromUtf8(id))));
+      }
+      return send(term, request);
+    }
+
+    /** Returns when the follower has answered. */
+    void sendSnapshot(long term, long index) throws Exception {
+      var file =
+          FileChunkProto.newBuilder()
+              .setFilename("sm/" + SimpleStateMachineStorage.getSnapshotFileName(term, index))
+              .setFileDigest(ByteString.copyFrom(MessageDigest.getInstance("MD5").digest()))
+              .setDone(true);
+      var call =
+          RaftServerProtocolServiceGrpc.newBlockingV2Stub(channel)
+              .withWaitForReady()
+              .installSnapshot();
+      call.write(
+          InstallSnapshotRequestProto.newBuilder()
+              .setServerRequest(header(term))
+              .setLeaderTerm(term)
+              .setSnapshotChunk(
+                  InstallSnapshotRequestProto.SnapshotChunkProto.newBuilder()
+                      .setRequestId("snapshot")
+                      .setTermIndex(TermIndex.valueOf(term, index).toProto())
+                      .addFileChunks(file)
+                      .setDone(true))
+              .build());
+      call.halfClose();
+      assertThat(call.read(PATIENCE_SECONDS, SECONDS).getResult())
+          .isIn(InstallSnapshotResult.SUCCESS, InstallSnapshotResult.ALREADY_INSTALLED);
+    }
+
+    private RaftRpcRequestProto.Builder header(long term) {
+      return RaftRpcRequestProto.newBuilder()
+          .setRequestorId(RaftPeerId.valueOf(id).toByteString())
+          .setReplyId(RaftPeerId.valueOf(FOLLOWER).toByteString())
+          .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(GROUP.toByteString()))
+          .setCallId(term);
     }
 
     /** As Ratis sends it while entries are in flight, or to a follower with an empty log. */
@@ -176,16 +320,7 @@ class TwoLeadersTest {
         long term, AppendEntriesRequestProto.Builder request) {
       CompletableFuture<AppendEntriesReplyProto> reply = new CompletableFuture<>();
       awaited.put(term, reply);
-      stream.onNext(
-          request
-              .setServerRequest(
-                  RaftRpcRequestProto.newBuilder()
-                      .setRequestorId(RaftPeerId.valueOf(id).toByteString())
-                      .setReplyId(RaftPeerId.valueOf(FOLLOWER).toByteString())
-                      .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(GROUP.toByteString()))
-                      .setCallId(term))
-              .setLeaderTerm(term)
-              .build());
+      stream.onNext(request.setServerRequest(header(term)).setLeaderTerm(term).build());
       return reply;
     }
 
