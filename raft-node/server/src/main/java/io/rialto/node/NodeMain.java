@@ -7,6 +7,7 @@ import io.rialto.net.NameLookups;
 import io.rialto.node.bootstrap.Bootstrap;
 import io.rialto.node.bootstrap.JoinRecord;
 import io.rialto.node.bootstrap.JoinRequester;
+import io.rialto.node.bootstrap.ReplicaRequester;
 import io.rialto.node.host.HostReader;
 import io.rialto.node.ingress.Ingress;
 import io.rialto.node.ingress.IngressOptions;
@@ -214,12 +215,22 @@ public final class NodeMain implements Callable<Integer> {
     JoinRequester joining =
         new JoinRequester(
             membership, MemberProtos.of(membership.self()), node::appliedIndex, transport);
+    ReplicaRequester replicating =
+        new ReplicaRequester(
+            directory,
+            membership,
+            MemberProtos.of(membership.self()),
+            transport,
+            node::ready,
+            node::haltAsRemoved);
+    Supplier<String> notAdmitted =
+        membership.isReadReplica() ? replicating::reason : joining::reason;
     Supplier<String> waits =
         () ->
             node.takeoverGate()
                 .map(TakeoverGate::waits)
                 .orElseGet(
-                    () -> bootstrap.reason() == null ? joining.reason() : bootstrap.reason());
+                    () -> bootstrap.reason() == null ? notAdmitted.get() : bootstrap.reason());
     ClusterService status =
         new ClusterService(node, membership, bootstrap, waits, new HostReader(directory));
     MembershipService members =
@@ -262,7 +273,9 @@ public final class NodeMain implements Callable<Integer> {
             plaintext.check();
           });
       bootstrap.started(() -> hasDataAndNoLeader(node));
-      if (joined.isPresent()) {
+      if (membership.isReadReplica()) {
+        replicating.start();
+      } else if (joined.isPresent()) {
         joining.start(ingress.archive()::whyNoVote);
       } else {
         node.haltLaterIfRemoved();
@@ -274,13 +287,28 @@ public final class NodeMain implements Callable<Integer> {
   /** What this node was told of the cluster that it joins; empty if it does not join one. */
   private Optional<JoinRecord> joined(Path directory, Transport transport)
       throws IOException, AddressException {
+    Optional<JoinRecord> before = JoinRecord.in(directory);
+    boolean wasReadReplica = before.filter(JoinRecord::isReadReplica).isPresent();
+    if (wasReadReplica && !options.isReadReplica()) {
+      throw new IllegalArgumentException(
+          directory
+              + " is a read replica's: start it with --join and --read-replica. A voter joins on an empty directory");
+    }
+    if (options.isReadReplica()
+        && !wasReadReplica
+        && (before.isPresent() || !Identity.isUnused(directory))) {
+      throw new IllegalArgumentException(
+          "--read-replica: "
+              + directory
+              + " is a voter's. A read replica joins on an empty directory");
+    }
     if (options.join().isEmpty()) {
       return Optional.empty();
     }
-    Optional<JoinRecord> before = JoinRecord.in(directory);
     if (before.isEmpty()) {
-      return Optional.of(
-          JoinRecord.ask(options.join(), options.nodeId(), options.address(), transport));
+      JoinRecord told =
+          JoinRecord.ask(options.join(), options.nodeId(), options.address(), transport);
+      return Optional.of(options.isReadReplica() ? told.asReadReplica() : told);
     }
     before.get().requireAddress(options.address());
     return before;

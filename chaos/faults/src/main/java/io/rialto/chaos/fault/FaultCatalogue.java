@@ -69,7 +69,11 @@ public final class FaultCatalogue {
     if (!offers().contains(offer)) {
       throw new IllegalArgumentException("no " + offer + " here");
     }
-    MemberChoice choice = new MemberChoice(cluster, offer.target(), random.nextLong());
+    boolean hitsReadReplicas =
+        offer.kind() == FaultKind.KILL_ALL
+            || (offer.kind() == FaultKind.KILL && offer.target() != Target.LEADER);
+    MemberChoice choice =
+        new MemberChoice(cluster, offer.target(), random.nextLong(), hitsReadReplicas);
     return new ChosenFault(offer, choice, breaks.of(offer.kind(), random));
   }
 }

@@ -4,7 +4,6 @@ import io.rialto.admin.cluster.Cluster;
 import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.NodeStatuses;
 import io.rialto.admin.cluster.ProcessCluster;
-import io.rialto.client.cli.ClusterFile;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -19,14 +18,29 @@ final class MemberChoice {
   private final Cluster cluster;
   private final Target target;
   private final long seed;
+  private final boolean hitsReadReplicas;
 
   MemberChoice(Cluster cluster, Target target, long seed) {
+    this(cluster, target, seed, false);
+  }
+
+  /** {@code hitsReadReplicas} adds them to the voters that are hit. */
+  MemberChoice(Cluster cluster, Target target, long seed, boolean hitsReadReplicas) {
+    this.hitsReadReplicas = hitsReadReplicas;
     this.cluster = cluster;
     this.target = target;
     this.seed = seed;
   }
 
   List<String> members() throws ClusterException, InterruptedException {
+    List<String> members = new ArrayList<>(targeted());
+    if (hitsReadReplicas) {
+      members.addAll(cluster.readReplicas());
+    }
+    return members;
+  }
+
+  private List<String> targeted() throws ClusterException, InterruptedException {
     return switch (target) {
       case LEADER -> List.of(leader());
       case FOLLOWER -> List.of(followers().get(0));
@@ -39,7 +53,7 @@ final class MemberChoice {
   }
 
   private List<String> nodes() {
-    return cluster.file().nodes().stream().map(ClusterFile.Node::id).toList();
+    return cluster.nodes();
   }
 
   private String leader() throws ClusterException, InterruptedException {

@@ -72,6 +72,11 @@ public record ChaosPlan(
     }
   }
 
+  /** Beside the {@link #nodes}. Namespaces and containers are laid out for a fixed set of nodes. */
+  int readReplicas() {
+    return scenario.hasReadReplica() && cluster == ClusterKind.PROCESSES ? 1 : 0;
+  }
+
   /** The work without which the run does not pass. */
   Quota required() {
     return quota.orElseGet(() -> Quota.ofSeconds(seconds, scenario));

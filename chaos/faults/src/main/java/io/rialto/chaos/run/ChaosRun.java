@@ -4,6 +4,7 @@ import io.rialto.admin.cluster.Cluster;
 import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.ClusterPlan;
 import io.rialto.admin.cluster.Folders;
+import io.rialto.admin.cluster.MemberChanges;
 import io.rialto.admin.cluster.NodeRuntime;
 import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.Programs;
@@ -94,6 +95,10 @@ public final class ChaosRun implements AutoCloseable {
         HttpPrices.use((ProcessCluster) cluster);
       }
       cluster.start();
+      if (plan.readReplicas() > 0) {
+        MemberChanges members = new MemberChanges((ProcessCluster) cluster);
+        members.addReadReplica(members.nextId(), Optional.empty());
+      }
       if (end.isAsked()) {
         throw new ClusterException("it was told to end before it began");
       }

@@ -91,14 +91,16 @@ final class Conclusion {
   private Optional<Claim> replicas() {
     return seen.map(
         look -> {
-          boolean agree = look.agrees(plan.nodes());
+          boolean agree = look.agrees(plan.nodes() + plan.readReplicas());
           String hashes =
               agree
                   ? look.hashes().values().iterator().next().substring(0, HASH_DIGITS_SHOWN)
                   : look.hashes() + ", " + look.auditLogs() + " different audit logs";
           return new Claim(
               agree,
-              "all " + plan.nodes() + " replicas and their audit logs are equal",
+              "all "
+                  + (plan.nodes() + plan.readReplicas())
+                  + " replicas and their audit logs are equal",
               "hash " + hashes + " at log index " + count(look.logIndex()));
         });
   }

@@ -67,7 +67,7 @@ final class Health implements AutoCloseable {
       }
     }
     Map<String, NodeStatus> answers = statuses.all();
-    for (String node : cluster.nodes()) {
+    for (String node : cluster.allNodes()) {
       NodeStatus status = answers.get(node);
       if (status == null) {
         wrong.add(node + " does not answer");
@@ -84,7 +84,7 @@ final class Health implements AutoCloseable {
   private String logsOfTheMissing() throws ClusterException, InterruptedException {
     Map<String, NodeStatus> answers = statuses.all();
     StringBuilder text = new StringBuilder();
-    for (String node : cluster.nodes()) {
+    for (String node : cluster.allNodes()) {
       NodeStatus status = answers.get(node);
       if (status == null || !status.getReady()) {
         text.append("\n").append(node).append("'s log ends with:");

@@ -24,8 +24,12 @@ final class Reads implements AutoCloseable {
 
   private static final Consistency[] OF_ONE_NODE = {Consistency.SESSION, Consistency.STALE};
 
+  /** One read in so many goes to the read replica, if the run has one. */
+  private static final int REPLICA_READ_EVERY = 4;
+
   private final List<ClientSeat> seats;
   private final List<RecordingClient> readers = new ArrayList<>();
+  private final RecordingClient replicaReader;
   private final LoadRecorder recorder;
   private final Wishes wishes;
   private final Random random;
@@ -43,6 +47,8 @@ final class Reads implements AutoCloseable {
     this.seats = seats;
     this.recorder = recorder;
     this.random = random;
+    replicaReader =
+        RecordingClient.connect(options.withReadReplicas(true), history, "replica-reader");
     for (String endpoint : options.endpoints()) {
       readers.add(
           RecordingClient.connect(
@@ -62,7 +68,9 @@ final class Reads implements AutoCloseable {
   }
 
   private void begin(String user) {
-    if (random.nextBoolean()) {
+    if (random.nextInt(REPLICA_READ_EVERY) == 0) {
+      read(replicaReader, user, CONSISTENCIES);
+    } else if (random.nextBoolean()) {
       read(seats.get(random.nextInt(seats.size())).client(), user, CONSISTENCIES);
     } else {
       read(readers.get(random.nextInt(readers.size())), user, OF_ONE_NODE);
@@ -90,5 +98,6 @@ final class Reads implements AutoCloseable {
   @Override
   public void close() {
     readers.forEach(RecordingClient::close);
+    replicaReader.close();
   }
 }

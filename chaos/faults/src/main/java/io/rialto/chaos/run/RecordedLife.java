@@ -91,7 +91,7 @@ final class RecordedLife {
               HistoryRecord.RunBegan.FORMAT_VERSION,
               startedAt.toEpochMilli(),
               plan.seed(),
-              cluster.nodes(),
+              cluster.allNodes(),
               !plan.scenario().hasHttpPrices(),
               plan.required().operations()));
       RunFigures figures = load(history);

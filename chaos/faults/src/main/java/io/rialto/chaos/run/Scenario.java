@@ -153,4 +153,9 @@ public enum Scenario {
   boolean hitsInTurn() {
     return this == CRASH_AND_RESYNC;
   }
+
+  /** A partitioned leader still reaches the replica, whose linearizable reads must then fail. */
+  boolean hasReadReplica() {
+    return this == EVERYTHING || this == PARTITIONED_LEADER;
+  }
 }

@@ -19,8 +19,20 @@ public interface Cluster {
   /** All members that are processes of this cluster, nodes first. */
   List<String> members();
 
-  /** The members that are nodes. */
+  /** The members that are voting nodes. */
   default List<String> nodes() {
+    return file().voters().stream().map(ClusterFile.Node::id).toList();
+  }
+
+  default List<String> readReplicas() {
+    return file().nodes().stream()
+        .filter(ClusterFile.Node::readReplica)
+        .map(ClusterFile.Node::id)
+        .toList();
+  }
+
+  /** The voters and the read replicas. */
+  default List<String> allNodes() {
     return file().nodes().stream().map(ClusterFile.Node::id).toList();
   }
 
@@ -80,7 +92,7 @@ public interface Cluster {
 
   /** Waits until a member does its work: a node takes part, a service listens. */
   default void awaitServing(String member) throws ClusterException, InterruptedException {
-    if (nodes().contains(member)) {
+    if (allNodes().contains(member)) {
       awaitReady(member);
     } else {
       new MemberWait(this).awaitListening(member);

@@ -14,6 +14,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * How a cluster is at a moment.
@@ -53,7 +54,7 @@ public record ClusterReport(
       long lag,
       String log) {
 
-    /** LEADER, FOLLOWER, CANDIDATE or LISTENER; else why it is none. */
+    /** LEADER, FOLLOWER, CANDIDATE, LISTENER or REPLICA; else why it is none. */
     public String role() {
       if (!alive && !distant) {
         return "DOWN";
@@ -70,6 +71,9 @@ public record ClusterReport(
     private static String role(NodeStatus status) {
       if (status.getRole() == Role.ROLE_UNSPECIFIED) {
         return "WAITING";
+      }
+      if (status.getReadReplica()) {
+        return "REPLICA";
       }
       List<String> members = status.getMembersList().stream().map(Member::getNodeId).toList();
       return members.isEmpty() || members.contains(status.getNodeId())
@@ -118,11 +122,18 @@ public record ClusterReport(
 
   /** Newcomers that have no vote yet, as the leader knows them. */
   public List<Member> listeners() {
+    return leaderStatus().flatMap(status -> status.getListenersList().stream()).toList();
+  }
+
+  /** As the leader knows them, whether they are among the {@link #nodes} or not. */
+  public List<Member> readReplicas() {
+    return leaderStatus().flatMap(status -> status.getReadReplicasList().stream()).toList();
+  }
+
+  private Stream<NodeStatus> leaderStatus() {
     return nodes.stream()
         .filter(node -> leader.equals(Optional.of(node.id())))
-        .flatMap(node -> node.status().stream())
-        .flatMap(status -> status.getListenersList().stream())
-        .toList();
+        .flatMap(node -> node.status().stream());
   }
 
   /** Says how it stands with one of them. */

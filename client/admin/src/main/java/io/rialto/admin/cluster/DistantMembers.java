@@ -60,14 +60,17 @@ public final class DistantMembers {
    * @param name what it is to be called; empty for the next number
    * @param address where it is to listen, as RAFTHOST:PORT/HOST:PORT; empty leaves that to it
    */
-  public String add(Optional<String> name, Optional<String> address)
+  public String add(Optional<String> name, Optional<String> address, boolean isReadReplica)
       throws ClusterException, InterruptedException {
+    if (isReadReplica) {
+      NodeOrders.requireReadReplicas(before);
+    }
     if (name.filter(ids()::contains).isPresent()) {
       throw new ClusterException(name.get() + " is a node already");
     }
     Predicate<String> isMeant =
         id -> !ids().contains(id) && NodeIds.name(name.orElse(id)).equals(NodeIds.name(id));
-    return await(isMeant, name, address).getNodeId();
+    return await(isMeant, name, address, isReadReplica).id();
   }
 
   /**
@@ -77,36 +80,43 @@ public final class DistantMembers {
    */
   public String replace(String id, Optional<String> address)
       throws ClusterException, InterruptedException {
-    Member successor =
-        await(other -> NodeIds.succeeds(other, id), Optional.of(NodeIds.successor(id)), address);
+    ClusterFile.Node successor =
+        await(
+            other -> NodeIds.succeeds(other, id),
+            Optional.of(NodeIds.successor(id)),
+            address,
+            before.node(id).readReplica());
     try (NodeOrders orders = new NodeOrders(with(successor), reached)) {
       orders.removeMember(id, true);
     }
-    return successor.getNodeId();
+    return successor.id();
   }
 
   private List<String> ids() {
     return before.nodes().stream().map(ClusterFile.Node::id).toList();
   }
 
-  private ClusterFile with(Member newcomer) {
-    return ids().contains(newcomer.getNodeId())
-        ? before
-        : before.withNewNode(NodeStatuses.nodeOf(newcomer));
+  private ClusterFile with(ClusterFile.Node newcomer) {
+    return ids().contains(newcomer.id()) ? before : before.withNewNode(newcomer);
   }
 
-  private Member await(Predicate<String> isMeant, Optional<String> name, Optional<String> address)
+  private ClusterFile.Node await(
+      Predicate<String> isMeant,
+      Optional<String> name,
+      Optional<String> address,
+      boolean isReadReplica)
       throws ClusterException, InterruptedException {
     long deadline = System.nanoTime() + patience.toNanos();
     if (ids().stream().noneMatch(isMeant)) {
       progress.accept("waiting for the new node. Start it on its machine:");
-      progress.accept("  " + command(name, address));
+      progress.accept("  " + command(name, address, isReadReplica));
     }
-    Member newcomer = awaitVote(isMeant, deadline);
-    String found = newcomer.getRaftEndpoint() + "/" + newcomer.getEndpoint();
+    ClusterFile.Node newcomer =
+        awaitJoin(node -> isMeant.test(node.id()) && node.readReplica() == isReadReplica, deadline);
+    String found = newcomer.raftEndpoint() + "/" + newcomer.endpoint();
     if (!address.orElse(found).equals(found)) {
       throw new ClusterException(
-          newcomer.getNodeId()
+          newcomer.id()
               + " is a member at "
               + found
               + ", not at "
@@ -115,19 +125,19 @@ public final class DistantMembers {
     }
     // One that has a vote and is down again is no reason to let another go.
     try (NodeStatuses statuses = new NodeStatuses(with(newcomer))) {
-      while (statuses.of(newcomer.getNodeId()).filter(NodeStatus::getReady).isEmpty()) {
+      while (statuses.of(newcomer.id()).filter(NodeStatus::getReady).isEmpty()) {
         pause(
             deadline,
-            newcomer.getNodeId()
+            newcomer.id()
                 + " is a member, but does not say at "
-                + newcomer.getEndpoint()
+                + newcomer.endpoint()
                 + " that it is ready");
       }
     }
     return newcomer;
   }
 
-  private Member awaitVote(Predicate<String> isMeant, long deadline)
+  private ClusterFile.Node awaitJoin(Predicate<ClusterFile.Node> isMeant, long deadline)
       throws ClusterException, InterruptedException {
     Set<String> listeners = new HashSet<>();
     try (NodeStatuses statuses = new NodeStatuses(before)) {
@@ -136,8 +146,8 @@ public final class DistantMembers {
             statuses.all().values().stream()
                 .max(Comparator.comparingLong(NodeStatus::getCommitLogIndex))
                 .orElse(NodeStatus.getDefaultInstance());
-        for (Member member : latest.getMembersList()) {
-          if (isMeant.test(member.getNodeId())) {
+        for (ClusterFile.Node member : NodeStatuses.nodesOf(latest)) {
+          if (isMeant.test(member)) {
             return member;
           }
         }
@@ -146,7 +156,9 @@ public final class DistantMembers {
             progress.accept(ClusterReport.listens(listener));
           }
         }
-        pause(deadline, "the new node has no vote; if it runs, its log says why");
+        pause(
+            deadline,
+            "the new node has not joined in the expected role; if it runs, its log says why");
       }
     }
   }
@@ -163,9 +175,10 @@ public final class DistantMembers {
     TimeUnit.NANOSECONDS.sleep(ClusterLimits.DISTANT_LOOK_EVERY.toNanos());
   }
 
-  private String command(Optional<String> name, Optional<String> address) {
+  private String command(Optional<String> name, Optional<String> address, boolean isReadReplica) {
     return "rialto node --join "
         + String.join(",", before.endpoints())
+        + (isReadReplica ? " --read-replica" : "")
         + name.map(id -> " --id " + id).orElse("")
         + address.map(at -> " --address " + at).orElse("")
         + (reached.tls() == null ? "" : " --tls CERTIFICATES")

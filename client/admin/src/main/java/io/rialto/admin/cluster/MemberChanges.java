@@ -25,17 +25,51 @@ public final class MemberChanges {
    * @param address where the node is to listen, as RAFTHOST:PORT/HOST:PORT; empty for free ports
    */
   public String add(Optional<String> address) throws ClusterException, InterruptedException {
-    String id = NodeIds.next(cluster.nodes());
+    return add(nextId(), address);
+  }
+
+  /** The next number that no node has, or had. */
+  public String nextId() {
+    String id = NodeIds.next(cluster.allNodes());
     while (cluster.hadNode(id)) {
       id = NodeIds.next(List.of(id));
     }
-    return add(id, address);
+    return id;
+  }
+
+  /**
+   * Starts a read replica, as {@link #add(String, Optional)} does; returns its id once it is ready.
+   */
+  public String addReadReplica(String id, Optional<String> address)
+      throws ClusterException, InterruptedException {
+    NodeOrders.requireReadReplicas(cluster.file());
+    cluster.launchNewcomer(id, address, true);
+    try {
+      cluster.awaitReady(id);
+      return id;
+    } catch (ClusterException failure) {
+      // Stopped first, or it could still be added after the removal.
+      if (cluster.isRunning(id)) {
+        cluster.terminate(id);
+      }
+      try {
+        remove(id, true);
+      } catch (ClusterException stays) {
+        throw new ClusterException(
+            failure.getMessage()
+                + "\nOnce a node leads, ./rialto cluster remove "
+                + id
+                + " gives it up",
+            failure);
+      }
+      throw failure;
+    }
   }
 
   /** The same with a name that no node has, or had. */
   public String add(String id, Optional<String> address)
       throws ClusterException, InterruptedException {
-    cluster.launchNewcomer(id, address);
+    cluster.launchNewcomer(id, address, false);
     try (NodeStatuses statuses = new NodeStatuses(cluster.file())) {
       new MemberWait(cluster)
           .await(id + " to become a member", List.of(id), () -> isMember(id, statuses));
@@ -123,7 +157,7 @@ public final class MemberChanges {
    */
   boolean dismissRemoved() throws InterruptedException {
     try {
-      for (String id : cluster.nodes()) {
+      for (String id : cluster.allNodes()) {
         if (cluster.exitCode(id).filter(EXIT_CODES_OF_THE_REMOVED::contains).isPresent()
             && !isMember(id)) {
           cluster.dismiss(id);
@@ -149,7 +183,11 @@ public final class MemberChanges {
     while (cluster.hadNode(successor)) {
       successor = NodeIds.successor(successor);
     }
-    add(successor, address);
+    if (cluster.readReplicas().contains(id)) {
+      addReadReplica(successor, address);
+    } else {
+      add(successor, address);
+    }
     remove(id, true);
     return successor;
   }

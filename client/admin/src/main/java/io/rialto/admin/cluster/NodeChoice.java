@@ -72,7 +72,7 @@ public final class NodeChoice {
       throws ClusterException, InterruptedException {
     String leader = leader(cluster);
     Optional<String> follower =
-        cluster.nodes().stream()
+        cluster.voters().stream()
             .map(ClusterFile.Node::id)
             .filter(id -> !id.equals(leader) && isRunning.test(id))
             .findFirst();

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeoutException;
 
 /** What an operator may order nodes to do at any time. Thread-safe. */
 public final class NodeOrders implements AutoCloseable {
+  private static final int READ_REPLICA_FORMAT = 6;
 
   /** A leader of an earlier release does not know the call that switches symbols. */
   private static final int SYMBOLS_FORMAT = 6;
@@ -203,8 +204,7 @@ public final class NodeOrders implements AutoCloseable {
         .filter(leader -> leader.getMembersCount() > 0)
         .map(
             leader ->
-                leader.getMembersList().stream()
-                    .anyMatch(member -> member.getNodeId().equals(node)))
+                NodeStatuses.nodesOf(leader).stream().anyMatch(member -> member.id().equals(node)))
         .orElse(true);
   }
 
@@ -232,5 +232,21 @@ public final class NodeOrders implements AutoCloseable {
   @Override
   public void close() {
     client.close();
+  }
+
+  /** Fails unless a node leads and the cluster's storage format has read replicas. */
+  static void requireReadReplicas(ClusterFile cluster)
+      throws ClusterException, InterruptedException {
+    try (NodeStatuses statuses = new NodeStatuses(cluster)) {
+      if (statuses
+          .of(awaitLeader(statuses))
+          .filter(leader -> leader.getRowForm() < READ_REPLICA_FORMAT)
+          .isPresent()) {
+        throw new ClusterException(
+            "read replicas need storage format "
+                + READ_REPLICA_FORMAT
+                + ": upgrade all nodes, then run ./rialto cluster upgrade");
+      }
+    }
   }
 }

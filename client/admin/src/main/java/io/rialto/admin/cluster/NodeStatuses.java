@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Asks every node how it is. Thread-safe. */
 public final class NodeStatuses implements AutoCloseable {
@@ -69,13 +70,20 @@ public final class NodeStatuses implements AutoCloseable {
   }
 
   private static ClusterFile clusterOf(NodeStatus status, Path tls) {
-    List<ClusterFile.Node> nodes =
-        status.getMembersList().stream().map(NodeStatuses::nodeOf).toList();
+    List<ClusterFile.Node> nodes = nodesOf(status);
     return new ClusterFile(
         status.getClusterId(), null, nodes, null, null, tls == null ? null : tls.toString());
   }
 
-  static ClusterFile.Node nodeOf(Member member) {
+  /** The voters and read replicas that a node knows. */
+  static List<ClusterFile.Node> nodesOf(NodeStatus status) {
+    return Stream.concat(
+            status.getMembersList().stream().map(NodeStatuses::nodeOf),
+            status.getReadReplicasList().stream().map(replica -> nodeOf(replica).asReadReplica()))
+        .toList();
+  }
+
+  private static ClusterFile.Node nodeOf(Member member) {
     return new ClusterFile.Node(
         member.getNodeId(), member.getRaftEndpoint(), member.getEndpoint(), 0, null, null);
   }
@@ -107,7 +115,7 @@ public final class NodeStatuses implements AutoCloseable {
    */
   public static void requireNone(ClusterFile cluster)
       throws ClusterException, InterruptedException {
-    if (cluster.endpoints().stream().allMatch(Ports::isFree)) {
+    if (cluster.nodes().stream().map(ClusterFile.Node::endpoint).allMatch(Ports::isFree)) {
       return;
     }
     try (NodeStatuses statuses = new NodeStatuses(cluster)) {
@@ -177,12 +185,13 @@ public final class NodeStatuses implements AutoCloseable {
     return applied.size() > 2;
   }
 
-  /** Whether one node leads, and every node takes part. */
+  /** Whether one node leads, and every voter takes part. */
   boolean allReady() throws InterruptedException {
     Map<String, NodeStatus> answers = all();
     return readyLeader(answers).isPresent()
-        && answers.size() == cluster.nodes().size()
-        && answers.values().stream().allMatch(NodeStatus::getReady);
+        && cluster.voters().stream()
+            .map(voter -> answers.get(voter.id()))
+            .allMatch(status -> status != null && status.getReady());
   }
 
   static Optional<String> readyLeader(Map<String, NodeStatus> answers) {

@@ -259,6 +259,22 @@ public final class ProcessCluster implements Cluster {
     }
     awaitMembers();
     remember(true);
+    for (String replica : readReplicas()) {
+      startReadReplica(replica);
+    }
+  }
+
+  /** The cluster serves without it, so its failure is only reported. */
+  private void startReadReplica(String replica) throws InterruptedException {
+    try {
+      launchIfDown(replica);
+      awaitReady(replica);
+    } catch (ClusterException failure) {
+      progress.accept(
+          new MemberChanges(this).dismissRemoved()
+              ? "read replica " + replica + " had been removed"
+              : "the cluster runs without its read replica: " + failure.getMessage());
+    }
   }
 
   private void awaitMembers() throws ClusterException, InterruptedException {
@@ -295,8 +311,9 @@ public final class ProcessCluster implements Cluster {
    * @param id one that no node has
    * @param address as {@link MemberChanges#add(String, Optional)} takes it
    */
-  synchronized void launchNewcomer(String id, Optional<String> address) throws ClusterException {
-    if (nodes().contains(id)) {
+  synchronized void launchNewcomer(String id, Optional<String> address, boolean isReadReplica)
+      throws ClusterException {
+    if (allNodes().contains(id)) {
       throw new ClusterException(id + " is a node already");
     }
     if (hadNode(id)) {
@@ -306,7 +323,8 @@ public final class ProcessCluster implements Cluster {
               + ClusterLayout.nodeData(Path.of(file.dataDirectory()), id)
               + ": choose another name");
     }
-    file = file.withNewNode(ClusterLayout.newNode(file, directory, id, address));
+    ClusterFile.Node node = ClusterLayout.newNode(file, directory, id, address);
+    file = file.withNewNode(isReadReplica ? node.asReadReplica() : node);
     newcomers.add(id);
     try {
       launch(id, false);
@@ -375,14 +393,14 @@ public final class ProcessCluster implements Cluster {
           case QUOTE_PROXY ->
               programs.proxy(file, ledger.quotePolicy(), PriceSettings.of(file).words());
           default ->
-              newcomers.contains(member)
+              newcomers.contains(member) || file.node(member).readReplica()
                   ? programs.newcomer(file, file.node(member), nodeRuntime)
                   : programs.node(file, file.node(member), nodeRuntime, bootstrap, site);
         };
     List<String> command = new ArrayList<>(site.commandPrefix(member));
     command.addAll(program);
     command.addAll(
-        nodes().contains(member) ? nodeOptions : serviceOptions.getOrDefault(member, List.of()));
+        allNodes().contains(member) ? nodeOptions : serviceOptions.getOrDefault(member, List.of()));
     command.addAll(new HealthPorts(directory).options(member, file));
     return command;
   }
@@ -491,7 +509,7 @@ public final class ProcessCluster implements Cluster {
   /** Waits until every node has applied a log entry; returns what each holds after it. */
   public HashComparison awaitHashes(NodeStatuses statuses, long logIndex)
       throws ClusterException, InterruptedException {
-    List<String> nodes = nodes();
+    List<String> nodes = allNodes();
     watch.await(
         "all nodes to reach log index " + logIndex,
         nodes,

@@ -220,12 +220,18 @@ public final class Programs {
     return words;
   }
 
-  /** A node's first start, which makes it a member of a cluster that runs. */
+  /**
+   * A voter's first start, which makes it a member of a running cluster, and every start of a read
+   * replica.
+   */
   List<String> newcomer(ClusterFile cluster, ClusterFile.Node node, NodeRuntime runtime) {
     List<String> command = new ArrayList<>(java.nodeCommand(runtime, nodeJar));
     command.addAll(List.of("node", "--id", node.id(), "--data", node.data()));
     command.addAll(List.of("--address", node.raftEndpoint() + "/" + node.endpoint()));
     command.addAll(List.of("--join", String.join(",", cluster.withoutNode(node.id()).endpoints())));
+    if (node.readReplica()) {
+      command.add("--read-replica");
+    }
     command.addAll(tls(cluster));
     command.addAll(machine(cluster));
     command.addAll(runtime.options());
@@ -242,7 +248,7 @@ public final class Programs {
 
   private static String members(
       ClusterFile cluster, String reader, BiFunction<String, ClusterFile.Node, String> engines) {
-    return cluster.nodes().stream()
+    return cluster.voters().stream()
         .map(node -> node.id() + "=" + engines.apply(reader, node) + "/" + node.endpoint())
         .collect(Collectors.joining(","));
   }

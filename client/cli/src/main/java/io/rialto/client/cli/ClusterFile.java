@@ -55,14 +55,30 @@ public record ClusterFile(
    * @param processId of its latest process, 0 if it was never started
    * @param log the file with what its process printed
    * @param data its data directory
+   * @param readReplica whether it serves reads and never votes
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Node(
-      String id, String raftEndpoint, String endpoint, long processId, String log, String data) {
+      String id,
+      String raftEndpoint,
+      String endpoint,
+      long processId,
+      String log,
+      String data,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean readReplica) {
+    /** A voter. */
+    public Node(
+        String id, String raftEndpoint, String endpoint, long processId, String log, String data) {
+      this(id, raftEndpoint, endpoint, processId, log, data, false);
+    }
+
+    public Node asReadReplica() {
+      return new Node(id, raftEndpoint, endpoint, processId, log, data, true);
+    }
 
     public Node withProcessId(long newProcessId) {
-      return new Node(id, raftEndpoint, endpoint, newProcessId, log, data);
+      return new Node(id, raftEndpoint, endpoint, newProcessId, log, data, readReplica);
     }
   }
 
@@ -116,9 +132,14 @@ public record ClusterFile(
     return ClientOptions.of(endpoints()).withTls(tls == null ? null : Path.of(tls));
   }
 
-  /** The nodes' public addresses, host:port, in the order of the nodes. */
+  /** The nodes without the read replicas. */
+  public List<Node> voters() {
+    return nodes.stream().filter(node -> !node.readReplica()).toList();
+  }
+
+  /** The voters' public addresses, host:port, in the order of the nodes. */
   public List<String> endpoints() {
-    return nodes.stream().map(Node::endpoint).toList();
+    return voters().stream().map(Node::endpoint).toList();
   }
 
   /** The node of an id; throws {@link IllegalArgumentException} that names the ids there are. */

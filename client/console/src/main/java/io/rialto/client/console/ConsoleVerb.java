@@ -142,6 +142,9 @@ public final class ConsoleVerb implements Callable<Integer> {
               + " Prometheus.")
   private String health;
 
+  @Option(names = "--read-replicas", description = "Spread reads over the cluster's read replicas.")
+  private boolean readsFromReplicas;
+
   @Option(
       names = "--drain-seconds",
       paramLabel = "N",
@@ -183,7 +186,7 @@ public final class ConsoleVerb implements Callable<Integer> {
       if (drainSeconds < 0) {
         return complain("--drain-seconds must be 0 or more");
       }
-      ClientOptions cluster = place.options();
+      ClientOptions cluster = place.options().withReadReplicas(readsFromReplicas);
       if ((!options.isOnLoopback() || options.proxy().isUsed()) && !isOpen) {
         requireLocks(cluster, options);
       }

@@ -1,6 +1,8 @@
 package io.rialto.client.sdk;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +29,11 @@ final class EndpointRing {
 
   /** Advertised addresses at which another cluster answers. */
   private final Set<String> foreign = new HashSet<>();
+
+  /**
+   * Read replicas that were ready when last asked, and have not failed since; the next one first.
+   */
+  private final Deque<String> replicas = new ArrayDeque<>();
 
   private int position;
   private String leader;
@@ -66,6 +73,28 @@ final class EndpointRing {
   /** Where to send now: the leader if it is known, else the node whose turn it is. */
   String preferred() {
     return leader != null ? leader : endpoints.get(position);
+  }
+
+  /** Where to send a read now: the read replicas take turns. */
+  String forRead() {
+    if (replicas.isEmpty()) {
+      return preferred();
+    }
+    replicas.addLast(replicas.removeFirst());
+    return replicas.getLast();
+  }
+
+  /** Forgets all read replicas but these. */
+  void keepReplicas(List<String> known) {
+    replicas.retainAll(known);
+  }
+
+  void replicaIs(String endpoint, boolean isReady) {
+    if (!isReady) {
+      replicas.remove(endpoint);
+    } else if (!replicas.contains(endpoint)) {
+      replicas.addLast(endpoint);
+    }
   }
 
   /** Takes a hint, unless it names no node, or one that could not be reached just now. */
@@ -112,6 +141,7 @@ final class EndpointRing {
 
   /** A node cannot help now: the next one's turn. */
   void passOver(String endpoint) {
+    replicas.remove(endpoint);
     if (endpoint.equals(leader)) {
       leader = null;
     }

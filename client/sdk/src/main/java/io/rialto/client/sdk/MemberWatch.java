@@ -15,13 +15,23 @@ final class MemberWatch {
   private final Wires wires;
   private final Set<String> reached = new HashSet<>();
   private List<String> members = List.of();
+  private final boolean wantsReplicas;
   private int turn;
 
-  MemberWatch(Wires wires) {
+  MemberWatch(Wires wires, boolean wantsReplicas) {
+    this.wantsReplicas = wantsReplicas;
     this.wires = wires;
   }
 
   void start() {
+    if (wantsReplicas) {
+      wires.loop().execute(this::look);
+    } else {
+      lookLater();
+    }
+  }
+
+  private void lookLater() {
     wires.loop().after(ClientLimits.MEMBERS_ASKED_MILLIS, this::look);
   }
 
@@ -36,9 +46,36 @@ final class MemberWatch {
       turn = 0;
       if (status.getMembersCount() > 0) {
         learn(status);
+        if (wantsReplicas) {
+          learnReplicas(status);
+        }
       }
     }
-    start();
+    lookLater();
+  }
+
+  /**
+   * A replica counts only while it says itself that it is ready, and of this cluster incarnation.
+   */
+  private void learnReplicas(NodeStatus own) {
+    List<String> replicas =
+        own.getReadReplicasList().stream()
+            .map(Member::getEndpoint)
+            .filter(Channels::isAddress)
+            .toList();
+    wires.ring().keepReplicas(replicas);
+    for (String replica : replicas) {
+      wires
+          .routes()
+          .askStatus(replica, found -> wires.ring().replicaIs(replica, serves(own, found)));
+    }
+  }
+
+  private static boolean serves(NodeStatus own, NodeStatus replica) {
+    return replica != null
+        && replica.getReady()
+        && replica.getClusterId().equals(own.getClusterId())
+        && replica.getClusterLife() == own.getClusterLife();
   }
 
   private void learn(NodeStatus status) {

@@ -3,6 +3,7 @@ package io.rialto.client.sdk;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.rialto.proto.trading.ResultCode;
+import io.rialto.proto.trading.TradingGrpc;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -134,7 +135,7 @@ final class RetryingCall<Q, R> {
     }
     underWay = true;
     begunNanos = wires.now();
-    String endpoint = wires.ring().preferred();
+    String endpoint = isRead() ? wires.ring().forRead() : wires.ring().preferred();
     attempts++;
     UnaryCall<R> call =
         UnaryCall.start(
@@ -146,6 +147,11 @@ final class RetryingCall<Q, R> {
                 reading.mayRepeat() ? Math.min(left, wires.pace().attempt()) : left),
             answer -> wires.loop().guarded(() -> answered(endpoint, answer)).run());
     wires.loop().after(wires.pace().dial(), () -> call.cancelUnlessSent(wires.pace().dial()));
+  }
+
+  private boolean isRead() {
+    return method.equals(TradingGrpc.getSummaryMethod())
+        || method.equals(TradingGrpc.getQueryMethod());
   }
 
   private void answered(String endpoint, UnaryCall.Answer<R> answer) {

@@ -96,7 +96,7 @@ final class StreamedReads {
     long progress = 0;
     String trouble = "";
     for (int failures = 1; ; failures++) {
-      String endpoint = onLoop(wires.ring()::preferred);
+      String endpoint = onLoop(wires.ring()::forRead);
       long begunNanos = wires.now();
       try {
         attempt.from(endpoint, Math.min(wires.pace().silenceMax(), millisUntil(deadlineNanos)));

@@ -59,7 +59,7 @@ final class Wires {
         new ThreadScheduler(),
         new NettyTransport(options.tls()),
         () -> ThreadLocalRandom.current().nextLong());
-    new MemberWatch(this).start();
+    new MemberWatch(this, options.readsFromReplicas()).start();
   }
 
   /** Without a {@link MemberWatch}, whose timer never rests: who wants one starts it. */

@@ -49,6 +49,29 @@ class RoutesTest {
   }
 
   @Test
+  void aReadReplicaGetsReadsOnlyWhileItIsReadyAndOfThisIncarnation() {
+    given.status =
+        NodeStatus.newBuilder()
+            .setClusterLife(7)
+            .addMembers(Member.newBuilder().setEndpoint(given.endpoint()))
+            .addReadReplicas(Member.newBuilder().setEndpoint(other.endpoint()))
+            .build();
+    Wires wires = virtual.wires(options);
+    new MemberWatch(wires, true).start();
+
+    assertThat(readerAfter(wires, 8, true)).isEqualTo(given.endpoint());
+    assertThat(readerAfter(wires, 7, true)).isEqualTo(other.endpoint());
+    assertThat(wires.ring().preferred()).as("for commands").isEqualTo(given.endpoint());
+    assertThat(readerAfter(wires, 7, false)).isEqualTo(given.endpoint());
+  }
+
+  private String readerAfter(Wires wires, long incarnation, boolean isReady) {
+    other.status = NodeStatus.newBuilder().setClusterLife(incarnation).setReady(isReady).build();
+    virtual.advance(Duration.ofMillis(2L * ClientLimits.MEMBERS_ASKED_MILLIS));
+    return wires.ring().forRead();
+  }
+
+  @Test
   void aMemberTakesTurnsOnceItHasAnsweredForThisCluster() {
     given.status =
         NodeStatus.newBuilder()
@@ -58,7 +81,7 @@ class RoutesTest {
             .build();
     other.status = NodeStatus.newBuilder().setClusterLife(8).build();
     Wires wires = virtual.wires(options);
-    new MemberWatch(wires).start();
+    new MemberWatch(wires, false).start();
 
     virtual.advance(Duration.ofMillis(ClientLimits.MEMBERS_ASKED_MILLIS));
     assertThat(wires.ring().size()).isEqualTo(1);

@@ -374,7 +374,7 @@ class ScenariosTest {
     node.password = "changed";
     virtual.hold();
     Wires wires = virtual.wires(options);
-    new MemberWatch(wires).start();
+    new MemberWatch(wires, false).start();
     String outcome = call.make(new Caller(new RialtoClient(options, wires), node.endpoint()));
     virtual.advance(Duration.ofMinutes(10));
     assertThat(node.arrived).contains("Status");

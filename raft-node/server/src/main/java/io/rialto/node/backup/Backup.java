@@ -124,8 +124,8 @@ final class Backup {
   }
 
   /**
-   * The follower that was asked last time comes first, since what it sends is mostly there already;
-   * then other followers, then the leader.
+   * Read replicas come first, then followers, then the leader. Among equals the one that was asked
+   * last time is preferred, since what it sends is mostly there already.
    */
   private static List<Node> ready(List<Node> members, String before) throws IOException {
     List<Node> ready =
@@ -133,6 +133,7 @@ final class Backup {
             .filter(node -> node.status().getReady())
             .sorted(
                 Comparator.comparing((Node node) -> node.status().getRole() == Role.LEADER)
+                    .thenComparing(node -> !node.status().getReadReplica())
                     .thenComparing(node -> !node.status().getNodeId().equals(before)))
             .toList();
     if (ready.isEmpty()) {

@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -123,7 +124,7 @@ final class Nodes implements Sources, AutoCloseable {
       String endpoint = known.get(i);
       try {
         NodeStatus status = status(endpoint, waitMillis);
-        status.getMembersList().stream()
+        Stream.concat(status.getMembersList().stream(), status.getReadReplicasList().stream())
             .map(Member::getEndpoint)
             .filter(member -> !known.contains(member))
             .forEach(known::add);

@@ -36,15 +36,18 @@ import java.util.stream.Stream;
  * @param members those that were there
  * @param quoteProxies host:port of each
  * @param quoteKeys the lines of the file with their public keys
+ * @param isReadReplica whether it joins never to vote
  */
 public record JoinRecord(
     String clusterId,
     Member self,
     List<Member> members,
     List<String> quoteProxies,
-    List<String> quoteKeys) {
+    List<String> quoteKeys,
+    boolean isReadReplica) {
 
   private static final String FILE = "joined.properties";
+  private static final String READ_REPLICA = "read-replica";
   private static final String QUOTE_KEYS = "quote-keys";
 
   /** What was kept; empty for a node that has not joined yet. */
@@ -64,7 +67,8 @@ public record JoinRecord(
             Member.parseAll(kept.getProperty("self")).get(0),
             Member.parseAll(kept.getProperty("members")),
             proxies.isEmpty() ? List.of() : List.of(proxies.split(",")),
-            Files.readAllLines(quoteKeys(directory))));
+            Files.readAllLines(quoteKeys(directory)),
+            kept.containsKey(READ_REPLICA)));
   }
 
   /**
@@ -96,6 +100,9 @@ public record JoinRecord(
     kept.setProperty("self", text(List.of(self)));
     kept.setProperty("members", text(members));
     kept.setProperty("quote-proxies", String.join(",", quoteProxies));
+    if (isReadReplica) {
+      kept.setProperty(READ_REPLICA, "true");
+    }
     DurableFile.write(directory.resolve(FILE), kept, "What this node was told when it joined");
   }
 
@@ -106,7 +113,13 @@ public record JoinRecord(
   }
 
   public Membership membership() {
-    return Membership.ofNewcomer(clusterId, self, members);
+    return isReadReplica
+        ? Membership.ofReadReplica(clusterId, self, members)
+        : Membership.ofNewcomer(clusterId, self, members);
+  }
+
+  public JoinRecord asReadReplica() {
+    return new JoinRecord(clusterId, self, members, quoteProxies, quoteKeys, true);
   }
 
   /**
@@ -143,7 +156,8 @@ public record JoinRecord(
                 .get(0),
             members,
             introduction.getQuoteProxiesList(),
-            introduction.getQuoteKeysList());
+            introduction.getQuoteKeysList(),
+            false);
       } catch (StatusRuntimeException | IOException noAnswer) {
         reasons.add(endpoint + ": " + noAnswer.getMessage());
       } finally {

@@ -28,10 +28,12 @@ import io.rialto.node.ingress.peers.ArchiveReporter;
 import io.rialto.node.ingress.peers.ClockWatch;
 import io.rialto.node.ingress.peers.HashReporter;
 import io.rialto.node.ingress.peers.JarCalls;
+import io.rialto.node.ingress.peers.LeaderBarrier;
 import io.rialto.node.ingress.peers.LossTeller;
 import io.rialto.node.ingress.peers.NodeConnections;
 import io.rialto.node.ingress.peers.PeerService;
 import io.rialto.node.ingress.peers.Successors;
+import io.rialto.node.ingress.peers.UpgradeCheck;
 import io.rialto.node.ingress.policy.CommandGate;
 import io.rialto.node.ingress.policy.PolicyInterceptor;
 import io.rialto.node.ingress.policy.Refusals;
@@ -40,7 +42,6 @@ import io.rialto.node.ingress.reads.QueryThreads;
 import io.rialto.node.ingress.reads.ReadThreads;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.ingress.reads.StreamedScans;
-import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Limits;
@@ -60,6 +61,7 @@ import io.rialto.node.sequencer.SequencerThread;
 import io.rialto.node.sequencer.Stamps;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -90,6 +92,7 @@ public final class Ingress implements AutoCloseable {
   private final Transport transport;
   private final NodeConnections connections;
   private final ClockWatch clocks;
+  private final UpgradeCheck upgradeCheck;
   private final QuoteDesk desk;
   private final Responder responder = new Responder();
   private final PasswordThread passwordThread = new PasswordThread();
@@ -123,6 +126,7 @@ public final class Ingress implements AutoCloseable {
         new QuoteDesk(
             transport, options.quoteProxies(), options.quoteKeys(), options.clock()::nanos);
     clocks = new ClockWatch(leaders, connections, options.clock());
+    upgradeCheck = new UpgradeCheck(machine, leaders, clocks, connections);
     Stamps stamps = new Stamps(options.clock(), clocks::verdict, stepDown);
     Lives lives = new Lives(new SecureRandom(), options.recoveredFor());
     sequencer =
@@ -143,7 +147,14 @@ public final class Ingress implements AutoCloseable {
         .takeoverGate()
         .ifPresent(jars -> jars.connect(new JarCalls(jars.clusterId(), connections)));
     queryThreads = new QueryThreads(options.clock()::nanos);
-    Reads reads = new Reads(machine, adapter, sequencer, readThreads, queryThreads);
+    Reads reads =
+        new Reads(
+            machine,
+            adapter,
+            sequencer,
+            new LeaderBarrier(leaders, connections)::next,
+            readThreads,
+            queryThreads);
     CommandGate gate = new CommandGate(machine, leaders, refusals, options.clock());
     ArchiveReporter reporter = new ArchiveReporter(machine, sequencer, leaders, connections);
     archive = new Archive(machine, reporter, new ArchiveStores(), options.dataDirectory());
@@ -248,7 +259,11 @@ public final class Ingress implements AutoCloseable {
    *     RefusedException} if this node does not lead, or if another one could not follow
    */
   public CompletableFuture<Long> upgradeRows() {
-    List<String> lacking = clocks.lacking(Chassis.NEWEST_FORM, machine.blueprint());
+    return upgradeCheck.objections().thenCompose(this::upgradeUnless);
+  }
+
+  private CompletableFuture<Long> upgradeUnless(List<String> objections) {
+    List<String> lacking = new ArrayList<>(objections);
     if (machine.blueprint() instanceof Plugged plugged) {
       plugged.whyUnfitFor(machine.standing().machine()).ifPresent(lacking::add);
     }

@@ -64,6 +64,15 @@ public final class Limits {
   /** A listener that has not asked the leader for a vote for so long is let go. */
   public static final int LISTENER_SILENT_MILLIS_MAX = 20_000;
 
+  /** The leader sends the log to each read replica itself. */
+  public static final int READ_REPLICAS_MAX = 16;
+
+  /** A call between the leader and a read replica: a barrier, or the check before an upgrade. */
+  public static final int REPLICA_CALL_MILLIS_MAX = 3_000;
+
+  /** A read replica that is not ready asks the leader this often whether it was removed. */
+  public static final int REPLICA_CHECK_MILLIS = 1_000;
+
   /** Threads that run gRPC's callbacks; none of them ever blocks. */
   public static final int CALL_THREADS = 4;
 

@@ -19,6 +19,7 @@ public final class Membership {
   private final String clusterId;
   private final Member self;
   private final boolean isNewcomer;
+  private final boolean isReadReplica;
   private final Map<String, String> endpoints = new ConcurrentHashMap<>();
 
   /**
@@ -29,19 +30,26 @@ public final class Membership {
 
   private volatile List<Member> members;
   private volatile List<Member> listeners = List.of();
+  private volatile List<Member> readReplicas = List.of();
 
   /**
    * @param members all of them, with the node itself
    * @throws java.util.NoSuchElementException if the node is no member
    */
   public Membership(String clusterId, String nodeId, List<Member> members) {
-    this(clusterId, find(members, nodeId), members, false);
+    this(clusterId, find(members, nodeId), members, false, false);
   }
 
-  private Membership(String clusterId, Member self, List<Member> members, boolean isNewcomer) {
+  private Membership(
+      String clusterId,
+      Member self,
+      List<Member> members,
+      boolean isNewcomer,
+      boolean isReadReplica) {
     this.clusterId = clusterId;
     this.self = self;
     this.isNewcomer = isNewcomer;
+    this.isReadReplica = isReadReplica;
     become(members);
   }
 
@@ -51,7 +59,12 @@ public final class Membership {
    * @param members those that are there
    */
   public static Membership ofNewcomer(String clusterId, Member self, List<Member> members) {
-    return new Membership(clusterId, self, members, true);
+    return new Membership(clusterId, self, members, true, false);
+  }
+
+  /** Of a node that replicates the log of these members and never becomes one. */
+  public static Membership ofReadReplica(String clusterId, Member self, List<Member> members) {
+    return new Membership(clusterId, self, members, true, true);
   }
 
   private static Member find(List<Member> members, String id) {
@@ -77,6 +90,26 @@ public final class Membership {
   /** Newcomers that have no vote yet; they are not among the {@link #members}. */
   public List<Member> listeners() {
     return listeners;
+  }
+
+  /** Takes over the read replicas from the log. */
+  public void setReadReplicas(List<Member> now) {
+    readReplicas = now.stream().sorted(Comparator.comparing(Member::id)).toList();
+    now.forEach(this::meet);
+  }
+
+  /** By id; they are among neither the {@link #members} nor the {@link #listeners}. */
+  public List<Member> readReplicas() {
+    return readReplicas;
+  }
+
+  public boolean hasReadReplica(String id) {
+    return readReplicas.stream().anyMatch(replica -> replica.id().equals(id));
+  }
+
+  /** Whether this node is a read replica, or asks to become one. */
+  public boolean isReadReplica() {
+    return isReadReplica;
   }
 
   /** Notes that the engine has learnt a node's address. */

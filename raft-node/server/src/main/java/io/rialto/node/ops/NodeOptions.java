@@ -59,6 +59,11 @@ public final class NodeOptions {
   private List<String> join = List.of();
 
   @Option(
+      names = "--read-replica",
+      description = "With --join: serve reads and never vote. The data directory keeps this role.")
+  private boolean isReadReplica;
+
+  @Option(
       names = "--address",
       paramLabel = "RAFTHOST:PORT/HOST:PORT",
       description =
@@ -232,6 +237,9 @@ public final class NodeOptions {
       }
       join.forEach(endpoint -> named("--join", () -> Member.Address.parse(endpoint)));
     }
+    if (isReadReplica && join.isEmpty()) {
+      throw new IllegalArgumentException("--read-replica needs --join");
+    }
     if (tls == null && !peerHosts.isEmpty()) {
       throw new IllegalArgumentException("--peer-hosts needs --tls");
     }
@@ -264,6 +272,10 @@ public final class NodeOptions {
   /** Null if the cluster is to choose it. */
   public String nodeId() {
     return nodeId;
+  }
+
+  public boolean isReadReplica() {
+    return isReadReplica;
   }
 
   /** Host:port of members of the running cluster that this node is to join; none if it is not. */

@@ -10,6 +10,7 @@ import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Health;
 import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.plugged.Plugged;
@@ -23,6 +24,7 @@ import io.rialto.node.raft.election.Succession;
 import io.rialto.node.raft.jars.TakeoverGate;
 import io.rialto.node.raft.membership.Configuration;
 import io.rialto.node.raft.membership.MemberChanges;
+import io.rialto.node.raft.membership.ReplicaChanges;
 import io.rialto.node.raft.ratis.CommitIndexGuard;
 import io.rialto.node.raft.ratis.EntriesAtOnce;
 import io.rialto.node.raft.ratis.EntriesInTurn;
@@ -83,6 +85,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
   private final EngineOrders orders;
   private final Membership membership;
   private final MemberChanges members;
+  private final ReplicaChanges replicas;
   private final Submissions submissions;
   private final SilentPeers silentPeers;
   private final LeaderStallDetector stallDetector;
@@ -179,6 +182,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
             .build();
     orders = new EngineOrders(server, self, groupId);
     members = new MemberChanges(server, groupId, orders, membership);
+    replicas = new ReplicaChanges(server, groupId, orders, membership);
     snapshotScheduler =
         new SnapshotScheduler(
             host,
@@ -332,6 +336,26 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
   /** What changes the members while this node leads. */
   public MemberChanges members() {
     return members;
+  }
+
+  /** What changes the read replicas while this node leads. */
+  public ReplicaChanges replicas() {
+    return replicas;
+  }
+
+  /** Halts this node for good: its data directory cannot be used again. */
+  public void haltAsRemoved(String reason) {
+    host.ratisShutdown().haltAsRemoved(reason);
+  }
+
+  @Override
+  public boolean isReadReplica() {
+    return membership.isReadReplica();
+  }
+
+  @Override
+  public List<Member> readReplicas() {
+    return membership.readReplicas();
   }
 
   @Override

@@ -4,8 +4,10 @@ import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Standing;
+import io.rialto.node.ops.Member;
 import io.rialto.node.raft.jars.TakeoverGate;
 import io.rialto.proto.log.LogEntry;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -94,4 +96,14 @@ public interface ReplicatedMachine {
 
   /** Runs between two entries, with the machine to itself; must be quick. */
   <T> T withMachine(Function<Chassis, T> reader);
+
+  /** Whether this node replicates the log without ever voting. */
+  default boolean isReadReplica() {
+    return false;
+  }
+
+  /** The cluster's read replicas, as of the applied configuration. */
+  default List<Member> readReplicas() {
+    return List.of();
+  }
 }

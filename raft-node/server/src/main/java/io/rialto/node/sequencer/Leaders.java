@@ -68,6 +68,15 @@ public final class Leaders {
     return others;
   }
 
+  public boolean isReadReplica() {
+    return machine.isReadReplica();
+  }
+
+  /** Whether this node answers linearizable reads itself, after a barrier of the leader's. */
+  public boolean readsBehindLeader() {
+    return machine.isReadReplica() && machine.hasCaughtUp();
+  }
+
   public boolean isMember(String id) {
     return endpoints.containsKey(id);
   }

@@ -28,7 +28,7 @@ public abstract class SdkHost {
   /** What the client's event loop throws is thrown from the scheduled task. */
   protected final RialtoClient connect(ClientOptions options, RandomGenerator random) {
     Wires wires = new Wires(options, new HostScheduler(), this::open, random);
-    new MemberWatch(wires).start();
+    new MemberWatch(wires, false).start();
     RialtoClient client = new RialtoClient(options, wires);
     wires
         .loop()

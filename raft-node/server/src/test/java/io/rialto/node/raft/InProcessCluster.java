@@ -44,6 +44,7 @@ public final class InProcessCluster implements AutoCloseable {
   private final Map<String, RaftNode> nodes = new ConcurrentSkipListMap<>();
   private final Map<String, CountDownLatch> held = new ConcurrentHashMap<>();
   private final Map<String, Member> newcomers = new ConcurrentHashMap<>();
+  private final Collection<String> readReplicas = new ConcurrentLinkedQueue<>();
   private volatile String corrupted = "";
   private volatile long heldFrom;
   private final Collection<String> halts = new ConcurrentLinkedQueue<>();
@@ -88,6 +89,12 @@ public final class InProcessCluster implements AutoCloseable {
     return newcomers.get(id);
   }
 
+  /** Starts a read replica that the leader does not know yet. */
+  public Member startReadReplica(String id) {
+    readReplicas.add(id);
+    return startNewcomer(id);
+  }
+
   public void start(String id) {
     start(id, settings);
   }
@@ -97,9 +104,7 @@ public final class InProcessCluster implements AutoCloseable {
       RaftNode node =
           new RaftNode(
               directory.resolve(id),
-              newcomers.containsKey(id)
-                  ? Membership.ofNewcomer("test", newcomers.get(id), members)
-                  : new Membership("test", id, members),
+              membership(id),
               nodeSettings,
               StoreOptions.standard(),
               new Trading(MachineLimits.standard()),
@@ -112,6 +117,15 @@ public final class InProcessCluster implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private Membership membership(String id) {
+    if (readReplicas.contains(id)) {
+      return Membership.ofReadReplica("test", newcomers.get(id), members);
+    }
+    return newcomers.containsKey(id)
+        ? Membership.ofNewcomer("test", newcomers.get(id), members)
+        : new Membership("test", id, members);
   }
 
   /** From now on the node's machine gets other money than the log says. */
@@ -180,6 +194,11 @@ public final class InProcessCluster implements AutoCloseable {
 
   /** Puts what all nodes have after the entry into the log, as their reporters do. */
   void reportHashes(long index) throws Exception {
+    awaitAgreementAt(submitHashes(index));
+  }
+
+  /** The same without waiting for the other nodes; returns the index of the reports. */
+  long submitHashes(long index) throws Exception {
     RaftNode leader = nodes.get(leader());
     LogEntry.Builder reports = entry(leader);
     nodes.forEach(
@@ -189,7 +208,7 @@ public final class InProcessCluster implements AutoCloseable {
                 .setNodeId(id)
                 .setLogIndex(index)
                 .setHash(ByteString.copyFrom(node.hashAt(index))));
-    awaitAgreementAt(leader.submit(reports.build()).get(20, SECONDS).index());
+    return leader.submit(reports.build()).get(20, SECONDS).index();
   }
 
   public void stop(String id) {

@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
     name = "add",
     mixinStandardHelpOptions = true,
     description = {
-      "Adds a node to the running cluster. Returns when the new node is a voting" + " member.",
+      "Adds a node to the running cluster. Returns when the new node is a voting member, or a read replica that is ready.",
       NewcomerByHand.HOW
     },
     exitCodeListHeading = "%nExit codes:%n",
@@ -37,6 +37,9 @@ final class ClusterAddVerb implements Callable<Integer> {
 
   @Option(names = "--to", paramLabel = "ADDRESS", description = ClusterMoveVerb.TO)
   private Optional<String> address = Optional.empty();
+
+  @Option(names = "--read-replica", description = "Add a node that serves reads and never votes.")
+  private boolean isReadReplica;
 
   @Mixin private NewcomerByHand byHand;
 
@@ -67,9 +70,10 @@ final class ClusterAddVerb implements Callable<Integer> {
 
   private String add(PrintWriter error) throws IOException, InterruptedException {
     if (byHand.isMeant()) {
-      return byHand.members(error).add(Optional.ofNullable(node), address);
+      return byHand.members(error).add(Optional.ofNullable(node), address, isReadReplica);
     }
     MemberChanges members = new MemberChanges(choice.openRunning(error));
-    return node == null ? members.add(address) : members.add(node, address);
+    String id = node == null ? members.nextId() : node;
+    return isReadReplica ? members.addReadReplica(id, address) : members.add(id, address);
   }
 }

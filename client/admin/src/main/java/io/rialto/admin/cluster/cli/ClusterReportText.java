@@ -1,9 +1,11 @@
 package io.rialto.admin.cluster.cli;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.admin.cluster.ClusterReport;
 import io.rialto.proto.cluster.MachineStatus;
+import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.quotes.BreakerState;
 import io.rialto.proto.quotes.HttpSourceStatus;
@@ -51,7 +53,8 @@ final class ClusterReportText {
             report.nodes().stream().map(ClusterReport.Node::waits),
             report.nodes().stream().map(ClusterReportText::backupAlarm),
             report.nodes().stream().map(ClusterReportText::jarNotInForce),
-            report.listeners().stream().map(ClusterReport::listens))
+            report.listeners().stream().map(ClusterReport::listens),
+            report.readReplicas().stream().map(replica -> unlisted(replica, report)))
         .flatMap(sentences -> sentences)
         .filter(sentence -> !sentence.isEmpty())
         .distinct()
@@ -64,6 +67,18 @@ final class ClusterReportText {
 
     text.append(verdict(report)).append(System.lineSeparator());
     return text.toString();
+  }
+
+  /** Names a read replica that is down, or that somebody else has started. */
+  private static String unlisted(Member replica, ClusterReport report) {
+    return report.nodes().stream()
+            .anyMatch(
+                node -> node.id().equals(replica.getNodeId()) && node.role().equals("REPLICA"))
+        ? ""
+        : replica.getNodeId()
+            + " at "
+            + replica.getEndpoint()
+            + " is a read replica, which no quorum needs";
   }
 
   /** A line, unless no node that answers names its commit. */
@@ -189,20 +204,18 @@ final class ClusterReportText {
     for (ClusterReport.Node node : report.nodes()) {
       nodes.add(json(node, report.hashes().hex(node.id())));
     }
-    var listeners = json.putArray("listeners");
-    report
-        .listeners()
-        .forEach(
-            one ->
-                listeners
-                    .addObject()
-                    .put("id", one.getNodeId())
-                    .put("endpoint", one.getEndpoint()));
+    addMembers(json.putArray("listeners"), report.listeners());
+    addMembers(json.putArray("readReplicas"), report.readReplicas());
     ObjectNode quoteProxy = json(report.quoteProxy());
     report.quoteFigures().ifPresent(figures -> addFigures(quoteProxy, figures));
     json.set("quoteProxy", quoteProxy);
     json.set("quoteSimulator", json(report.quoteSimulator()));
     return json;
+  }
+
+  private static void addMembers(ArrayNode json, List<Member> members) {
+    members.forEach(
+        one -> json.addObject().put("id", one.getNodeId()).put("endpoint", one.getEndpoint()));
   }
 
   private static ObjectNode json(ClusterReport.Node node, String hashAt) {

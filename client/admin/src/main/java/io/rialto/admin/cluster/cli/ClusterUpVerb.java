@@ -287,7 +287,7 @@ final class ClusterUpVerb implements Callable<Integer> {
   }
 
   private void refuseIfOther(ClusterFile existing) throws ClusterException {
-    refuseIfOther(existing.nodes().size());
+    refuseIfOther(existing.voters().size());
     if (secure && existing.tls() == null) {
       throw new ClusterException(
           "that cluster does not use TLS: --secure needs a new cluster, so give another --cluster");

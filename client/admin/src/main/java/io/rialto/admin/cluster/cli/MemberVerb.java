@@ -72,9 +72,9 @@ abstract class MemberVerb implements Callable<Integer> {
 
   /** For what only nodes can do. */
   static void requireNode(ProcessCluster cluster, String id) throws ClusterException {
-    if (!cluster.nodes().contains(id)) {
+    if (!cluster.allNodes().contains(id)) {
       throw new ClusterException(
-          id + " is no node; there are " + String.join(", ", cluster.nodes()));
+          id + " is no node; there are " + String.join(", ", cluster.allNodes()));
     }
   }
 

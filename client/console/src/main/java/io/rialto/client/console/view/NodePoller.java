@@ -124,7 +124,12 @@ public final class NodePoller implements AutoCloseable {
       return;
     }
     NodeStatus status = question.answer().join();
-    nodes.put(endpoint, node.answered(status, now, question.hashLogIndex()));
+    if (status.getReadReplica()) {
+      // The page judges the quorum, in which it has no part.
+      nodes.remove(endpoint);
+    } else {
+      nodes.put(endpoint, node.answered(status, now, question.hashLogIndex()));
+    }
     status.getMembersList().forEach(this::meet);
   }
 

@@ -53,6 +53,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /**
@@ -130,7 +131,13 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
       TransferLeadershipRequest request, StreamObserver<TransferLeadershipReply> replies) {
     String to = request.getNodeId();
     if (!to.isEmpty() && !membership.has(to)) {
-      fail(replies, Status.FAILED_PRECONDITION, "no member " + to, null);
+      fail(
+          replies,
+          Status.FAILED_PRECONDITION,
+          membership.hasReadReplica(to)
+              ? to + " is a read replica, which cannot lead"
+              : "no member " + to,
+          null);
     } else if (to.equals(membership.nodeId()) || !node.leadership().leading()) {
       fail(
           replies,
@@ -165,7 +172,9 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
                         .build(),
                     null);
               } else {
-                fail(replies, Status.FAILED_PRECONDITION, failure.getMessage(), failure);
+                Throwable cause =
+                    failure instanceof CompletionException ? failure.getCause() : failure;
+                fail(replies, Status.FAILED_PRECONDITION, cause.getMessage(), cause);
               }
             });
   }
@@ -203,6 +212,11 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
           Status.FAILED_PRECONDITION,
           "node " + membership.nodeId() + " does not lead",
           null);
+    } else if (membership.hasReadReplica(id)) {
+      node.replicas()
+          .remove(id)
+          .whenComplete(
+              (done, failure) -> answer(replies, RemoveMemberReply.getDefaultInstance(), failure));
     } else if (!membership.has(id)) {
       fail(replies, Status.FAILED_PRECONDITION, "no member " + id, null);
     } else {
@@ -291,7 +305,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
         self()
             .setGroupId(raft.groupId())
             .setRole(isMember ? role(raft.role()) : Role.FOLLOWER)
-            .setReady(isMember && node.ready())
+            .setReady((isMember || membership.hasReadReplica(membership.nodeId())) && node.ready())
             .setLifeCycle(raft.lifeCycle())
             .setTerm(leadership.term())
             .setLeaderId(leadership.leaderId() == null ? "" : leadership.leaderId())
@@ -344,7 +358,9 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
             .setHost(host.read())
             .setWaits(reason == null ? "" : reason);
     return self.addAllMembers(MemberProtos.of(membership.members()))
-        .addAllListeners(MemberProtos.of(membership.listeners()));
+        .addAllListeners(MemberProtos.of(membership.listeners()))
+        .addAllReadReplicas(MemberProtos.of(membership.readReplicas()))
+        .setReadReplica(membership.isReadReplica());
   }
 
   private static io.rialto.proto.cluster.SnapshotFigures figures(SnapshotFigures figures) {

@@ -3,16 +3,20 @@ package io.rialto.node.ingress.admin;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.RaftNode;
+import io.rialto.proto.cluster.Admission;
 import io.rialto.proto.cluster.IntroduceRequest;
 import io.rialto.proto.cluster.Introduction;
 import io.rialto.proto.cluster.JoinReply;
 import io.rialto.proto.cluster.JoinRequest;
 import io.rialto.proto.cluster.MembershipGrpc;
+import io.rialto.proto.cluster.ReadReplicaReply;
+import io.rialto.proto.cluster.ReadReplicaRequest;
 import io.rialto.proto.cluster.TryWaysReply;
 import io.rialto.proto.cluster.TryWaysRequest;
 import java.io.IOException;
@@ -128,23 +132,76 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
             newcomer,
             request.getAppliedLogIndex(),
             () -> tryAllWays(newcomer).thenAccept(MembershipService::requireNone))
-        .whenComplete(
-            (hasVote, failure) -> {
-              if (failure == null) {
-                replies.onNext(JoinReply.newBuilder().setHasVote(hasVote).build());
-                replies.onCompleted();
-              } else {
-                Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-                warnOnce(newcomer.id() + " is not taken in: " + cause.getMessage());
-                replies.onError(
-                    Status.fromThrowable(cause).getCode() == Status.Code.UNKNOWN
-                        ? Status.UNAVAILABLE
-                            .withDescription(cause.getMessage())
-                            .withCause(cause)
-                            .asRuntimeException()
-                        : cause);
-              }
-            });
+        .thenApply(hasVote -> JoinReply.newBuilder().setHasVote(hasVote).build())
+        .whenComplete((reply, failure) -> answer(newcomer, replies, reply, failure));
+  }
+
+  @Override
+  public void joinAsReadReplica(
+      ReadReplicaRequest request, StreamObserver<ReadReplicaReply> replies) {
+    Member replica;
+    try {
+      replica = MemberProtos.read(request.getReplica());
+    } catch (IllegalArgumentException e) {
+      refuse(replies, Status.INVALID_ARGUMENT, e.getMessage(), e);
+      return;
+    }
+    String objection =
+        request.hasAdmission()
+            ? notLeaderOf(request.getClusterId())
+            : objection(request.getClusterId(), replica);
+    if (objection == null && node.standing().rowForm() < Rows.SIXTH_FORM) {
+      objection = "read replicas need storage format 6: run `rialto cluster upgrade` first";
+    }
+    if (objection != null) {
+      refuse(replies, Status.FAILED_PRECONDITION, objection, null);
+      return;
+    }
+    (request.hasAdmission() ? confirm(replica, request.getAdmission()) : admitReplica(replica))
+        .whenComplete((reply, failure) -> answer(replica, replies, reply, failure));
+  }
+
+  private CompletableFuture<ReadReplicaReply> admitReplica(Member replica) {
+    return node.replicas()
+        .add(replica, () -> tryAllWays(replica).thenAccept(MembershipService::requireNone))
+        .thenApply(
+            index ->
+                ReadReplicaReply.newBuilder()
+                    .setAdmission(
+                        Admission.newBuilder()
+                            .setClusterLife(node.standing().clusterLife())
+                            .setLogIndex(index))
+                    .build());
+  }
+
+  private CompletableFuture<ReadReplicaReply> confirm(Member replica, Admission admission) {
+    try {
+      ReadReplicaReply.Builder reply = ReadReplicaReply.newBuilder();
+      if (admission.getClusterLife() == node.standing().clusterLife()
+          && !node.replicas().wasRemoved(replica, admission.getLogIndex())) {
+        reply.setAdmission(admission);
+      }
+      return CompletableFuture.completedFuture(reply.build());
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private <R> void answer(Member newcomer, StreamObserver<R> replies, R reply, Throwable failure) {
+    if (failure == null) {
+      replies.onNext(reply);
+      replies.onCompleted();
+      return;
+    }
+    Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+    warnOnce(newcomer.id() + " is not taken in: " + cause.getMessage());
+    replies.onError(
+        Status.fromThrowable(cause).getCode() == Status.Code.UNKNOWN
+            ? Status.UNAVAILABLE
+                .withDescription(cause.getMessage())
+                .withCause(cause)
+                .asRuntimeException()
+            : cause);
   }
 
   /** A newcomer asks many times a second. */
@@ -162,12 +219,26 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
     }
   }
 
-  private String objection(String clusterId, Member newcomer) {
+  private String notLeaderOf(String clusterId) {
     if (!node.leadership().leading()) {
       return "node " + membership.nodeId() + " does not lead";
     }
     if (!membership.clusterId().equals(clusterId)) {
       return "this is cluster " + membership.clusterId() + ", not " + clusterId;
+    }
+    return null;
+  }
+
+  private String objection(String clusterId, Member newcomer) {
+    String notLeader = notLeaderOf(clusterId);
+    if (notLeader != null) {
+      return notLeader;
+    }
+    for (Member replica : membership.readReplicas()) {
+      if (!replica.equals(newcomer) && replica.raft().equals(newcomer.raft())) {
+        return "read replica %s has the address %s: remove it, or join with another --address"
+            .formatted(replica.id(), replica.raft());
+      }
     }
     if (!membership.has(newcomer.id()) && membership.isAnothers(newcomer)) {
       return objection(newcomer);

@@ -39,7 +39,8 @@ import java.util.function.IntSupplier;
  * Lets a follower take any trading call: it passes the call on to the leader and says so in the
  * response headers. A call is passed on once at most, and refused at once if too many are. What a
  * follower may answer itself stays here: dumps, watching, and reads that ask for a state that it
- * has or is about to have. Without a known leader the service answers with NOT_LEADER itself.
+ * has or is about to have. A read replica keeps linearizable reads too. Without a known leader the
+ * service answers with NOT_LEADER itself.
  */
 public final class Forwarding {
 
@@ -259,7 +260,8 @@ public final class Forwarding {
 
   private boolean isForThisNode(Consistency consistency, long minLogIndex) {
     return switch (consistency) {
-      case STRICT -> false;
+      // A caller whom this node would refuse may be one that the leader knows better.
+      case STRICT -> leaders.readsBehindLeader() && Authentication.identity().refusal() == null;
       case SESSION -> leaders.hasReceived(minLogIndex);
       case STALE, UNRECOGNIZED -> true;
     };

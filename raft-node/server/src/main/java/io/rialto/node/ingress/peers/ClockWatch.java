@@ -1,9 +1,6 @@
 package io.rialto.node.ingress.peers;
 
 import io.grpc.stub.StreamObserver;
-import io.rialto.node.machine.chassis.Blueprint;
-import io.rialto.node.machine.chassis.Code;
-import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.sequencer.ClockVerdict;
@@ -12,9 +9,9 @@ import io.rialto.node.sequencer.PeerClocks;
 import io.rialto.proto.cluster.ClockReading;
 import io.rialto.proto.cluster.ClockRequest;
 import io.rialto.proto.cluster.PeersGrpc;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
@@ -73,38 +70,9 @@ public final class ClockWatch {
     return peers.verdict(millis);
   }
 
-  /**
-   * Of the other nodes, those that were not heard of lately, or whose version cannot write a form
-   * of rows; each with the reason. Any thread.
-   */
-  public List<String> lacking(int rowForm, Blueprint blueprint) {
-    MachineMark machine = blueprint.mark();
-    String digest = blueprint.code().map(Code::digest).orElse("");
-    List<String> unheard = unheard();
-    List<String> lacking = new ArrayList<>();
-    for (String other : leaders.others()) {
-      if (unheard.contains(other)) {
-        lacking.add(other + " does not answer");
-      } else if (readings.get(other).getNewestRowForm() < rowForm) {
-        lacking.add(other + " has a version that does not know rows of form " + rowForm);
-      } else if (machineVersion(other) < machine.version()) {
-        lacking.add(other + " has a jar from before " + machine);
-      } else if (machineVersion(other) > machine.version()) {
-        lacking.add(other + " has a later jar than the leader's " + machine);
-      } else if (!readings.get(other).getConfiguredDigest().equals(digest)) {
-        lacking.add(
-            "%s was started with jar %s, the leader with %s"
-                .formatted(
-                    other,
-                    Code.abbreviated(readings.get(other).getConfiguredDigest()),
-                    Code.abbreviated(digest)));
-      }
-    }
-    return lacking;
-  }
-
-  private int machineVersion(String other) {
-    return Math.max(1, readings.get(other).getNewestMachineVersion());
+  /** What another voter said last; empty unless it was heard of lately. Any thread. */
+  Optional<ClockReading> latest(String other) {
+    return Optional.ofNullable(readings.get(other)).filter(reading -> !unheard().contains(other));
   }
 
   /** The other nodes that were not heard of lately. Any thread. */

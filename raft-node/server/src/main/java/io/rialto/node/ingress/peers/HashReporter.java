@@ -46,7 +46,8 @@ public final class HashReporter {
                 || differ(logTimeBefore, result.logTimeMillis(), Limits.HASH_REPORT_MILLIS));
     indexBefore = result.index();
     logTimeBefore = result.logTimeMillis();
-    if (due) {
+    // Only voters' reports count. Every node compares its own hash with them.
+    if (due && !leaders.isReadReplica()) {
       report(result.index(), result.hash());
     }
   }

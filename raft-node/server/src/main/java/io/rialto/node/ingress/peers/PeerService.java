@@ -14,6 +14,8 @@ import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.jars.TakeoverGate;
 import io.rialto.node.sequencer.Leaders;
 import io.rialto.node.sequencer.Sequencer;
+import io.rialto.proto.cluster.BarrierReply;
+import io.rialto.proto.cluster.BarrierRequest;
 import io.rialto.proto.cluster.ClockReading;
 import io.rialto.proto.cluster.ClockRequest;
 import io.rialto.proto.cluster.HashReportReply;
@@ -109,6 +111,29 @@ public final class PeerService extends PeersGrpc.PeersImplBase {
             .setConfiguredDigest(machine.blueprint().code().map(Code::digest).orElse(""))
             .build());
     replies.onCompleted();
+  }
+
+  @Override
+  public void barrier(BarrierRequest request, StreamObserver<BarrierReply> replies) {
+    sequencer
+        .barrier()
+        .thenApply(applied -> machine.standing())
+        .whenComplete(
+            (now, failure) -> {
+              if (failure == null) {
+                replies.onNext(
+                    BarrierReply.newBuilder()
+                        .setLogIndex(now.applied().index())
+                        .setClusterLife(now.clusterLife())
+                        .build());
+                replies.onCompleted();
+              } else {
+                replies.onError(
+                    Status.UNAVAILABLE
+                        .withDescription(leaders.nodeId() + " does not lead")
+                        .asException());
+              }
+            });
   }
 
   @Override

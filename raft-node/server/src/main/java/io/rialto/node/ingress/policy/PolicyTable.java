@@ -93,10 +93,12 @@ final class PolicyTable {
     row(PeersGrpc.getHashPasswordMethod(), NODE, LOCAL, MEDIUM, 1_024);
     row(PeersGrpc.getReportJarMethod(), NODE, LOCAL, MEDIUM, 1_024);
     row(PeersGrpc.getFetchTakeoverMethod(), NODE, LOCAL, MEDIUM, 16);
+    row(PeersGrpc.getBarrierMethod(), NODE, LOCAL, SMALL, 1_024);
 
     row(MembershipGrpc.getIntroduceMethod(), NODE, LOCAL, MEDIUM, 64);
     row(MembershipGrpc.getTryWaysMethod(), NODE, LOCAL, MEDIUM, 64);
     row(MembershipGrpc.getJoinMethod(), NODE, LOCAL, MEDIUM, 64);
+    row(MembershipGrpc.getJoinAsReadReplicaMethod(), NODE, LOCAL, MEDIUM, 64);
 
     row(HealthGrpc.getCheckMethod(), PUBLIC, LOCAL, SMALL, 4_096, 256);
     row(HealthGrpc.getWatchMethod(), PUBLIC, LOCAL, SMALL, 4_096, 256);

@@ -24,6 +24,7 @@ import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.RefusedException;
 import io.rialto.node.sequencer.Replies;
 import io.rialto.node.sequencer.Sequencer;
+import io.rialto.proto.cluster.BarrierReply;
 import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.shape.SymbolRules;
@@ -59,6 +60,7 @@ public final class Reads {
   private final ReplicatedMachine machine;
   private final MachineAdapter adapter;
   private final Sequencer sequencer;
+  private final Supplier<CompletableFuture<BarrierReply>> leaderBarrier;
   private final ReadThreads threads;
   private final QueryThreads queries;
   private final Semaphore waiting = new Semaphore(Limits.READS_WAITING_MAX);
@@ -67,12 +69,14 @@ public final class Reads {
       ReplicatedMachine machine,
       MachineAdapter adapter,
       Sequencer sequencer,
+      Supplier<CompletableFuture<BarrierReply>> leaderBarrier,
       ReadThreads threads,
       QueryThreads queries) {
     this.queries = queries;
     this.machine = machine;
     this.adapter = adapter;
     this.sequencer = sequencer;
+    this.leaderBarrier = leaderBarrier;
     this.threads = threads;
   }
 
@@ -200,11 +204,28 @@ public final class Reads {
   /** Completes when the state here is what the consistency asks for. */
   private CompletableFuture<Void> reach(Consistency consistency, long minLogIndex) {
     return switch (consistency) {
-      case STRICT -> whenCurrent();
+      case STRICT -> machine.isReadReplica() ? whenBehindBarrier() : whenCurrent();
       case SESSION -> whenSeen(minLogIndex);
       case STALE -> CompletableFuture.completedFuture(null);
       case UNRECOGNIZED -> refused(Refusal.invalid("the consistency is not known"));
     };
+  }
+
+  /** A log index of another cluster incarnation says nothing about this node's state. */
+  private CompletableFuture<Void> whenBehindBarrier() {
+    return bounded(
+        () ->
+            leaderBarrier
+                .get()
+                .thenCompose(
+                    barrier ->
+                        barrier.getClusterLife() == machine.standing().clusterLife()
+                            ? machine
+                                .whenApplied(barrier.getLogIndex())
+                                .orTimeout(Limits.READ_WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                            : refused(
+                                Refusal.unavailable(
+                                    "this read replica has not caught up with the leader"))));
   }
 
   private CompletableFuture<Void> whenSeen(long index) {

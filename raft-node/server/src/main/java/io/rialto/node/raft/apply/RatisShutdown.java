@@ -42,13 +42,17 @@ public final class RatisShutdown {
 
   /** Returns false if the log's latest configuration includes this node. */
   public boolean haltIfRemoved() {
-    if (!isRemoved()) {
+    // A read replica does not get the entry that removes it: the leader tells it when it asks.
+    if (membership.isReadReplica() || !isRemoved()) {
       return false;
     }
-    String reason = "this node is no member any more";
+    haltAsRemoved("this node is no member any more");
+    return true;
+  }
+
+  public void haltAsRemoved(String reason) {
     removed.accept(reason);
     failStop.halt(ExitCode.REMOVED, reason, null);
-    return true;
   }
 
   private boolean isRemoved() {

@@ -268,6 +268,10 @@ public final class TakeoverGate {
         missing.add(other.id() + " does not wait at that entry (restart it if it hangs)");
       }
     }
+    if (membership.isReadReplica()) {
+      // The voters do not ask it, so they could choose differently afterwards.
+      missing.add("a read replica waits until a voter has applied the entry");
+    }
     isTakingOver = missing.isEmpty() && !configured.digest().equals(inForce);
     return missing.isEmpty()
         || waitFor(

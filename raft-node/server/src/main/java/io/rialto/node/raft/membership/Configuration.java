@@ -30,6 +30,30 @@ public final class Configuration {
   }
 
   /**
+   * Ratis has one list for learners and read replicas. The startup role tells them apart: it is
+   * replicated with the configuration, and Ratis reads it only in a server's initial group.
+   */
+  static RaftPeer readReplica(Member member) {
+    return RaftPeer.newBuilder(peer(member)).setStartupRole(RaftPeerRole.LISTENER).build();
+  }
+
+  public static boolean isReadReplica(RaftPeer peer) {
+    return peer.getStartupRole() == RaftPeerRole.LISTENER;
+  }
+
+  static List<RaftPeer> readReplicas(RaftConfiguration configuration) {
+    return only(true, configuration.getCurrentPeers(RaftPeerRole.LISTENER));
+  }
+
+  static List<RaftPeer> learners(RaftConfiguration configuration) {
+    return only(false, configuration.getCurrentPeers(RaftPeerRole.LISTENER));
+  }
+
+  private static List<RaftPeer> only(boolean readReplicas, Collection<RaftPeer> listeners) {
+    return listeners.stream().filter(peer -> isReadReplica(peer) == readReplicas).toList();
+  }
+
+  /**
    * Takes over the log's latest configuration or, while a change is under way, the one before: the
    * change may be taken back.
    */
@@ -64,7 +88,8 @@ public final class Configuration {
     known.put(membership.nodeId(), membership.self());
     if (!peers.isEmpty()) {
       membership.become(members(peers, known));
-      membership.setListeners(members(listeners, known));
+      membership.setListeners(members(only(false, listeners), known));
+      membership.setReadReplicas(members(only(true, listeners), known));
     }
   }
 

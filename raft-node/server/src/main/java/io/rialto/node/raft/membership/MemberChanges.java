@@ -6,11 +6,11 @@ import io.rialto.node.ops.Membership;
 import io.rialto.node.raft.EngineOrders;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
@@ -62,6 +62,9 @@ public final class MemberChanges {
       if (now.getCurrentPeers().contains(peer)) {
         return CompletableFuture.completedFuture(true);
       }
+      if (Configuration.readReplicas(now).contains(peer)) {
+        throw new IOException(newcomer.id() + " is a read replica, which never gets a vote");
+      }
       if (!listeners(now).contains(peer)) {
         requireNoListener(now);
         return trial.get().thenCompose(passed -> letListen(newcomer, now)).thenApply(done -> false);
@@ -87,8 +90,7 @@ public final class MemberChanges {
   private CompletableFuture<Void> letListen(Member newcomer, RaftConfiguration now) {
     // The engine keeps its address even if it never gets into the log.
     membership.meet(newcomer);
-    return orders
-        .change(now, now.getCurrentPeers(), List.of(Configuration.peer(newcomer)))
+    return change(now, now.getCurrentPeers(), List.of(Configuration.peer(newcomer)))
         .thenRun(() -> LOG.info("{} is a listener now", newcomer.id()));
   }
 
@@ -102,7 +104,7 @@ public final class MemberChanges {
   }
 
   private CompletableFuture<Void> dropListener(RaftConfiguration now) {
-    return orders.change(now, now.getCurrentPeers(), List.of());
+    return change(now, now.getCurrentPeers(), List.of());
   }
 
   /** The second half of a promotion. */
@@ -112,8 +114,7 @@ public final class MemberChanges {
       requireNoListener(now);
       List<RaftPeer> voters = new ArrayList<>(now.getCurrentPeers());
       voters.add(Configuration.peer(newcomer));
-      return orders
-          .change(now, voters, List.of())
+      return change(now, voters, List.of())
           .thenRun(() -> LOG.info("{} is a member now", newcomer.id()));
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
@@ -153,7 +154,7 @@ public final class MemberChanges {
           removal.checked().getCurrentPeers().stream()
               .filter(peer -> !peer.getId().toString().equals(removal.leaving()))
               .toList();
-      return orders.change(removal.checked(), left, List.of());
+      return change(removal.checked(), left, List.of());
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -180,7 +181,15 @@ public final class MemberChanges {
     }
   }
 
-  private static void requireNoListener(RaftConfiguration now) throws IOException {
+  /** The read replicas stay as they are. */
+  private CompletableFuture<Void> change(
+      RaftConfiguration now, Collection<RaftPeer> voters, List<RaftPeer> learners) {
+    List<RaftPeer> listeners = new ArrayList<>(learners);
+    listeners.addAll(Configuration.readReplicas(now));
+    return orders.change(now, voters, listeners);
+  }
+
+  static void requireNoListener(RaftConfiguration now) throws IOException {
     if (!listeners(now).isEmpty()) {
       throw new IOException(
           "one change at a time: " + listeners(now).get(0).getId() + " is being taken in");
@@ -188,6 +197,6 @@ public final class MemberChanges {
   }
 
   private static List<RaftPeer> listeners(RaftConfiguration now) {
-    return List.copyOf(now.getCurrentPeers(RaftPeerRole.LISTENER));
+    return Configuration.learners(now);
   }
 }

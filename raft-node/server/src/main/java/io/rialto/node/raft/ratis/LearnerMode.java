@@ -15,7 +15,8 @@ import org.slf4j.LoggerFactory;
  * <p>The engine (3.3.0) has no such role. Its follower ends when a leader is silent and it finds
  * that it has no vote. Its listener, and a node that it is still bringing up, refuse candidates,
  * though these need the vote from the promotion's first entry on: a leader's death then would leave
- * nobody to be elected. So a newcomer is a follower whose elections are paused.
+ * nobody to be elected. So a newcomer is a follower whose elections are paused. A read replica
+ * stays one.
  */
 public final class LearnerMode {
   private static final Logger LOG = LoggerFactory.getLogger(LearnerMode.class);
@@ -57,7 +58,7 @@ public final class LearnerMode {
     boolean isMember = membership.has(membership.nodeId());
 
     RatisInternals.pauseElections(engine, !isMember && !hasVote());
-    if (!isMember) {
+    if (!isMember && !membership.isReadReplica()) {
       try {
         thread.schedule(this::look, LOOK_MILLIS, TimeUnit.MILLISECONDS);
       } catch (RejectedExecutionException stopping) {

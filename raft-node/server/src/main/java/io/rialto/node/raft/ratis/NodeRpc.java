@@ -1,9 +1,11 @@
 package io.rialto.node.raft.ratis;
 
+import io.rialto.node.raft.membership.Configuration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
@@ -31,6 +33,9 @@ import org.apache.ratis.server.leader.LogAppender;
  * <p>The engine takes a member whose sender it has restarted for a newcomer, and sends it nothing
  * more once a real one has failed. And it would send a listener that is given a vote the whole
  * state again.
+ *
+ * <p>Ratis holds every membership change until all listeners have caught up, and fails it if one is
+ * down. A read replica therefore counts as caught up from the start.
  *
  * <p>A leader that is elected while a node is being let go keeps its sender for it: that node would
  * not end, and could not be taken in again.
@@ -67,6 +72,12 @@ public final class NodeRpc implements RpcType {
         RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
       FollowerInfo before = latest.put(follower.getId(), follower);
       if (server.getRaftConf().getPeer(follower.getId()) != null) {
+        RatisInternals.markBroughtUp(follower);
+      } else if (Configuration.isReadReplica(follower.getPeer())) {
+        if (server.getRaftConf().getPeer(follower.getId(), RaftPeerRole.LISTENER) == null) {
+          // Queues the check that ends the staging. It runs once our caller has left the lock.
+          leader.onFollowerSuccessAppendEntries(follower);
+        }
         RatisInternals.markBroughtUp(follower);
       } else if (before != null && before.getMatchIndex() > 0) {
         // A guess, as any next index: a node that has less says so.

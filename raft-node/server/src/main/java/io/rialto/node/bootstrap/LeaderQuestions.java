@@ -1,0 +1,93 @@
+package io.rialto.node.bootstrap;
+
+import io.grpc.ManagedChannel;
+import io.grpc.StatusRuntimeException;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Member;
+import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.Transport;
+import io.rialto.proto.cluster.ClusterGrpc;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.StatusRequest;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds the leader through the members and asks it, for a node that gets no entries. Blocks. */
+final class LeaderQuestions {
+  private static final Logger LOG = LoggerFactory.getLogger(LeaderQuestions.class);
+
+  private final Membership membership;
+  private final Transport transport;
+
+  /** A log that is being replayed may name members that are long gone. */
+  private final List<Member> firstOthers;
+
+  LeaderQuestions(Membership membership, Transport transport) {
+    this.membership = membership;
+    this.transport = transport;
+    this.firstOthers = membership.others();
+  }
+
+  /**
+   * Asks once.
+   *
+   * @param question gives what is still lacking, or throws the leader's refusal
+   * @return that, or why the leader could not be asked; empty if nothing is lacking
+   */
+  Optional<String> ask(Function<ManagedChannel, Optional<String>> question) {
+    String why = "no member answers";
+    for (Member member :
+        Stream.concat(membership.others().stream(), firstOthers.stream()).distinct().toList()) {
+      Optional<NodeStatus> status = status(member);
+      Optional<String> leader = status.flatMap(LeaderQuestions::leader);
+      if (leader.isPresent()) {
+        try {
+          return call(leader.get(), question);
+        } catch (StatusRuntimeException refused) {
+          return Optional.of(
+              Objects.requireNonNullElse(
+                  refused.getStatus().getDescription(), refused.getMessage()));
+        }
+      }
+      why = status.isPresent() ? "nobody leads" : why;
+    }
+    return Optional.of(why);
+  }
+
+  private static Optional<String> leader(NodeStatus status) {
+    return status.getMembersList().stream()
+        .filter(member -> member.getNodeId().equals(status.getLeaderId()))
+        .map(io.rialto.proto.cluster.Member::getEndpoint)
+        .findAny();
+  }
+
+  private Optional<NodeStatus> status(Member member) {
+    try {
+      return Optional.of(
+          call(
+              member.service().toString(),
+              channel ->
+                  ClusterGrpc.newBlockingStub(channel)
+                      .withDeadlineAfter(Limits.ROLL_CALL_ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                      .status(StatusRequest.getDefaultInstance())));
+    } catch (StatusRuntimeException noAnswer) {
+      LOG.debug("{} does not answer", member.id(), noAnswer);
+      return Optional.empty();
+    }
+  }
+
+  private <T> T call(String endpoint, Function<ManagedChannel, T> question) {
+    ManagedChannel channel = transport.to(endpoint).directExecutor().build();
+    try {
+      return question.apply(channel);
+    } finally {
+      channel.shutdownNow();
+    }
+  }
+}

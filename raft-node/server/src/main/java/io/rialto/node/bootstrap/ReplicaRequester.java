@@ -1,0 +1,146 @@
+package io.rialto.node.bootstrap;
+
+import com.google.protobuf.TextFormat;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.rialto.node.ops.DurableFile;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.Transport;
+import io.rialto.proto.cluster.Admission;
+import io.rialto.proto.cluster.Member;
+import io.rialto.proto.cluster.MembershipGrpc;
+import io.rialto.proto.cluster.ReadReplicaReply;
+import io.rialto.proto.cluster.ReadReplicaRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Has the leader add this node as a read replica, once, and finds out when it has been removed. A
+ * removed voter learns that when it asks for votes. A replica only stops getting entries, so it
+ * asks the leader whenever it is not ready.
+ */
+public final class ReplicaRequester implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ReplicaRequester.class);
+  private static final String FILE = "admission";
+
+  private final Path file;
+  private final ReadReplicaRequest.Builder request;
+  private final LeaderQuestions leader;
+  private final BooleanSupplier isReady;
+  private final Consumer<String> removed;
+  private final Thread thread = new Thread(this::run, "rialto-replica");
+  private volatile String reason;
+
+  /**
+   * Reads what the data directory says of an earlier admission.
+   *
+   * @param removed halts the node, with the reason
+   */
+  public ReplicaRequester(
+      Path directory,
+      Membership membership,
+      Member self,
+      Transport transport,
+      BooleanSupplier isReady,
+      Consumer<String> removed)
+      throws IOException {
+    this.file = directory.resolve(FILE);
+    this.leader = new LeaderQuestions(membership, transport);
+    this.isReady = isReady;
+    this.removed = removed;
+    request = ReadReplicaRequest.newBuilder().setClusterId(membership.clusterId()).setReplica(self);
+    if (Files.exists(file)) {
+      request.setAdmission(readAdmission());
+    }
+    thread.setDaemon(true);
+  }
+
+  private Admission readAdmission() throws IOException {
+    try {
+      Admission kept = TextFormat.parse(Files.readString(file), Admission.class);
+      if (kept.getClusterLife() == 0 || kept.getLogIndex() == 0) {
+        throw new TextFormat.ParseException("it is incomplete");
+      }
+      return kept;
+    } catch (TextFormat.ParseException e) {
+      throw new IOException(file + " is damaged: remove this read replica and add a new one", e);
+    }
+  }
+
+  /** To be called once Ratis has started; returns at once. */
+  public void start() {
+    if (!request.hasAdmission()) {
+      reason = "joining: the leader has not added this read replica yet";
+    }
+    thread.start();
+  }
+
+  /** Why this node is no read replica yet; null once it is. Any thread. */
+  public String reason() {
+    return reason;
+  }
+
+  private void run() {
+    try {
+      while (!request.hasAdmission()) {
+        leader.ask(this::ask).ifPresent(this::explain);
+        TimeUnit.MILLISECONDS.sleep(Limits.ROLL_CALL_MILLIS);
+      }
+      reason = null;
+      while (true) {
+        TimeUnit.MILLISECONDS.sleep(Limits.REPLICA_CHECK_MILLIS);
+        if (!isReady.getAsBoolean()) {
+          leader.ask(this::ask).ifPresent(why -> LOG.debug("no word on a removal: {}", why));
+        }
+      }
+    } catch (InterruptedException stopping) {
+      LOG.debug("stopping: the leader is not asked any more");
+    }
+  }
+
+  private void explain(String why) {
+    String sentence = "joining: " + why;
+    if (!sentence.equals(reason)) {
+      LOG.warn("{}", sentence);
+    }
+    reason = sentence;
+  }
+
+  private Optional<String> ask(ManagedChannel channel) {
+    try {
+      ReadReplicaReply reply =
+          MembershipGrpc.newBlockingStub(channel)
+              .withDeadlineAfter(Limits.JOIN_MILLIS_MAX, TimeUnit.MILLISECONDS)
+              .joinAsReadReplica(request.build());
+      if (!reply.hasAdmission()) {
+        removed.accept("this read replica was removed, or its cluster was restored or recovered");
+      } else if (!request.hasAdmission()) {
+        DurableFile.write(file, TextFormat.printer().printToString(reply.getAdmission()));
+        request.setAdmission(reply.getAdmission());
+        LOG.info("this node is a read replica");
+      }
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of(file + " cannot be written: " + e.getMessage());
+    } catch (StatusRuntimeException e) {
+      if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+        return Optional.of("the leader's version has no read replicas: upgrade the cluster first");
+      }
+      throw e;
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+}

@@ -1,0 +1,106 @@
+package io.rialto.node.ingress.peers;
+
+import io.grpc.ManagedChannel;
+import io.grpc.stub.StreamObserver;
+import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Code;
+import io.rialto.node.machine.chassis.MachineMark;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Member;
+import io.rialto.node.raft.ReplicatedMachine;
+import io.rialto.node.sequencer.Leaders;
+import io.rialto.proto.cluster.ClockReading;
+import io.rialto.proto.cluster.ClockRequest;
+import io.rialto.proto.cluster.PeersGrpc;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Finds the voters and read replicas that could not follow an upgrade to this node's storage format
+ * and jar. Thread-safe.
+ */
+public final class UpgradeCheck {
+  private final ReplicatedMachine machine;
+  private final Leaders leaders;
+  private final ClockWatch voters;
+  private final NodeConnections connections;
+
+  public UpgradeCheck(
+      ReplicatedMachine machine, Leaders leaders, ClockWatch voters, NodeConnections connections) {
+    this.machine = machine;
+    this.leaders = leaders;
+    this.voters = voters;
+    this.connections = connections;
+  }
+
+  /** One sentence for each such node. */
+  public CompletableFuture<List<String>> objections() {
+    List<CompletableFuture<Optional<String>>> asked = new ArrayList<>();
+    for (String voter : leaders.others()) {
+      asked.add(CompletableFuture.completedFuture(objection(voter, voters.latest(voter))));
+    }
+    for (Member replica : machine.readReplicas()) {
+      asked.add(read(replica).thenApply(reading -> objection(replica.id(), reading)));
+    }
+    return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
+        .thenApply(all -> asked.stream().flatMap(one -> one.join().stream()).toList());
+  }
+
+  /** Only now: regular readings would pace the leader by the replica, and count its clock. */
+  private CompletableFuture<Optional<ClockReading>> read(Member replica) {
+    CompletableFuture<Optional<ClockReading>> answer = new CompletableFuture<>();
+    ManagedChannel channel = connections.peerAt(replica.service().toString());
+    channel.resetConnectBackoff();
+    PeersGrpc.newStub(channel)
+        .withWaitForReady()
+        .withDeadlineAfter(Limits.REPLICA_CALL_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        .readClock(
+            ClockRequest.getDefaultInstance(),
+            new StreamObserver<>() {
+              @Override
+              public void onNext(ClockReading reading) {
+                answer.complete(Optional.of(reading));
+              }
+
+              @Override
+              public void onError(Throwable failure) {
+                answer.complete(Optional.empty());
+              }
+
+              @Override
+              public void onCompleted() {}
+            });
+    return answer;
+  }
+
+  private Optional<String> objection(String node, Optional<ClockReading> reading) {
+    return (reading.isEmpty() ? Optional.of("does not answer") : lack(reading.get()))
+        .map(what -> node + " " + what);
+  }
+
+  private Optional<String> lack(ClockReading reading) {
+    Blueprint blueprint = machine.blueprint();
+    MachineMark own = blueprint.mark();
+    String digest = blueprint.code().map(Code::digest).orElse("");
+    int version = Math.max(1, reading.getNewestMachineVersion());
+    if (reading.getNewestRowForm() < Chassis.NEWEST_FORM) {
+      return Optional.of("has a version that does not know rows of form " + Chassis.NEWEST_FORM);
+    }
+    if (version < own.version()) {
+      return Optional.of("has a jar from before " + own);
+    }
+    if (version > own.version()) {
+      return Optional.of("has a later jar than the leader's " + own);
+    }
+    return reading.getConfiguredDigest().equals(digest)
+        ? Optional.empty()
+        : Optional.of(
+            "was started with jar %s, the leader with %s"
+                .formatted(
+                    Code.abbreviated(reading.getConfiguredDigest()), Code.abbreviated(digest)));
+  }
+}

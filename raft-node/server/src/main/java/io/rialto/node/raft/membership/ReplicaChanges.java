@@ -1,0 +1,111 @@
+package io.rialto.node.raft.membership;
+
+import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Member;
+import io.rialto.node.ops.Membership;
+import io.rialto.node.raft.EngineOrders;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Adds and removes read replicas, on the leader. No quorum counts them, so a change neither waits
+ * for the replica nor checks who is up. Thread-safe.
+ */
+public final class ReplicaChanges {
+  private static final Logger LOG = LoggerFactory.getLogger(ReplicaChanges.class);
+
+  private final RaftServer server;
+  private final RaftGroupId group;
+  private final EngineOrders orders;
+  private final Membership membership;
+
+  public ReplicaChanges(
+      RaftServer server, RaftGroupId group, EngineOrders orders, Membership membership) {
+    this.server = server;
+    this.group = group;
+    this.orders = orders;
+    this.membership = membership;
+  }
+
+  /**
+   * Adds a replica, unless it is one already.
+   *
+   * @param trial comes first; if it fails, nothing changes
+   * @return the log index of a committed configuration that has it; fails if this node does not
+   *     lead, or if another change is in flight
+   */
+  public CompletableFuture<Long> add(Member replica, Supplier<CompletableFuture<Void>> trial) {
+    try {
+      RaftConfiguration now = committed();
+      RaftPeer peer = Configuration.readReplica(replica);
+      List<RaftPeer> replicas = new ArrayList<>(Configuration.readReplicas(now));
+      if (replicas.contains(peer)) {
+        return CompletableFuture.completedFuture(now.getLogEntryIndex());
+      }
+      MemberChanges.requireNoListener(now);
+      if (now.getCurrentPeers().contains(peer)) {
+        throw new IOException(replica.id() + " is a voter");
+      }
+      if (replicas.size() >= Limits.READ_REPLICAS_MAX) {
+        throw new IOException(
+            "a cluster has at most " + Limits.READ_REPLICAS_MAX + " read replicas");
+      }
+      replicas.add(peer);
+      return trial
+          .get()
+          .thenRun(() -> membership.meet(replica))
+          .thenCompose(passed -> orders.change(now, now.getCurrentPeers(), replicas))
+          .thenRun(() -> LOG.info("{} is a read replica now", replica.id()))
+          .thenCompose(added -> add(replica, trial));
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /**
+   * Whether a replica that the configuration at a log index had has been removed since.
+   *
+   * @throws IOException if this node cannot tell, as a deposed leader cannot
+   */
+  public boolean wasRemoved(Member replica, long admittedIndex) throws IOException {
+    RaftConfiguration now = committed();
+    if (now.getLogEntryIndex() < admittedIndex) {
+      throw new IOException(membership.nodeId() + " has an outdated configuration");
+    }
+    return !Configuration.readReplicas(now).contains(Configuration.readReplica(replica));
+  }
+
+  /** Completes when the removal is committed; fails as {@link #add} does. */
+  public CompletableFuture<Void> remove(String id) {
+    try {
+      RaftConfiguration now = committed();
+      List<RaftPeer> left =
+          now.getCurrentPeers(RaftPeerRole.LISTENER).stream()
+              .filter(peer -> !peer.getId().toString().equals(id))
+              .toList();
+      return orders.change(now, now.getCurrentPeers(), left);
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private RaftConfiguration committed() throws IOException {
+    RaftServer.Division division = server.getDivision(group);
+    RaftConfiguration now = division.getRaftConf();
+    if (!now.getPreviousPeers().isEmpty()
+        || now.getLogEntryIndex() > division.getRaftLog().getLastCommittedIndex()) {
+      throw new IOException("a membership change is in flight");
+    }
+    return now;
+  }
+}
