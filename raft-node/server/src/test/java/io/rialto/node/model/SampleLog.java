@@ -10,6 +10,7 @@ import io.rialto.node.machine.chassis.Operation.RequestCommand;
 import io.rialto.node.machine.chassis.Operation.SessionCommand;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.Table;
 import io.rialto.node.machine.trading.AuditBlocks;
 import io.rialto.node.machine.trading.AuditEvent;
@@ -33,16 +34,21 @@ import java.util.TreeSet;
 public record SampleLog(long seed, List<Entry> entries, Set<String> reached) {
   public static final MachineLimits LIMITS = RandomEntries.LIMITS;
 
-  /** A few short logs that together reach every rule. */
+  private static final String NEWEST_FORMAT = "newest format";
+
+  /** A log that began in format 4 has written rows of format 5 too after so many entries. */
+  private static final int ENTRIES_BEFORE_RAISE = 150;
+
+  /** A few short logs that together reach every rule, and end in the newest storage format. */
   public static List<SampleLog> ofEveryRule(int entriesEach) {
     Set<String> missing = everything();
     List<SampleLog> chosen = new ArrayList<>();
     for (int neededAtLeast = missing.size() * 2 / 3; !missing.isEmpty(); neededAtLeast /= 2) {
       for (long seed = 1; seed <= 400 && !missing.isEmpty(); seed++) {
-        SampleLog log = of(seed, entriesEach);
+        SampleLog log = of(seed, entriesEach, true);
         Set<String> gained = new TreeSet<>(missing);
         gained.retainAll(log.reached());
-        if (gained.size() >= Math.max(1, neededAtLeast)) {
+        if (log.reached.contains(NEWEST_FORMAT) && gained.size() >= Math.max(1, neededAtLeast)) {
           chosen.add(log);
           missing.removeAll(gained);
         }
@@ -74,12 +80,23 @@ public record SampleLog(long seed, List<Entry> entries, Set<String> reached) {
 
   /** The log of a seed. */
   public static SampleLog of(long seed, int count) {
+    return of(seed, count, false);
+  }
+
+  private static SampleLog of(long seed, int count, boolean raisesFormat) {
     RandomEntries random = new RandomEntries(seed);
     RowsInMemory rows = new RowsInMemory();
     Chassis machine = Trading.chassis(rows, LIMITS);
     SampleLog log = new SampleLog(seed, new ArrayList<>(), new TreeSet<>());
     while (log.entries.size() < count) {
       Entry entry = random.next();
+      boolean bootstraps = log.entries.isEmpty() && entry.life() != null;
+      boolean upgrades =
+          log.entries.size() == ENTRIES_BEFORE_RAISE && machine.rowForm() == Rows.FIFTH_FORM;
+      if (raisesFormat && (bootstraps || upgrades)) {
+        entry = inNewestFormat(entry);
+        log.reached.add(NEWEST_FORMAT);
+      }
       if (entry.life() != null) {
         log.reached.add(log.entries.isEmpty() ? "life" : "upgrade");
       }
@@ -102,6 +119,19 @@ public record SampleLog(long seed, List<Entry> entries, Set<String> reached) {
         null,
         (key, block) -> log.countEnds(AuditBlocks.decode(AuditBlock.open(block))));
     return log;
+  }
+
+  private static Entry inNewestFormat(Entry entry) {
+    return new Entry(
+        entry.index(),
+        entry.term(),
+        entry.life(),
+        Chassis.NEWEST_FORM,
+        entry.machine(),
+        entry.server(),
+        entry.stampMillis(),
+        entry.facts(),
+        entry.operations());
   }
 
   private void count(Operation operation, Result result) {

@@ -1,7 +1,7 @@
 package io.rialto.node.raft;
 
 import io.rialto.node.machine.chassis.AppliedMark;
-import io.rialto.node.machine.chassis.ClusterLife;
+import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.model.SampleLog;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import java.util.TreeMap;
 /** What a state must be like, as a file of figures by name. */
 public record Expectation(Map<String, String> figures) {
   /** Whose rows stay as they are; earlier forms did not say which they were. */
-  private static final Set<String> LASTING_FORMS = Set.of("4", "5");
+  private static final Set<String> LASTING_FORMS = Set.of("4", "5", "6");
 
   /** How much an entry settled. Earlier fixtures do not say it: none of theirs has as much. */
   private static final String SETTLED_PER_ENTRY_MAX = "settledPerEntryMax";
@@ -30,7 +30,7 @@ public record Expectation(Map<String, String> figures) {
     figures.put("logTimeMillis", Long.toString(applied.logTimeMillis()));
     figures.put("hash", HexFormat.of().formatHex(applied.hash()));
     figures.put("rows", StateDigest.ofRows(state));
-    figures.put("form", ClusterLife.idIn(state) == 0 ? "4" : "5");
+    figures.put("form", Long.toString(Rows.formOf(state)));
     figures.put("audit", StateDigest.ofAuditLog(state));
     return new Expectation(figures);
   }

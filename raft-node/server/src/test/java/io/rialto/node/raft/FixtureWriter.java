@@ -3,9 +3,11 @@ package io.rialto.node.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.Table;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
@@ -15,10 +17,10 @@ import io.rialto.node.ops.Identity;
 import io.rialto.node.raft.apply.MachineState;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.StoreOptions;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,24 +47,46 @@ class FixtureWriter {
     Files.createDirectories(fixture);
     List<SampleLog> logs = SampleLog.ofEveryRule(ENTRIES_EACH);
     for (SampleLog log : logs) {
-      writeLog(fixture.resolve("log-" + log.seed()), log);
+      writeLog(fixture.resolve("log-" + log.seed()), log, log.seed() == logs.get(0).seed());
     }
     writeDirectory(fixture, logs.get(0));
   }
 
-  private void writeLog(Path base, SampleLog log) throws IOException {
-    LogFile.write(base.resolveSibling(base.getFileName() + ".entries.gz"), log.entries());
+  private void writeLog(Path base, SampleLog log, boolean withScript) throws Exception {
+    List<Entry> entries = new ArrayList<>(log.entries());
     LiveDirectory live = new LiveDirectory(work.resolve(base.getFileName()));
     try (MachineState state =
         MachineState.open(
             live, null, StoreOptions.standard(), new Trading(SampleLog.LIMITS), failure -> {})) {
-      log.entries().forEach(entry -> state.apply(entry, false));
+      entries.forEach(entry -> state.apply(entry, false));
+      if (withScript) {
+        appendScript(state, entries);
+      }
+      LogFile.write(base.resolveSibling(base.getFileName() + ".entries.gz"), entries);
       try (StateView view = state.view()) {
+        assertThat(Rows.formOf(view)).isEqualTo(Chassis.NEWEST_FORM);
         assertThat(hasIndexedAuditLog(view)).as("a stretch of the audit log has ended").isTrue();
         Expectation.of(view)
             .with(SampleLog.LIMITS)
             .write(base.resolveSibling(base.getFileName() + ".properties"));
       }
+    }
+  }
+
+  private static void appendScript(MachineState state, List<Entry> entries) throws Exception {
+    FeatureScript.Log log =
+        (stamp, facts, operations) -> {
+          Entry last = entries.get(entries.size() - 1);
+          Entry next =
+              new Entry(last.index() + 1, last.term(), last.server(), stamp, facts, operations);
+          entries.add(next);
+          return state.apply(next, false);
+        };
+    FeatureScript script = new FeatureScript(log, entries.get(entries.size() - 1).stampMillis());
+    script.beforeSnapshot();
+    script.afterSnapshot();
+    try (StateView view = state.view()) {
+      FeatureScript.assertStored(view);
     }
   }
 
@@ -94,14 +118,31 @@ class FixtureWriter {
       for (Entry entry : entries) {
         node.submit(entry);
       }
-      await().atMost(PATIENCE).until(() -> node.status().snapshotIndex() > 0);
-      expected = trade(node, entries.get(entries.size() - 1).stampMillis());
+      FeatureScript script =
+          new FeatureScript(
+              (stamp, facts, operations) ->
+                  node.submit(new Entry(0, 0, LoneNode.ID, stamp, facts, operations)),
+              entries.get(entries.size() - 1).stampMillis());
+      fillUntilSnapshotHas(node, script.beforeSnapshot());
+      EntryResult replayed = script.afterSnapshot();
+      expected = trade(node, replayed.logTimeMillis());
+      assertThat(node.status().snapshotIndex()).isLessThan(replayed.index());
       Archive.copy(directory.resolve("raft"), killed.resolve("raft"));
     }
     Archive.copy(directory.resolve("live"), killed.resolve("live"));
     Files.copy(directory.resolve("identity.properties"), killed.resolve("identity.properties"));
     expected.write(fixture.resolve("directory.properties"));
     Archive.pack(killed, fixture.resolve("directory.zip"));
+  }
+
+  private static void fillUntilSnapshotHas(LoneNode node, EntryResult entry) {
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () -> {
+              node.submit(entry.logTimeMillis());
+              return node.status().snapshotIndex() >= entry.index();
+            });
   }
 
   private static Expectation trade(LoneNode node, long now) throws Exception {
@@ -114,6 +155,7 @@ class FixtureWriter {
     }
     assertThat(node.status().snapshotIndex()).isPositive().isLessThan(last.index());
     try (StateView view = node.viewAt(last.index())) {
+      FeatureScript.assertStored(view);
       Expectation expected = Expectation.of(view);
       expected.figures().put("session", Long.toString(session));
       expected.figures().put("stampMillis", Long.toString(now));

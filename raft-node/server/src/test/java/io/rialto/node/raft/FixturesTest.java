@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rialto.node.machine.chassis.AuditReader;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.machine.trading.AuditBlocks;
 import io.rialto.node.machine.trading.AuditEvent;
@@ -134,6 +135,8 @@ class FixturesTest {
 
   /** Nothing is lost, nothing is applied again, a retry finds its reply, and the next is taken. */
   private void assertGoesOn(Expectation expected) throws Exception {
+    boolean hasScript =
+        expected.figures().containsKey("form") && expected.number("form") >= Rows.SIXTH_FORM;
     Identity.claim(work, LoneNode.CLUSTER, LoneNode.ID, false);
     try (LoneNode node = new LoneNode(work)) {
       try (StateView view = node.viewAt(expected.number("index"))) {
@@ -142,6 +145,9 @@ class FixturesTest {
         wanted.keySet().retainAll(found.keySet());
         assertThat(found).containsAllEntriesOf(wanted);
         assertFindsAuditLogOf(USER, view);
+        if (hasScript) {
+          FeatureScript.assertStored(view);
+        }
       }
       long cash = expected.number("cashCents");
       long session = expected.number("session");
@@ -152,6 +158,9 @@ class FixturesTest {
 
       EntryResult next = node.submit(now, deposit(session, 2));
       assertThat(cash(node, next.index())).isEqualTo(cash + 500);
+      if (hasScript) {
+        FeatureScript.assertRetriesAnswered(node, now);
+      }
       assertThat(node.halts).isEmpty();
     }
   }

@@ -27,8 +27,10 @@ final class LogFile {
   /** Now and then an entry carries a hash report, as in a cluster; no machine minds it. */
   static void write(Path file, List<Entry> entries) throws IOException {
     try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file))) {
+      int rowForm = 0;
       for (Entry entry : entries) {
-        LogEntry.Builder logged = EntryEncoder.encode(entry).toBuilder();
+        rowForm = Math.max(rowForm, entry.rowForm());
+        LogEntry.Builder logged = EntryEncoder.encode(entry, rowForm).toBuilder();
         if (entry.index() % REPORT_EVERY == 0) {
           logged.addHashReports(HashReport.newBuilder().setNodeId("n2").setLogIndex(1));
         }

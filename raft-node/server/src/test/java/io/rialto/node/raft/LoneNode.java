@@ -7,6 +7,7 @@ import io.rialto.node.FreePorts;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.ops.Member;
@@ -80,7 +81,11 @@ final class LoneNode implements AutoCloseable {
 
   /** Puts the entry's content into the log; index and term are the engine's. */
   EntryResult submit(Entry entry) throws Exception {
-    return node.submit(EntryEncoder.encode(entry)).get(PATIENCE.toSeconds(), SECONDS);
+    long rowForm;
+    try (StateView view = node.view()) {
+      rowForm = Math.max(Rows.formOf(view), entry.rowForm());
+    }
+    return node.submit(EntryEncoder.encode(entry, rowForm)).get(PATIENCE.toSeconds(), SECONDS);
   }
 
   /** What the node holds, once it has applied the entry. */

@@ -1,10 +1,15 @@
 package io.rialto.node.raft.apply;
 
 import com.google.protobuf.ByteString;
+import io.rialto.node.machine.chassis.ArchiveNote;
 import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.Fact;
 import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.trading.Command;
+import io.rialto.node.machine.trading.MissingQuote;
 import io.rialto.node.machine.trading.Quote;
+import io.rialto.node.machine.trading.SymbolSetting;
 import io.rialto.proto.log.ClusterLife;
 import io.rialto.proto.log.EndSession;
 import io.rialto.proto.log.LogEntry;
@@ -20,10 +25,11 @@ public final class EntryEncoder {
 
   private EntryEncoder() {}
 
-  public static LogEntry encode(Entry entry) {
+  /** Encodes an entry for {@code rowForm}, the storage format once it is applied. */
+  public static LogEntry encode(Entry entry, long rowForm) {
     LogEntry.Builder logged =
         LogEntry.newBuilder()
-            .setFormatVersion(entry.rowForm() > 0 ? 3 : entry.life() == null ? 1 : 2)
+            .setFormatVersion(rowForm >= Rows.SIXTH_FORM ? 3 : entry.life() == null ? 1 : 2)
             .setRowForm(entry.rowForm())
             .setServer(entry.server())
             .setStampMillis(entry.stampMillis());
@@ -35,6 +41,16 @@ public final class EntryEncoder {
               .setEndsSessions(entry.life().endsSessions()));
     }
     Quote.in(entry).forEach(quote -> logged.addQuotes(quote(quote)));
+    for (Fact fact : entry.facts()) {
+      if (fact instanceof MissingQuote missing) {
+        logged
+            .addMissingQuotesBuilder()
+            .setSymbol(missing.symbol())
+            .setReasonValue(missing.reason().number());
+      } else if (fact instanceof SymbolSetting.SwitchToExchange) {
+        logged.setExchangeSymbols(true);
+      }
+    }
     entry.operations().forEach(operation -> logged.addOperations(operation(operation)));
     return logged.build();
   }
@@ -90,6 +106,8 @@ public final class EntryEncoder {
       logged.setEndSession(EndSession.newBuilder().setSession(end.session()));
     } else if (operation instanceof Operation.OpenSession) {
       logged.setOpenSession(OpenSession.getDefaultInstance());
+    } else if (operation instanceof Operation.Setting || operation instanceof ArchiveNote) {
+      ArchiveEncoder.encode(operation, logged);
     } else {
       AccessEncoder.encode(operation, logged);
     }
@@ -104,6 +122,9 @@ public final class EntryEncoder {
         .setAmountCents(command.amountCents())
         .setFilename(command.filename())
         .setNumber(command.number())
+        .setOrder(command.terms().order())
+        .setShares(command.terms().shares())
+        .setLimitCents(command.terms().limitCents())
         .build();
   }
 }
