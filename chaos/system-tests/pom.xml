@@ -77,6 +77,7 @@
               <excludes>
                 <exclude>Container*IT</exclude>
                 <exclude>io/rialto/distribution/*IT</exclude>
+                <exclude>CapacityIT</exclude>
                 <exclude>FailoverIT</exclude>
                 <exclude>LoadIT</exclude>
                 <exclude>OverloadIT</exclude>
@@ -106,6 +107,7 @@
               <skipITs>${skipSeparateITs}</skipITs>
               <forkCount>1</forkCount>
               <includes>
+                <include>CapacityIT</include>
                 <include>FailoverIT</include>
                 <include>LoadIT</include>
                 <include>OverloadIT</include>

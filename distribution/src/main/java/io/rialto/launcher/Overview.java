@@ -28,7 +28,8 @@ final class Overview {
               "Run a cluster", "cluster", "console", "backup", "restore", "archive", "inspect"),
           new Section(
               "Authentication and TLS", "access", "users", "tiers", "login", "logout", "certs"),
-          new Section("Workloads and benchmarks", "replay", "generate", "bench", "experiments"),
+          new Section(
+              "Workloads and benchmarks", "replay", "generate", "bench", "experiments", "capacity"),
           new Section("Verification", "check", "simulate"),
           new Section("One process in the foreground", "node", "quote-proxy", "quote-simulator"),
           new Section("This installation", "train", "completion"));

@@ -6,6 +6,7 @@ import io.rialto.admin.certificates.CertsVerb;
 import io.rialto.admin.cluster.cli.ClusterVerb;
 import io.rialto.admin.cluster.cli.InspectVerb;
 import io.rialto.chaos.bench.cli.BenchVerb;
+import io.rialto.chaos.bench.cli.CapacityVerb;
 import io.rialto.chaos.bench.cli.ExperimentsVerb;
 import io.rialto.chaos.check.CheckVerb;
 import io.rialto.chaos.demo.DemoVerb;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -37,6 +39,11 @@ import picocli.CommandLine.Spec;
         "A replicated trading service: cluster management, trading commands, workloads"
             + " and verification.")
 public final class RialtoMain implements Runnable {
+
+  /**
+   * Added after custom state machines were released, so a machine's own of that name comes first.
+   */
+  private static final Set<String> YIELDING = Set.of("archive", "capacity", "tiers");
 
   @Spec private CommandSpec spec;
 
@@ -59,7 +66,7 @@ public final class RialtoMain implements Runnable {
             || (whole.getSubcommands().containsKey(verb) && !TradingCommands.isOfTrading(verb));
     try {
       Optional<MachineJar> machine =
-          isOurs ? Optional.empty() : MachineVerbs.meant(List.of(arguments));
+          isOurs ? machineThatHas(verb, arguments) : MachineVerbs.meant(List.of(arguments));
       return machine.isPresent()
           ? executeOf(
               machine.get(), whole, Arrays.copyOfRange(arguments, isCall ? 1 : 0, arguments.length))
@@ -68,6 +75,17 @@ public final class RialtoMain implements Runnable {
       whole.getErr().println(verb + ": " + e.getMessage());
       return CommandLine.ExitCode.USAGE;
     }
+  }
+
+  private static Optional<MachineJar> machineThatHas(String verb, String... arguments) {
+    if (!YIELDING.contains(verb)) {
+      return Optional.empty();
+    }
+    return MachineVerbs.meant(List.of(arguments))
+        .filter(
+            machine ->
+                MachineVerbs.of(machine).stream().anyMatch(method -> method.name().equals(verb))
+                    || machine.tools().stream().anyMatch(tool -> tool.name().equals(verb)));
   }
 
   private static int executeOf(MachineJar machine, CommandLine whole, String... arguments) {
@@ -113,6 +131,7 @@ public final class RialtoMain implements Runnable {
         new ConsoleVerb(),
         new BenchVerb(),
         new ExperimentsVerb(),
+        new CapacityVerb(),
         new ChaosVerb(),
         new CheckVerb());
   }

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Streams the audit log of everyone, counts its events and, if asked, writes it to a file. */
-final class AuditDump {
+public final class AuditDump {
 
   private AuditDump() {}
 
@@ -17,7 +17,7 @@ final class AuditDump {
    *
    * @param upToLogIndex 0: everything so far
    */
-  static DumpReport stream(RialtoClient client, long upToLogIndex, Optional<Path> file)
+  public static DumpReport stream(RialtoClient client, long upToLogIndex, Optional<Path> file)
       throws IOException {
     if (file.isEmpty()) {
       return stream(client, upToLogIndex, OutputStream.nullOutputStream(), file);

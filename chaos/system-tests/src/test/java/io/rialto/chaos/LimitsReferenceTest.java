@@ -1,5 +1,6 @@
 package io.rialto.chaos;
 
+import io.rialto.chaos.bench.capacity.Forecast;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -52,6 +53,12 @@ class LimitsReferenceTest {
     for (String section : sections.keySet()) {
       assertThat(held(CLASSES.get(section))).containsAllEntriesOf(sections.get(section));
     }
+  }
+
+  @Test
+  void theCapacityReportKnowsTheRequestTablesLimits() throws Exception {
+    assertThat(held(CLASSES.get("Sessions and logins"))).containsEntry("REQUESTS_MAX", numbered(Forecast.REQUESTS_MAX))
+        .containsEntry("REQUEST_LIFE_MILLIS", numbered(Forecast.REQUEST_LIFE_MILLIS));
   }
 
   private static Map<String, Map<String, String>> documented() throws IOException {

@@ -1,6 +1,7 @@
 package io.rialto.chaos.bench;
 
 import io.rialto.admin.cluster.ClusterPlan;
+import io.rialto.admin.cluster.HealthPorts;
 import io.rialto.admin.cluster.NodeRuntime;
 import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.Programs;
@@ -122,9 +123,33 @@ public final class BenchRun {
       ProgressScreen screen,
       EmptyMeasurement<T> measurement)
       throws IOException, InterruptedException {
+    return startAndMeasure(plan, keep, false, programs, screen, measurement);
+  }
+
+  /** Measures on an empty cluster whose programs serve metrics. */
+  public static <T> T withMetrics(
+      Function<Path, ClusterPlan> plan,
+      Programs programs,
+      ProgressScreen screen,
+      EmptyMeasurement<T> measurement)
+      throws IOException, InterruptedException {
+    return startAndMeasure(plan, false, true, programs, screen, measurement);
+  }
+
+  private static <T> T startAndMeasure(
+      Function<Path, ClusterPlan> plan,
+      boolean keep,
+      boolean hasMetrics,
+      Programs programs,
+      ProgressScreen screen,
+      EmptyMeasurement<T> measurement)
+      throws IOException, InterruptedException {
     Path folder = Files.createTempDirectory("rialto-bench-");
     ProcessCluster cluster = ProcessCluster.create(plan.apply(folder), programs, screen::event);
     try (Cleanup cleanup = Cleanup.of(cluster, folder, keep)) {
+      if (hasMetrics) {
+        new HealthPorts(folder).open();
+      }
       cluster.start();
       T outcome = measurement.measure(cluster);
       screen.event(

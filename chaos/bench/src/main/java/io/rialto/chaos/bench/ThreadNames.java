@@ -1,9 +1,6 @@
 package io.rialto.chaos.bench;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,17 +22,9 @@ record ThreadNames(Map<Long, String> names) {
 
   /** Pauses each JVM briefly, so call it outside a window. Finds no names without {@code jcmd}. */
   static ThreadNames dump(Collection<Long> processIds) throws IOException, InterruptedException {
-    Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
     StringBuilder dumps = new StringBuilder();
-    if (Files.isExecutable(jcmd)) {
-      for (long id : processIds) {
-        Process process =
-            new ProcessBuilder(jcmd.toString(), Long.toString(id), "Thread.print")
-                .redirectErrorStream(true)
-                .start();
-        dumps.append(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
-        process.waitFor();
-      }
+    for (long id : processIds) {
+      dumps.append(Jcmd.run(id, "Thread.print"));
     }
     return parse(dumps.toString());
   }

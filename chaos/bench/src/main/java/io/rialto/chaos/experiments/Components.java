@@ -52,7 +52,7 @@ final class Components {
   }
 
   /** The ids of all processes by what they do when the workload begins. */
-  private static Map<String, Long> processes(ProcessCluster cluster)
+  static Map<String, Long> processes(ProcessCluster cluster)
       throws IOException, InterruptedException {
     ClusterFile file = cluster.file();
     Map<String, Long> processes = new LinkedHashMap<>();
@@ -75,7 +75,7 @@ final class Components {
   }
 
   /** What each process has used until now; none on systems that do not tell. */
-  private static Map<String, ProcessUse> look(Map<String, Long> processes) {
+  static Map<String, ProcessUse> look(Map<String, Long> processes) {
     Map<String, ProcessUse> uses = new LinkedHashMap<>();
     processes.forEach((name, id) -> ProcessUse.of(id).ifPresent(use -> uses.put(name, use)));
     return uses;

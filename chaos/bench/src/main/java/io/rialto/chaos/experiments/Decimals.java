@@ -3,7 +3,7 @@ package io.rialto.chaos.experiments;
 import java.util.Locale;
 
 /** Figures for people and for programs. */
-final class Decimals {
+public final class Decimals {
 
   private static final double THOUSAND = 1_000;
 
@@ -15,7 +15,7 @@ final class Decimals {
   }
 
   /** With as many digits as say something; a dash for what was not measured. */
-  static String shown(double value) {
+  public static String shown(double value) {
     if (Double.isNaN(value)) {
       return "–";
     }
@@ -25,7 +25,7 @@ final class Decimals {
     return String.format(Locale.ROOT, value >= 10 ? "%.1f" : value >= 1 ? "%.2f" : "%.3f", value);
   }
 
-  static String shown(long value) {
+  public static String shown(long value) {
     return String.format(Locale.ROOT, "%,d", value);
   }
 }

@@ -10,7 +10,10 @@ public enum Experiment {
   CHANGED_PRICES('c', "A price that is known, and the same one after it has run out"),
   COMPONENTS('d', "Processor time and memory of each process"),
   RETRIEVAL('e', "Retrieving quotes with and without second requests"),
-  BOOKSTORE('f', "The bookstore: response times with and without a cache, and a crash");
+  BOOKSTORE('f', "The bookstore: response times with and without a cache, and a crash"),
+  MEMORY('g', "Memory of each process over a run"),
+  AUDIT('h', "Audit logging and dump throughput"),
+  QUOTE_WINDOW('i', "The 60-second window: throughput and quote cost by concurrency");
 
   private final char letter;
   private final String title;

@@ -1,8 +1,10 @@
 package io.rialto.chaos.experiments;
 
 import io.rialto.admin.cluster.ClusterPlan;
+import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.Programs;
 import io.rialto.chaos.bench.BenchRun;
+import io.rialto.chaos.bench.LoadSteps;
 import io.rialto.chaos.terminal.ProgressScreen;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,6 +43,21 @@ final class ExperimentClusters {
   <T> T measure(double delayScale, BenchRun.EmptyMeasurement<T> measurement)
       throws IOException, InterruptedException {
     return measure(delayScale, Optional.empty(), measurement);
+  }
+
+  /** Without quote delays, on programs that serve metrics. */
+  <T> T measureWithMetrics(BenchRun.EmptyMeasurement<T> measurement)
+      throws IOException, InterruptedException {
+    return BenchRun.withMetrics(
+        folder -> new ClusterPlan(folder, folder, ExperimentLimits.NODES, 0, plan.seed(), true),
+        programs,
+        screen,
+        measurement);
+  }
+
+  /** The default load of {@code bench throughput}. */
+  LoadSteps load(ProcessCluster cluster) {
+    return new LoadSteps(cluster, 1_000, 100, screen);
   }
 
   /** On nodes with the machine of a jar, or with none on those that trade. */

@@ -13,6 +13,9 @@ import java.util.List;
  * @param loads of experiment d
  * @param retrieved symbols of experiment e
  * @param requests of experiment f: of each kind, by each client
+ * @param phaseSeconds of experiment g: each of its phases; of h: its load in all, at least 3
+ * @param replayCommands of experiment i
+ * @param replayClients of experiment i: the concurrency of each run
  */
 public record ExperimentSizes(
     int oneUserCommands,
@@ -22,7 +25,10 @@ public record ExperimentSizes(
     int changedSymbols,
     List<Load> loads,
     int retrieved,
-    int requests) {
+    int requests,
+    int phaseSeconds,
+    int replayCommands,
+    List<Integer> replayClients) {
 
   /**
    * One workload.
@@ -49,7 +55,10 @@ public record ExperimentSizes(
         24,
         List.of(new Load(1, 200), new Load(10, 3_000), new Load(45, 30_000), new Load(100, 40_000)),
         600,
-        1_000);
+        1_000,
+        40,
+        1_500,
+        List.of(1, 2, 8, 64));
   }
 
   int commandsOfEach(int clientsSideBySide) {

@@ -42,6 +42,9 @@ public final class Experiments {
       case COMPONENTS -> new Components(clusters).run();
       case RETRIEVAL -> new Retrievals(clusters).run();
       case BOOKSTORE -> new BookstoreRun(clusters).run();
+      case MEMORY -> MemoryTimeline.run(clusters);
+      case AUDIT -> AuditThroughput.run(clusters);
+      case QUOTE_WINDOW -> QuoteWindow.run(clusters);
     };
   }
 }

@@ -35,6 +35,11 @@ final class StoreMetrics implements MeterBinder {
         "rialto.rocksdb.memtables",
         "Memory outside the heap for rows that are in no file yet.",
         StoreFigures::memtableBytes);
+    FunctionCounter.builder(
+            "rialto.audit.written", this, all -> all.figure(StoreFigures::auditBytesWritten))
+        .description("Growth of the audit and access logs, before compression.")
+        .baseUnit("bytes")
+        .register(registry);
   }
 
   private void addStalls(

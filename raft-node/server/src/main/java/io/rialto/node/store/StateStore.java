@@ -6,6 +6,7 @@ import io.rialto.node.machine.chassis.Table;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
@@ -112,6 +113,7 @@ public final class StateStore implements AutoCloseable {
   private final Object writing = new Object();
 
   private final SerializedBatch batch = new SerializedBatch();
+  private final LongAdder auditBytes = new LongAdder();
   private final WriteOptions writeOptions;
   private final ReadOptions latest;
   private int users = 1;
@@ -260,6 +262,9 @@ public final class StateStore implements AutoCloseable {
       batch.delete(family, table, key);
     } else {
       batch.put(family, table, key, value);
+      if (family == auditId) {
+        auditBytes.add(key.length + (long) value.length);
+      }
     }
   }
 
@@ -407,7 +412,8 @@ public final class StateStore implements AutoCloseable {
           stalls(ofState, "total-stops") + stalls(ofAudit, "total-stops"),
           database.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes"),
           database.getLongProperty("rocksdb.block-cache-usage"),
-          database.getAggregatedLongProperty("rocksdb.size-all-mem-tables"));
+          database.getAggregatedLongProperty("rocksdb.size-all-mem-tables"),
+          auditBytes.sum());
     } catch (RocksDBException e) {
       throw new StoreException("the database does not say how it is", e);
     } finally {

@@ -9,10 +9,12 @@ package io.rialto.node.store;
  *     writes when there is too much
  * @param blockCacheBytes memory outside the heap for blocks of files
  * @param memtableBytes memory outside the heap for rows that are in no file yet
+ * @param auditBytesWritten keys and values of the audit and access logs, since it was opened
  */
 public record StoreFigures(
     long slowedWrites,
     long stoppedWrites,
     long compactionBytesDue,
     long blockCacheBytes,
-    long memtableBytes) {}
+    long memtableBytes,
+    long auditBytesWritten) {}

@@ -31,6 +31,16 @@ class StateStoreTest {
   @TempDir Path directory;
 
   @Test
+  void onlyAuditRowsCountAsAuditBytes() {
+    try (StateStore store = open("db")) {
+      store.write(rows(put(Table.ACCOUNTS, "alice", "1"), put(Table.AUDIT, "k", "block")));
+      store.flush();
+
+      assertThat(store.figures().auditBytesWritten()).isEqualTo(6);
+    }
+  }
+
+  @Test
   void rowsOfOneBatchAreReadBackAndDeletedOnesAreGone() {
     try (StateStore store = open("db")) {
       store.write(rows(put(Table.ACCOUNTS, "alice", "1"), put(Table.AUDIT, "k", "block")));

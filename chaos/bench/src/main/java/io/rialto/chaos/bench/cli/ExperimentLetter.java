@@ -10,6 +10,6 @@ final class ExperimentLetter implements ITypeConverter<Experiment> {
   @Override
   public Experiment convert(String text) {
     return Experiment.of(text)
-        .orElseThrow(() -> new TypeConversionException("'" + text + "' is not one of a to f"));
+        .orElseThrow(() -> new TypeConversionException("'" + text + "' is not one of a to i"));
   }
 }

@@ -32,6 +32,9 @@ import picocli.CommandLine.Spec;
       "  d  CPU time and memory of each process",
       "  e  quote retrieval with and without hedged requests",
       "  f  the bookstore: response times with and without a cache, and a crash",
+      "  g  memory of each process over a run",
+      "  h  audit logging and dump throughput",
+      "  i  the 60-second window: throughput and quote cost by concurrency",
       "Uses temporary clusters of real processes and takes several minutes. Stops all"
           + " processes that it started before it exits."
     },

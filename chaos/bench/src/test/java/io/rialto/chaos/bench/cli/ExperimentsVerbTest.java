@@ -18,7 +18,7 @@ class ExperimentsVerbTest {
     CommandLine line = new CommandLine(new ExperimentsVerb()).setErr(new PrintWriter(said, true));
 
     assertThat(line.execute("--only", "a,x")).isEqualTo(ExitCodes.USAGE);
-    assertThat(said.toString()).contains("'x' is not one of a to f");
+    assertThat(said.toString()).contains("'x' is not one of a to i");
   }
 
   @Test

@@ -9,13 +9,17 @@ package io.rialto.node.machine.chassis;
  */
 public record ChassisLimits(int sessionsMax, int sequenceWindow, int requestsMax) {
 
-  public static final ChassisLimits STANDARD = new ChassisLimits(10_000, 65_536, 1_000_000);
+  public static final ChassisLimits STANDARD =
+      new ChassisLimits(10_000, 65_536, ChassisLimits.REQUESTS_MAX);
 
   /** A session without use ends after this time (docs/concepts/sessions.md). */
   public static final long SESSION_LIFE_MILLIS = 24 * 3_600_000L;
 
   /** Where room for another is needed, the session unused for longest ends, after this time. */
   public static final long SESSION_SPARED_MILLIS = 600_000;
+
+  /** Request ids that a cluster keeps. */
+  public static final int REQUESTS_MAX = 1_000_000;
 
   /** A request id is kept this long (docs/concepts/sessions.md). */
   public static final long REQUEST_LIFE_MILLIS = 600_000;
