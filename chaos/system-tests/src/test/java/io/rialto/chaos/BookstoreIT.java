@@ -1,5 +1,11 @@
 package io.rialto.chaos;
 
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.util.spi.ToolProvider;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -63,6 +69,35 @@ class BookstoreIT {
             new LinkedCheckout.Ended(1, "lookup: rejected, RULE_FAILED: there is no item 9\n"));
     assertThat(checkout.run("rialto", "add", "alice", "1").words())
         .contains("whose subcommands are search TOPIC");
+  }
+
+  /** A tool from before Rialto had a subcommand of this name. */
+  public static final class Capacity implements ToolProvider {
+    @Override
+    public String name() {
+      return "capacity";
+    }
+
+    @Override
+    public int run(PrintWriter out, PrintWriter err, String... arguments) {
+      out.println("the shelves are full");
+      return 0;
+    }
+  }
+
+  @Test
+  void aNewerSubcommandYieldsItsNameOnlyToAMachineThatUsesIt() throws Exception {
+    Path jar = Files.copy(BuiltPrograms.find().machine("bookstore").path(), checkout.path("shelves.jar"));
+    String file = "/" + Capacity.class.getName().replace('.', '/') + ".class";
+    try (FileSystem zip = FileSystems.newFileSystem(jar);
+        InputStream code = Capacity.class.getResourceAsStream(file)) {
+      Files.createDirectories(zip.getPath(file).getParent());
+      Files.copy(code, zip.getPath(file));
+      Files.writeString(zip.getPath("META-INF/services", ToolProvider.class.getName()), Capacity.class.getName());
+    }
+
+    assertThat(checkout.ok("rialto", "capacity", "--machine", jar.toString())).contains("the shelves are full");
+    assertThat(rialto("capacity --help")).contains("--users");
   }
 
   @Test

@@ -24,8 +24,8 @@ public record CapacityBench(
   /** Enough for the size of an account to stand out from the node's other memory. */
   private static final int PROBE_ACCOUNTS = 50_000;
 
-  /** With default windows, the check then spans the minute for which a quote is valid. */
-  private static final int CHECK_WINDOWS = 4;
+  /** The check lasts whole multiples of a quote's validity, so that each expires equally often. */
+  private static final int QUOTE_SECONDS = 60;
 
   /** Small entries run other code than full ones, which must be compiled too. */
   private static final int WARM_UP_RATE = 1_000;
@@ -79,7 +79,7 @@ public record CapacityBench(
 
     Footprint before = Footprint.of(cluster, node);
     long commandsBefore = load.answered();
-    LoadStep check = step(cluster, load, checkRate, CHECK_WINDOWS * plan.stepSeconds());
+    LoadStep check = step(cluster, load, checkRate, QUOTE_SECONDS * (1 + plan.stepSeconds() / QUOTE_SECONDS));
     QuoteProxyStatus proxy = QuoteProxies.status(cluster.file());
     Footprint end = Footprint.of(cluster, node);
 

@@ -75,7 +75,7 @@ public final class CapacityReport {
         Three nodes and the load shared %s cores (%s), with %s and JDK %s, on %s.
 
         * **Measured:** this host %s that rate within a p99 of %s ms. %s
-        * **Forecast:** three such hosts, one for each node, %s: they serve at most %s commands/s.
+        * **Forecast:** three such hosts, one for each node, %s: they serve at most %s commands/s. Their disks last %s days.
         * **First bottleneck** (%s): %s, at %s commands/s. To go beyond it, %s.
         """
             .formatted(
@@ -94,7 +94,7 @@ public final class CapacityReport {
                 forecast.threeHostRate() >= plan.commandsPerSecond()
                     ? "have enough CPU"
                     : "are not enough",
-                shown(forecast.threeHostRate()),
+                shown(forecast.threeHostRate()), shown(forecast.daysUntilDiskFull()),
                 first.bottleneck().basis,
                 first.bottleneck().description,
                 shown(first.commandsPerSecond()),

@@ -32,7 +32,6 @@ public record Forecast(
     THIS_HOST("the p99 with all nodes on this host", "measured", "give each node its own host"),
     REQUEST_TABLE(
         "the request table, for HTTP and unary calls only", "fixed", "use an SDK's sessions"),
-    DISK("a disk that lasts a year", "forecast", "archive the audit log"),
     LEADER_CPU("the leader's CPU, with such a host for each node", "forecast", "add cores"),
     RAFT_GROUP(
         "one Raft group, whose busiest thread fills a core",
@@ -72,7 +71,6 @@ public record Forecast(
         Stream.of(
                 Limit.at(Bottleneck.THIS_HOST, measured.highestRate()),
                 Limit.at(Bottleneck.REQUEST_TABLE, REQUESTS_MAX * 1e3 / REQUEST_LIFE_MILLIS),
-                Limit.at(Bottleneck.DISK, rate * days / 365),
                 Limit.at(
                     Bottleneck.LEADER_CPU,
                     full.servedPerSecond() * measured.host().cores() / full.leaderCores()),

@@ -88,7 +88,7 @@ public final class CapacityVerb implements Callable<Integer> {
       paramLabel = "N",
       defaultValue = "15",
       description =
-          "Window at each rate; use a multiple of 15 for an accurate quote cost (default: ${DEFAULT-VALUE}).")
+          "Window at each rate other than yours (default: ${DEFAULT-VALUE}).")
   private int stepSeconds;
 
   @Option(
