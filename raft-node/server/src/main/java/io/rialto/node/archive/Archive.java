@@ -95,9 +95,12 @@ public final class Archive implements AutoCloseable {
     }
   }
 
-  /** Whether archiving fails or stalls here, or a reader has met a missing or damaged object. */
+  /**
+   * Whether archiving fails or stalls here, the store hangs, or a reader has met a missing or
+   * damaged object.
+   */
   public boolean hasAlarm() {
-    return archiver.isFailing() || cache.hasLostObjects();
+    return archiver.isFailing() || stores.isStuck() || cache.hasLostObjects();
   }
 
   /** Why a newcomer must not ask for a vote yet; null if it may. */

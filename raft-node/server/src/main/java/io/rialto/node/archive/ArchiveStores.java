@@ -1,10 +1,13 @@
 package io.rialto.node.archive;
 
+import com.google.common.base.Stopwatch;
+import com.google.common.base.Ticker;
 import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.objects.ObjectStore;
 import io.rialto.node.objects.StoreAddress;
+import io.rialto.node.ops.Limits;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -29,9 +32,11 @@ import java.util.stream.IntStream;
 public final class ArchiveStores implements AutoCloseable {
   private final Function<ArchiveState.Store, ObjectStore> opener;
   private final Map<ArchiveState.Store, ObjectStore> open = new ConcurrentHashMap<>();
+  private final Ticker ticker;
+  private final Set<Stopwatch> callsInFlight = ConcurrentHashMap.newKeySet();
 
   @FunctionalInterface
-  private interface Access<T> {
+  interface Access<T> {
     T in(ObjectStore store) throws IOException;
   }
 
@@ -40,7 +45,12 @@ public final class ArchiveStores implements AutoCloseable {
   }
 
   ArchiveStores(Function<ArchiveState.Store, ObjectStore> opener) {
+    this(opener, Ticker.systemTicker());
+  }
+
+  ArchiveStores(Function<ArchiveState.Store, ObjectStore> opener, Ticker ticker) {
     this.opener = opener;
+    this.ticker = ticker;
   }
 
   ObjectStore of(ArchiveState.Store store) {
@@ -49,6 +59,23 @@ public final class ArchiveStores implements AutoCloseable {
 
   ObjectStore current(ArchiveState state) {
     return of(state.stores().get(state.currentStore()));
+  }
+
+  /** All I/O goes through here, because a call to a hung mount neither fails nor can be ended. */
+  <T> T call(ObjectStore store, Access<T> access) throws IOException {
+    Stopwatch call = Stopwatch.createStarted(ticker);
+    callsInFlight.add(call);
+    try {
+      return access.in(store);
+    } finally {
+      callsInFlight.remove(call);
+    }
+  }
+
+  /** Whether a call has been in flight for too long. It never blocks. */
+  boolean isStuck() {
+    return callsInFlight.stream()
+        .anyMatch(call -> call.elapsed().toMillis() > Limits.ARCHIVE_CALL_MILLIS);
   }
 
   /** Copies the object into a file and checks its SHA-256; throws {@link ArchiveException}. */
@@ -135,9 +162,9 @@ public final class ArchiveStores implements AutoCloseable {
     return places;
   }
 
-  private static <T> T access(ObjectStore store, ArchiveObject object, Access<T> access) {
+  private <T> T access(ObjectStore store, ArchiveObject object, Access<T> access) {
     try {
-      return access.in(store);
+      return call(store, access);
     } catch (NoSuchFileException e) {
       throw new ArchiveException(
           ArchiveException.Kind.LOST,

@@ -58,7 +58,9 @@ final class SegmentTransfers {
 
   /** Nothing is ever deleted, so a store that damages everything gets ever fewer copies. */
   private boolean mayTry(ArchiveState state, String name) throws IOException {
-    if (stores.current(state).head(name + ArchiveObject.EVENTS).isPresent()) {
+    if (stores
+        .call(stores.current(state), store -> store.head(name + ArchiveObject.EVENTS))
+        .isPresent()) {
       return true;
     }
     if (!nextCopy.isOver()) {
@@ -74,8 +76,9 @@ final class SegmentTransfers {
       ArchiveState state, Segment.Content content, String name, Path events, Path users)
       throws IOException {
     ObjectStore store = stores.current(state);
-    long eventsBytes = putIfAbsent(store, name + ArchiveObject.EVENTS, events);
-    long usersBytes = putIfAbsent(store, name + ArchiveObject.USERS, users);
+    long eventsBytes =
+        stores.call(store, to -> putIfAbsent(to, name + ArchiveObject.EVENTS, events));
+    long usersBytes = stores.call(store, to -> putIfAbsent(to, name + ArchiveObject.USERS, users));
     Segment segment = new Segment(content, state.currentStore(), name, eventsBytes, usersBytes);
     readBack(state, segment);
     return segment;

@@ -27,7 +27,7 @@ public interface ObjectStore extends AutoCloseable {
   final class ColdException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    ColdException(String object, Throwable cause) {
+    public ColdException(String object, Throwable cause) {
       super(object + " is in cold storage", cause);
     }
   }

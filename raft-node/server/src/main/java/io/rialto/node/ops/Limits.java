@@ -499,6 +499,9 @@ public final class Limits {
   /** A segment that has awaited confirmation for so long raises the alarm, and is checked again. */
   public static final int ARCHIVE_PENDING_MILLIS = 60_000;
 
+  /** A call to the archive's store that has been in flight for so long raises the alarm. */
+  public static final int ARCHIVE_CALL_MILLIS = 60_000;
+
   /** Deleting archived rows costs a flush and a compaction, so it is done no more often. */
   public static final int ARCHIVE_DELETE_MILLIS = 60_000;
 
