@@ -48,13 +48,17 @@ class ApiOutcomesTest {
         ScriptedNode unsure = new ScriptedNode(new ScriptedLog());
         ConsoleServer one = gatewayOf(full);
         ConsoleServer other = gatewayOf(unsure)) {
-      full.refusal = () -> ScriptedLog.refusal(ResultCode.OVERLOADED);
+      full.refusal =
+          () ->
+              ScriptedLog.refusal(ResultCode.OVERLOADED).toBuilder()
+                  .setRetryAfterMillis(41_001)
+                  .build();
       unsure.refusal = () -> ScriptedLog.refusal(ResultCode.UNKNOWN_OUTCOME);
       CompletableFuture<HttpResponse<String>> unknown = deposit(other);
       HttpResponse<String> retry = deposit(one).join();
 
       assertThat(retry.statusCode()).isEqualTo(503);
-      assertThat(retry.headers().firstValue("Retry-After")).isPresent();
+      assertThat(retry.headers().firstValue("Retry-After")).hasValue("42");
       assertThat(retry.body()).contains("\"kind\":\"retry\"");
       assertThat(unknown.join().statusCode()).isEqualTo(504);
       assertThat(unknown.join().body()).contains("\"kind\":\"unknown\"");

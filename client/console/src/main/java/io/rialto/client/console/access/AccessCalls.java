@@ -219,6 +219,8 @@ public final class AccessCalls {
             json.put("token", reply.getToken())
                 .put("expiresAt", reply.getEndMillis())
                 .put("role", lower(reply.getRole()));
+          } else {
+            json.put("retryAfterMillis", reply.getRetryAfterMillis());
           }
           return Answer.of(json);
         });

@@ -158,8 +158,11 @@ public final class Api implements AutoCloseable {
         .thenApply(
             told -> {
               ResultCode code = ResultCode.valueOf(told.body().get("name").asText());
-              JsonAnswer answer = JsonAnswer.of(code.getNumber(), "");
+              JsonAnswer answer =
+                  JsonAnswer.of(code.getNumber(), "")
+                      .retryAfter(told.body().path("retryAfterMillis").asInt());
               answer.body().setAll((ObjectNode) told.body());
+              answer.body().remove("retryAfterMillis");
               return answer;
             });
   }
@@ -172,7 +175,8 @@ public final class Api implements AutoCloseable {
               cluster
                   .access(token)
                   .call(AccessGrpc.getLogOutMethod(), LogOutRequest.getDefaultInstance());
-          return JsonAnswer.of(reply.getCodeValue(), reply.getMessage());
+          return JsonAnswer.of(reply.getCodeValue(), reply.getMessage())
+              .retryAfter(reply.getRetryAfterMillis());
         },
         threads);
   }

@@ -34,7 +34,10 @@ record CommandOperations(GatewayClient cluster, Optional<Contract> machine) {
     Command command = JsonBody.parse(request.body().toByteArray()).command();
     String key = request.idempotencyKey();
     return send(request, command)
-        .thenApply(result -> JsonAnswer.of(ReplyJson.of(command, key, result)));
+        .thenApply(
+            result ->
+                JsonAnswer.of(ReplyJson.of(command, key, result))
+                    .retryAfter(result.reply().getRetryAfterMillis()));
   }
 
   private CompletableFuture<CommandResult> send(ApiRequest request, Command command) {
@@ -58,7 +61,9 @@ record CommandOperations(GatewayClient cluster, Optional<Contract> machine) {
         .summary(request.token(), ApiRequest.user(parameters), ApiRequest.consistency(parameters))
         .thenApply(
             reply -> {
-              JsonAnswer answer = JsonAnswer.of(reply.getCodeValue(), reply.getMessage());
+              JsonAnswer answer =
+                  JsonAnswer.of(reply.getCodeValue(), reply.getMessage())
+                      .retryAfter(reply.getRetryAfterMillis());
               if (reply.hasSummary()) {
                 answer
                     .body()
@@ -88,6 +93,7 @@ record CommandOperations(GatewayClient cluster, Optional<Contract> machine) {
                           .setCodeValue(reply.getCodeValue())
                           .setMessage(reply.getMessage())
                           .setLogIndex(reply.getLogIndex())
+                          .setRetryAfterMillis(reply.getRetryAfterMillis())
                           .setBody(reply.getBody())
                           .build()));
     }
@@ -126,7 +132,9 @@ record CommandOperations(GatewayClient cluster, Optional<Contract> machine) {
   }
 
   private static JsonAnswer answer(Contract.Method method, Reply reply) {
-    JsonAnswer answer = JsonAnswer.of(reply.getCodeValue(), reply.getMessage());
+    JsonAnswer answer =
+        JsonAnswer.of(reply.getCodeValue(), reply.getMessage())
+            .retryAfter(reply.getRetryAfterMillis());
     answer.body().put("logIndex", reply.getLogIndex()).put("duplicate", reply.getDuplicate());
     if (answer.kind() == CommandResult.Kind.DONE) {
       answer.body().set("reply", json(method, reply.getBody()));

@@ -17,7 +17,7 @@ import org.eclipse.jetty.util.Callback;
  * An answer of the HTTP API. Its body says {@code kind}, {@code code}, {@code name} and {@code
  * message}, and its status follows from the code.
  */
-public record JsonAnswer(int status, ObjectNode body) {
+public record JsonAnswer(int status, ObjectNode body, long retryAfterSeconds) {
   /** What the API's paths begin with. */
   public static final String API = "/api/";
 
@@ -29,7 +29,7 @@ public record JsonAnswer(int status, ObjectNode body) {
 
   /** For a body that has those four fields. */
   public static JsonAnswer of(ObjectNode body) {
-    return new JsonAnswer(status(body.get("code").asInt()), body);
+    return new JsonAnswer(status(body.get("code").asInt()), body, 1);
   }
 
   /** With those four fields alone; more may be put into its body. */
@@ -55,7 +55,7 @@ public record JsonAnswer(int status, ObjectNode body) {
                   ? ResultCode.INVALID_ARGUMENT_VALUE
                   : ResultCode.UNKNOWN_OUTCOME_VALUE;
         };
-    return new JsonAnswer(status, of(code, why).body());
+    return new JsonAnswer(status, of(code, why).body(), 1);
   }
 
   private static int status(int code) {
@@ -79,6 +79,11 @@ public record JsonAnswer(int status, ObjectNode body) {
     };
   }
 
+  /** With a reply's {@code retry_after_millis}, rounded up to at least a second, for status 503. */
+  public JsonAnswer retryAfter(int millis) {
+    return new JsonAnswer(status, body, Math.max(1, (Integer.toUnsignedLong(millis) + 999) / 1000));
+  }
+
   public CommandResult.Kind kind() {
     return CommandResult.Kind.of(body.get("code").asInt());
   }
@@ -93,7 +98,7 @@ public record JsonAnswer(int status, ObjectNode body) {
     if (status == HttpStatus.UNAUTHORIZED_401) {
       headers.put(HttpHeader.WWW_AUTHENTICATE, "Bearer");
     } else if (status == HttpStatus.SERVICE_UNAVAILABLE_503) {
-      headers.put(HttpHeader.RETRY_AFTER, "1");
+      headers.put(HttpHeader.RETRY_AFTER, retryAfterSeconds);
     }
     Content.Sink.write(response, true, body + "\n", callback);
   }
