@@ -254,6 +254,88 @@ class PageTest {
     assertThat(page.getByLabel("Amount in USD")).hasValue("100");
   }
 
+  /** Opens the trading screen, and returns the feed of its account. */
+  private WebSocketRoute openAccount() {
+    List<WebSocketRoute> feeds = new ArrayList<>();
+    page.routeWebSocket(Pattern.compile("/account"), feeds::add);
+    page.navigate("about:blank");
+    page.navigate(server.address() + "#trade/gus");
+    page.waitForCondition(() -> !feeds.isEmpty());
+    return feeds.get(0);
+  }
+
+  private void reviewLimitOrder() {
+    page.check("[name=type][value=limit]");
+    page.fill(".ticket [name=symbol]", "KO");
+    page.getByLabel("Amount in USD").fill("300");
+    page.fill("[name=limit]", "2");
+    page.click(".ticket form .main");
+    assertThat(page.locator(".review .main")).isEnabled();
+  }
+
+  @Test
+  void beforeFormatSixAnArmedOrderIsNotReplaced() {
+    node.status = leading("n1").setRowForm(5).build();
+    WebSocketRoute feed = openAccount();
+    feed.send(account(7, 10, "1000.00", "8.00"));
+    reviewLimitOrder();
+
+    String armed =
+        """
+        [], "buyTriggers": [{"symbol": "KO", "amount": "500.00", "trigger": "1.00"}]
+        """;
+    feed.send(account(7, 11, "500.00", "8.00").replace("[]", armed));
+
+    assertThat(page.locator(".review .fault")).hasText("Cancel your open buy order for KO first.");
+    assertThat(page.locator(".review .main")).isDisabled();
+    page.locator(".review").getByText("Back").click();
+    assertThat(page.locator(".ticket form .fault")).containsText("Cancel your open buy order");
+    assertThat(page.locator(".ticket form .main")).isDisabled();
+  }
+
+  @Test
+  void beforeFormatSixBothCommandsOfALimitOrderTakeTheirIdsFromTheReview() {
+    node.status = leading("n1").setRowForm(5).build();
+    List<String> sent = new ArrayList<>();
+    page.route(
+        "**/call/command",
+        call -> {
+          sent.add(call.request().postData());
+          call.resume();
+        });
+    openAccount().send(account(7, 10, "1000.00", "8.00"));
+    reviewLimitOrder();
+    Object id = page.evaluate("async () => (await import('/state.js')).state.review.requestId");
+
+    page.click(".review .main");
+
+    page.waitForCondition(() -> sent.toString().contains("SET_BUY_TRIGGER"));
+    assertThat(sent.toString())
+        .containsSubsequence("SET_BUY_AMOUNT", id + "-amount", "SET_BUY_TRIGGER", id + "\"");
+  }
+
+  @Test
+  void positionsAreValuedAtTheLastPriceAgainstTheirCost() {
+    String held =
+        """
+        [{"symbol": "KO", "shares": 2, "reserved": 1, "available": 2, "cost": "20.00"}]
+        """;
+    WebSocketRoute feed = openAccount();
+
+    feed.send(account(7, 10, "1000.00", "6.00").replace("[]", held));
+    assertThat(page.locator("#total")).hasText("1,018.00");
+    assertThat(page.locator("#gain")).hasText("−2.00");
+    assertThat(page.locator("[data-heading='Average cost']")).hasText("6.67");
+
+    feed.send(account(7, 11, "1000.00", "8.00").replace("[]", held));
+    assertThat(page.locator("#total")).hasText("1,024.00");
+    assertThat(page.locator("[data-heading='P&L']")).hasText("+4.00");
+
+    feed.send(account(7, 12, "1000.00", "8.00").replace("[]", held.replace("\"20.00\"", "null")));
+    assertThat(page.locator("[data-heading='Average cost']")).hasText("unknown");
+    assertThat(page.locator("#gain")).containsText("without 1 of 1 positions");
+  }
+
   /** The quote is always newer, and shows that the page has taken the message in. */
   private static String account(int life, int logIndex, String cash, String price) {
     return """

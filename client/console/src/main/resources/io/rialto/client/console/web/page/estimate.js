@@ -22,6 +22,15 @@ export function symbolFault(symbol) {
 const earlier = ({ type, side, symbol }) =>
   type === "limit" ? standingOf(side).find((order) => order.symbol === symbol) : undefined;
 
+/**
+ * Before storage format 6 a replacement takes two commands: the first disarms the order, and the second can be refused.
+ *
+ * @param {Ticket} ticket
+ * @returns {string} why the earlier order cannot be replaced; empty if it can, or there is none
+ */
+export const replacementFault = (ticket) =>
+  !hasOrderTerms() && earlier(ticket)?.trigger ? `Cancel your open ${ticket.side.toLowerCase()} order for ${ticket.symbol} first.` : "";
+
 /** @param {Ticket} ticket */
 export const sellable = (ticket) =>
   (state.account?.holdings.find(({ symbol }) => symbol === ticket.symbol)?.available ?? 0) + (earlier(ticket)?.shares ?? 0);
@@ -54,7 +63,7 @@ export function estimate(ticket) {
   const needed = inShares || size.amount === "" ? firmTotal : BigInt(cents(size.amount));
   const lack = isComplete ? shortage(ticket, isFirm || inShares ? shares : null, needed, price) : "";
   return {
-    fault: symbolFault(ticket.symbol) || size.fault || limit.fault || lack,
+    fault: symbolFault(ticket.symbol) || size.fault || limit.fault || (isComplete && replacementFault(ticket)) || lack,
     isComplete,
     size: { [inShares ? "shares" : "amount"]: size.amount },
     limit: limit.amount,

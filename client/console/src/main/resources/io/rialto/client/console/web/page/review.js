@@ -2,7 +2,7 @@
 import { html } from "./lit-html.js";
 import { hasOrderTerms, pendingOf, secondsLeft } from "./account.js";
 import { cents, money } from "./amounts.js";
-import { warnings } from "./estimate.js";
+import { replacementFault, warnings } from "./estimate.js";
 import { whole } from "./figures.js";
 import { action, settle } from "./gesture.js";
 import { isSending, newRequestId, send } from "./orders.js";
@@ -55,8 +55,14 @@ async function placeLimit(review) {
   const base = { user: state.person, symbol };
   if (hasOrderTerms()) {
     await confirm(review, { ...base, ...size, limit, command: `SET_${side}_AMOUNT` });
-  } else if ((await send({ ...base, ...size, command: `SET_${side}_AMOUNT` }, "ticket"))?.kind === "done") {
+    return;
+  }
+  const first = await send({ ...base, ...size, command: `SET_${side}_AMOUNT` }, "ticket", `${review.requestId}-amount`);
+  if (first?.kind === "done") {
     await confirm(review, { ...base, amount: limit, command: `SET_${side}_TRIGGER` });
+  } else if (first?.kind !== "retry") {
+    // Under the same request id, another Confirm would only get the same rejection.
+    close(review, false);
   }
 }
 
@@ -94,12 +100,15 @@ function limitOrder(review) {
   const { side, symbol, size, limit, total } = review;
   // A sell for an amount reserves its shares at the limit, whatever they then fetch.
   const shares = size.shares ? Number(size.shares) : side === "SELL" && Math.floor(cents(size.amount) / cents(limit));
+  const ticket = { ...state.ticket, side, symbol, type: "limit" };
+  // Another tab may have armed an order since Review. One that is armed while sending is this one.
+  const fault = isSending("ticket") ? "" : replacementFault(ticket);
   return panel(
     side,
     shares ? `${whole(shares)} ${symbol}` : `${symbol} for ${money(size.amount)}`,
     [["Limit", `${money(limit)} or ${side === "BUY" ? "less" : "more"}`], ["Total at the limit", total]],
-    warnings({ ...state.ticket, side, symbol, type: "limit" }, cents(limit)).map((text) => html`<p class="caution">${text}</p>`),
-    { isOff: false, act: () => placeLimit(review), drop: () => close(review, false), dropText: "Back" },
+    fault ? html`<p class="fault">${fault}</p>` : warnings(ticket, cents(limit)).map((text) => html`<p class="caution">${text}</p>`),
+    { isOff: fault !== "", act: () => placeLimit(review), drop: () => close(review, false), dropText: "Back" },
   );
 }
 
