@@ -6,6 +6,12 @@ const VIEWERS = 10;
 const SECONDS = 30;
 const LOADS = 7;
 
+/** Each tab's name, its address, and what shows that it has loaded. */
+const TABS = [
+  ["Cluster", "", "tbody tr"],
+  ["Trade", "#trade/alice", ".ticket form"],
+];
+
 /** The kernel counts a process's time in hundredths of a second. */
 const TICKS = 100;
 
@@ -23,25 +29,28 @@ function busy() {
   return (Number(fields[11]) + Number(fields[12])) / TICKS;
 }
 
-const paints = [];
-let bytes = 0;
-for (let load = 0; load < LOADS; load++) {
-  const page = await browser.newPage();
-  await page.goto(address);
-  await page.waitForSelector("tbody tr");
-  const seen = await page.evaluate(() => ({
-    paint: performance.getEntriesByName("first-contentful-paint")[0].startTime,
-    bytes: [...performance.getEntriesByType("navigation"), ...performance.getEntriesByType("resource")].reduce(
-      (sum, entry) => sum + /** @type {PerformanceResourceTiming} */ (entry).transferSize,
-      0,
-    ),
-  }));
-  paints.push(seen.paint);
-  bytes = seen.bytes;
-  await page.close();
+for (const [tab, part, shown] of TABS) {
+  const paints = [];
+  let bytes = 0;
+  for (let load = 0; load < LOADS; load++) {
+    const page = await browser.newPage();
+    await page.goto(address + part);
+    await page.waitForSelector(shown);
+    await page.waitForLoadState("networkidle");
+    const seen = await page.evaluate(() => ({
+      paint: performance.getEntriesByName("first-contentful-paint")[0].startTime,
+      bytes: [...performance.getEntriesByType("navigation"), ...performance.getEntriesByType("resource")].reduce(
+        (sum, entry) => sum + /** @type {PerformanceResourceTiming} */ (entry).transferSize,
+        0,
+      ),
+    }));
+    paints.push(seen.paint);
+    bytes = seen.bytes;
+    await page.close();
+  }
+  console.log(`${tab}, first paint: ${Math.round(median(paints))} ms, median of ${LOADS}`);
+  console.log(`${tab}, page: ${Math.round(bytes / 1000)} KB`);
 }
-console.log(`first paint: ${Math.round(median(paints))} ms, median of ${LOADS}`);
-console.log(`page: ${Math.round(bytes / 1000)} KB`);
 
 const pages = [];
 for (let viewer = 0; viewer < VIEWERS; viewer++) {
