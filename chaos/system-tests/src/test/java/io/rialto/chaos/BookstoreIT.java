@@ -1,11 +1,5 @@
 package io.rialto.chaos;
 
-import java.io.InputStream;
-import java.io.PrintWriter;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
-import java.nio.file.Files;
-import java.util.spi.ToolProvider;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -21,16 +15,21 @@ import io.rialto.client.sdk.RialtoClient;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -87,16 +86,19 @@ class BookstoreIT {
 
   @Test
   void aNewerSubcommandYieldsItsNameOnlyToAMachineThatUsesIt() throws Exception {
-    Path jar = Files.copy(BuiltPrograms.find().machine("bookstore").path(), checkout.path("shelves.jar"));
+    Path jar =
+        Files.copy(BuiltPrograms.find().machine("bookstore").path(), checkout.path("shelves.jar"));
     String file = "/" + Capacity.class.getName().replace('.', '/') + ".class";
     try (FileSystem zip = FileSystems.newFileSystem(jar);
         InputStream code = Capacity.class.getResourceAsStream(file)) {
       Files.createDirectories(zip.getPath(file).getParent());
       Files.copy(code, zip.getPath(file));
-      Files.writeString(zip.getPath("META-INF/services", ToolProvider.class.getName()), Capacity.class.getName());
+      Files.writeString(
+          zip.getPath("META-INF/services", ToolProvider.class.getName()), Capacity.class.getName());
     }
 
-    assertThat(checkout.ok("rialto", "capacity", "--machine", jar.toString())).contains("the shelves are full");
+    assertThat(checkout.ok("rialto", "capacity", "--machine", jar.toString()))
+        .contains("the shelves are full");
     assertThat(rialto("capacity --help")).contains("--users");
   }
 

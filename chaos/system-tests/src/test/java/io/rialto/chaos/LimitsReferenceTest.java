@@ -1,8 +1,8 @@
 package io.rialto.chaos;
 
-import io.rialto.chaos.bench.capacity.Forecast;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.chaos.bench.capacity.Forecast;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -57,7 +57,8 @@ class LimitsReferenceTest {
 
   @Test
   void theCapacityReportKnowsTheRequestTablesLimits() throws Exception {
-    assertThat(held(CLASSES.get("Sessions and logins"))).containsEntry("REQUESTS_MAX", numbered(Forecast.REQUESTS_MAX))
+    assertThat(held(CLASSES.get("Sessions and logins")))
+        .containsEntry("REQUESTS_MAX", numbered(Forecast.REQUESTS_MAX))
         .containsEntry("REQUEST_LIFE_MILLIS", numbered(Forecast.REQUEST_LIFE_MILLIS));
   }
 

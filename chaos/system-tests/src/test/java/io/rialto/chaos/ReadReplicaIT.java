@@ -113,6 +113,10 @@ class ReadReplicaIT {
     }
     assertThat(cli.run("cluster", "upgrade").toString()).contains("n2 does not answer");
 
+    Files.move(checkout.path("cluster/n2"), checkout.path("n2.lost"));
+    assertThat(checkout.run("rialto", "cluster", "restart", "n2").words())
+        .contains("cluster replace n2");
+    Files.move(checkout.path("n2.lost"), checkout.path("cluster/n2"));
     checkout.ok("rialto", "cluster", "restart", "n2");
     assertThat(cli.ok("cluster", "status")).containsPattern("n2 +REPLICA +yes");
   }

@@ -3,7 +3,6 @@ package io.rialto.chaos.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rialto.chaos.BuiltPrograms;
 import io.rialto.chaos.RecordedEvents;
 import io.rialto.chaos.bench.capacity.CapacityBench;
@@ -22,7 +21,10 @@ class CapacityIT {
     RecordedEvents events = new RecordedEvents();
     CapacityPlan plan = new CapacityPlan(100, 300, 5_000, 10, 256, Optional.of(100), 2, 2);
 
-    CapacityReport report = new CapacityReport(new CapacityBench(plan, Provenance.here("test", false), BuiltPrograms.find(), events).run());
+    CapacityReport report =
+        new CapacityReport(
+            new CapacityBench(plan, Provenance.here("test", false), BuiltPrograms.find(), events)
+                .run());
 
     JsonNode json = report.json();
     assertThat(json.get("holds").asBoolean()).as(report.markdown()).isTrue();

@@ -90,14 +90,24 @@ class ExperimentsIT {
 
   @Test
   void theMemoryOfEveryProcessIsSampled() throws Exception {
-    assertThat(run(Experiment.MEMORY).at("/g/samples")).hasSizeGreaterThan(3)
-        .allSatisfy(sample -> assertThat(sample.get("residentBytes")).hasSize(6).allMatch(bytes -> bytes.asLong() > 0));
+    assertThat(run(Experiment.MEMORY).at("/g/samples"))
+        .hasSizeGreaterThan(3)
+        .allSatisfy(
+            sample ->
+                assertThat(sample.get("residentBytes"))
+                    .hasSize(6)
+                    .allMatch(bytes -> bytes.asLong() > 0));
   }
 
   @Test
   void eachDumpHoldsEveryCommandAndIsLargerThanWhatIsStored() throws Exception {
-    assertThat(run(Experiment.AUDIT).at("/h/rounds")).hasSize(3)
-        .allSatisfy(round -> assertThat(round.get("storedBytes").asLong()).isStrictlyBetween(round.get("events").asLong(), round.get("xmlBytes").asLong()));
+    assertThat(run(Experiment.AUDIT).at("/h/rounds"))
+        .hasSize(3)
+        .allSatisfy(
+            round ->
+                assertThat(round.get("storedBytes").asLong())
+                    .isStrictlyBetween(
+                        round.get("events").asLong(), round.get("xmlBytes").asLong()));
   }
 
   @Test
@@ -105,12 +115,15 @@ class ExperimentsIT {
     JsonNode run = run(Experiment.QUOTE_WINDOW).at("/i/runs/0");
 
     assertThat(run.get("answered").asLong()).isEqualTo(200);
-    assertThat(run.get("costCents").asLong()).isPositive().isEqualTo(5 * run.get("quoteRequests").asLong());
+    assertThat(run.get("costCents").asLong())
+        .isPositive()
+        .isEqualTo(5 * run.get("quoteRequests").asLong());
   }
 
   private ObjectNode run(Experiment experiment) throws Exception {
     ExperimentSizes sizes =
-        new ExperimentSizes(10, List.of(1), COMMANDS, COMMANDS, 2, List.of(), RETRIEVED, 20, 3, 200, List.of(8));
+        new ExperimentSizes(
+            10, List.of(1), COMMANDS, COMMANDS, 2, List.of(), RETRIEVED, 20, 3, 200, List.of(8));
     Set<Experiment> chosen = EnumSet.of(experiment);
     ExperimentsOutcome outcome =
         new Experiments(

@@ -366,6 +366,12 @@ public final class ProcessCluster implements Cluster {
     if (isRunning(member)) {
       throw new ClusterException(member + " is running already");
     }
+    if (readReplicas().contains(member)
+        && !newcomers.contains(member)
+        && Files.notExists(dataDirectory(member).resolve("joined.properties"))) {
+      throw new ClusterException(
+          "read replica " + member + " has lost its data: run ./rialto cluster replace " + member);
+    }
     if (site.sharesPorts(member)) {
       ClusterLayout.requireFreePorts(file, member);
     }

@@ -93,6 +93,7 @@ class ConsoleServerTest {
   @Test
   void nothingElseIsServed() throws Exception {
     assertThat(get("/page/index.html").statusCode()).isEqualTo(404);
+    assertThat(get("/api/v1/nope").body()).contains("\"kind\":\"rejected\"");
     assertThat(get("/../libraries.properties").statusCode()).isGreaterThanOrEqualTo(400);
   }
 

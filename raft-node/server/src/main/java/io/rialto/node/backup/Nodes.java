@@ -110,6 +110,10 @@ final class Nodes implements Sources, AutoCloseable {
         members = ask(ANSWER_MILLIS_MAX);
       } catch (IOException silent) {
         LOG.debug("asking again", silent);
+      }
+      // The first call of a cold JVM can time out, and may have been the one to the leader.
+      if (members == null
+          || members.stream().noneMatch(node -> node.status().getRole() == Role.LEADER)) {
         members = ask(SLOW_ANSWER_MILLIS_MAX);
       }
     }

@@ -53,7 +53,8 @@ public record JoinRecord(
   /** What was kept; empty for a node that has not joined yet. */
   public static Optional<JoinRecord> in(Path directory) throws IOException {
     Path file = directory.resolve(FILE);
-    if (!Files.exists(file)) {
+    // A directory that this user cannot read is not a new one.
+    if (!Files.isDirectory(directory) || Files.notExists(file)) {
       return Optional.empty();
     }
     Properties kept = new Properties();

@@ -79,7 +79,8 @@ public record CapacityBench(
 
     Footprint before = Footprint.of(cluster, node);
     long commandsBefore = load.answered();
-    LoadStep check = step(cluster, load, checkRate, QUOTE_SECONDS * (1 + plan.stepSeconds() / QUOTE_SECONDS));
+    LoadStep check =
+        step(cluster, load, checkRate, QUOTE_SECONDS * (1 + plan.stepSeconds() / QUOTE_SECONDS));
     QuoteProxyStatus proxy = QuoteProxies.status(cluster.file());
     Footprint end = Footprint.of(cluster, node);
 

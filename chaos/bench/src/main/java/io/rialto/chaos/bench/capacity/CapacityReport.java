@@ -94,7 +94,8 @@ public final class CapacityReport {
                 forecast.threeHostRate() >= plan.commandsPerSecond()
                     ? "have enough CPU"
                     : "are not enough",
-                shown(forecast.threeHostRate()), shown(forecast.daysUntilDiskFull()),
+                shown(forecast.threeHostRate()),
+                shown(forecast.daysUntilDiskFull()),
                 first.bottleneck().basis,
                 first.bottleneck().description,
                 shown(first.commandsPerSecond()),

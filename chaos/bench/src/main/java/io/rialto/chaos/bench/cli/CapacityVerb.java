@@ -87,8 +87,7 @@ public final class CapacityVerb implements Callable<Integer> {
       names = "--seconds",
       paramLabel = "N",
       defaultValue = "15",
-      description =
-          "Window at each rate other than yours (default: ${DEFAULT-VALUE}).")
+      description = "Window at each rate other than yours (default: ${DEFAULT-VALUE}).")
   private int stepSeconds;
 
   @Option(

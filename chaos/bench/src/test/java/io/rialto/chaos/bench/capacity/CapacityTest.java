@@ -68,7 +68,6 @@ class CapacityTest {
     assertThat(forecast.quoteDollarsPerDay()).isEqualTo(8_640);
     assertThat(forecast.limits())
         .containsExactly(
-            
             new Limit(Bottleneck.REQUEST_TABLE, 1_667),
             new Limit(Bottleneck.THIS_HOST, 10_000),
             new Limit(Bottleneck.LEADER_CPU, 100_000),

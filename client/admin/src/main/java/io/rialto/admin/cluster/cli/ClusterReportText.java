@@ -78,7 +78,10 @@ final class ClusterReportText {
         : replica.getNodeId()
             + " at "
             + replica.getEndpoint()
-            + " is a read replica, which no quorum needs";
+            + " is a read replica, which no quorum needs"
+            + (report.nodes().stream().anyMatch(node -> node.id().equals(replica.getNodeId()))
+                ? ""
+                : "; to see or remove it, use --endpoints");
   }
 
   /** A line, unless no node that answers names its commit. */

@@ -39,6 +39,10 @@ public final class Router extends Handler.Abstract {
 
   /** Ends the response; returns true, as handlers do that have answered. */
   public static boolean notFound(Response response, Callback callback) {
+    if (JsonAnswer.isExpectedBy(response.getRequest())) {
+      return PlainText.refuse(
+          HttpStatus.NOT_FOUND_404, "the API has no such route", response, callback);
+    }
     response.setStatus(HttpStatus.NOT_FOUND_404);
     callback.succeeded();
     return true;
