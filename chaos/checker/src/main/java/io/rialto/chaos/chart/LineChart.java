@@ -15,7 +15,7 @@ public record LineChart(String title, String xLabel, List<Double> xs, List<Panel
   private static final double TOP = 28;
   private static final double PANEL_HEIGHT = 150;
   private static final double PLOT_HEIGHT = 104;
-  private static final double LEGEND_STEP = 110;
+  private static final double LEGEND_STEP = 130;
 
   /** Lines with one unit. */
   public record Panel(String unit, List<Line> lines) {
