@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -97,8 +98,13 @@ record MemoryTimeline(int phaseSeconds, long commands, List<Sample> samples, boo
           Decimals.shown(Collections.max(values)),
           Decimals.shown(values.get(values.size() - 1)));
     }
-    return "Resident memory over %s commands: about %s s each at %s commands/s, at full load and idle.\n\n%s"
-        .formatted(Decimals.shown(commands), phaseSeconds, LIGHT_RATE, table.text());
+    return String.format(
+        Locale.ROOT,
+        "Resident memory over %s commands: about %s s each at %s commands/s, at full load and idle.\n\n%s",
+        Decimals.shown(commands),
+        phaseSeconds,
+        LIGHT_RATE,
+        table.text());
   }
 
   @Override

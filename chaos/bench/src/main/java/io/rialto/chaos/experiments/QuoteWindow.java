@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -114,8 +115,13 @@ record QuoteWindow(long commands, List<Run> runs) implements Result {
           Decimals.shown(run.quoteRequests()),
           Decimals.shown(run.costCents() / 100.0));
     }
-    return "The same %s commands of %s users over %s symbols. Each client sends one command at a time.\n\n%s"
-        .formatted(Decimals.shown(commands), USERS, SYMBOLS, table.text());
+    return String.format(
+        Locale.ROOT,
+        "The same %s commands of %s users over %s symbols. Each client sends one command at a time.\n\n%s",
+        Decimals.shown(commands),
+        USERS,
+        SYMBOLS,
+        table.text());
   }
 
   @Override

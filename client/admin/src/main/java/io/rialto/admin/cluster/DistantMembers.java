@@ -111,8 +111,7 @@ public final class DistantMembers {
       progress.accept("waiting for the new node. Start it on its machine:");
       progress.accept("  " + command(name, address, isReadReplica));
     }
-    ClusterFile.Node newcomer =
-        awaitJoin(node -> isMeant.test(node.id()) && node.readReplica() == isReadReplica, deadline);
+    ClusterFile.Node newcomer = awaitJoin(isMeant, isReadReplica, deadline);
     String found = newcomer.raftEndpoint() + "/" + newcomer.endpoint();
     if (!address.orElse(found).equals(found)) {
       throw new ClusterException(
@@ -137,7 +136,8 @@ public final class DistantMembers {
     return newcomer;
   }
 
-  private ClusterFile.Node awaitJoin(Predicate<ClusterFile.Node> isMeant, long deadline)
+  private ClusterFile.Node awaitJoin(
+      Predicate<String> isMeant, boolean isReadReplica, long deadline)
       throws ClusterException, InterruptedException {
     Set<String> listeners = new HashSet<>();
     try (NodeStatuses statuses = new NodeStatuses(before)) {
@@ -147,7 +147,7 @@ public final class DistantMembers {
                 .max(Comparator.comparingLong(NodeStatus::getCommitLogIndex))
                 .orElse(NodeStatus.getDefaultInstance());
         for (ClusterFile.Node member : NodeStatuses.nodesOf(latest)) {
-          if (isMeant.test(member)) {
+          if (isMeant.test(member.id()) && member.readReplica() == isReadReplica) {
             return member;
           }
         }
@@ -158,7 +158,9 @@ public final class DistantMembers {
         }
         pause(
             deadline,
-            "the new node has not joined in the expected role; if it runs, its log says why");
+            "the new node "
+                + (isReadReplica ? "is not a read replica" : "has no vote")
+                + "; if it runs, its log says why");
       }
     }
   }

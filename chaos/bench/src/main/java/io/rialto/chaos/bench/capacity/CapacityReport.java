@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -69,7 +70,9 @@ public final class CapacityReport {
 
   private String summary() {
     Forecast.Limit first = forecast.limits().get(0);
-    return """
+    return String.format(
+            Locale.ROOT,
+            """
         # Capacity for %s users at %s commands/s
 
         Three nodes and the load shared %s cores (%s), with %s and JDK %s, on %s.
@@ -77,29 +80,28 @@ public final class CapacityReport {
         * **Measured:** this host %s that rate within a p99 of %s ms. %s
         * **Forecast:** three such hosts, one for each node, %s: they serve at most %s commands/s. Their disks last %s days.
         * **First bottleneck** (%s): %s, at %s commands/s. To go beyond it, %s.
-        """
-            .formatted(
-                shown(plan.users()),
-                shown(plan.commandsPerSecond()),
-                shown(measured.host().cores()),
-                measured.host().cpu(),
-                measured.host().build(),
-                measured.host().jdk(),
-                measured.host().date(),
-                measured.highestRate() >= plan.commandsPerSecond() ? "serves" : "does not serve",
-                shown(plan.p99Millis()),
-                measured.highestRate() == 0
-                    ? "No rate met that p99."
-                    : "The highest rate that met it was " + shown(measured.highestRate()) + "/s.",
-                forecast.threeHostRate() >= plan.commandsPerSecond()
-                    ? "have enough CPU"
-                    : "are not enough",
-                shown(forecast.threeHostRate()),
-                shown(forecast.daysUntilDiskFull()),
-                first.bottleneck().basis,
-                first.bottleneck().description,
-                shown(first.commandsPerSecond()),
-                first.bottleneck().remedy)
+        """,
+            shown(plan.users()),
+            shown(plan.commandsPerSecond()),
+            shown(measured.host().cores()),
+            measured.host().cpu(),
+            measured.host().build(),
+            measured.host().jdk(),
+            measured.host().date(),
+            measured.highestRate() >= plan.commandsPerSecond() ? "serves" : "does not serve",
+            shown(plan.p99Millis()),
+            measured.highestRate() == 0
+                ? "No rate met that p99."
+                : "The highest rate that met it was " + shown(measured.highestRate()) + "/s.",
+            forecast.threeHostRate() >= plan.commandsPerSecond()
+                ? "have enough CPU"
+                : "are not enough",
+            shown(forecast.threeHostRate()),
+            shown(forecast.daysUntilDiskFull()),
+            first.bottleneck().basis,
+            first.bottleneck().description,
+            shown(first.commandsPerSecond()),
+            first.bottleneck().remedy)
         + (measured.holds()
             ? ""
             : "* **These figures are void:** a command failed, or the replicas differ.\n");
@@ -135,41 +137,43 @@ public final class CapacityReport {
             (role, cores) ->
                 table.row(role, shown(cores), shown(predicted.getOrDefault(role, 0.0))));
     double error = measured.model().errorPercent(check);
-    return """
+    return String.format(
+        Locale.ROOT,
+        """
         ## Measured: CPU at %s commands/s
         %s
         The model was fitted without this rate. **Its error is %s %%.**%s
-        """
-        .formatted(
-            shown(check.offeredPerSecond()),
-            table.text(),
-            shown(error),
-            error > ERROR_PERCENT_MAX
-                ? " That is high: repeat this on an idle host, with a longer --warmup."
-                : "");
+        """,
+        shown(check.offeredPerSecond()),
+        table.text(),
+        shown(error),
+        error > ERROR_PERCENT_MAX
+            ? " That is high: repeat this on an idle host, with a longer --warmup."
+            : "");
   }
 
   private String sizes() {
     CapacityOutcome.Sizes sizes = measured.sizes();
-    return """
+    return String.format(
+        Locale.ROOT,
+        """
         ## Measured: memory and disk of one node
         %s
         After the load, the node had %s MB resident with a heap limit of %s MB, and %s MB on disk with its Raft log.
-        """
-        .formatted(
-            new MarkdownTable(1, "bytes", "live heap", "disk")
-                .row(
-                    "per new account",
-                    shown(sizes.heapBytesPerAccount()),
-                    shown(sizes.diskBytesPerAccount()))
-                .row(
-                    "per command",
-                    shown(sizes.heapBytesPerCommand()),
-                    shown(sizes.diskBytesPerCommand()))
-                .text(),
-            shown(sizes.residentBytes() >> 20),
-            shown(plan.heapMegabytes()),
-            shown(sizes.directoryBytes() >> 20));
+        """,
+        new MarkdownTable(1, "bytes", "live heap", "disk")
+            .row(
+                "per new account",
+                shown(sizes.heapBytesPerAccount()),
+                shown(sizes.diskBytesPerAccount()))
+            .row(
+                "per command",
+                shown(sizes.heapBytesPerCommand()),
+                shown(sizes.diskBytesPerCommand()))
+            .text(),
+        shown(sizes.residentBytes() >> 20),
+        shown(plan.heapMegabytes()),
+        shown(sizes.directoryBytes() >> 20));
   }
 
   private String forecast() {
@@ -178,21 +182,22 @@ public final class CapacityReport {
       Forecast.Bottleneck what = limit.bottleneck();
       table.row(what.description, what.basis, what.remedy, shown(limit.commandsPerSecond()));
     }
-    return """
+    return String.format(
+        Locale.ROOT,
+        """
         ## Forecast: %s commands/s around the clock
         * Quotes for %s symbols take %s upstream requests a day, or %s dollars at the legacy server's price.
         * The audit log grows by %s GB a day before compression. Without an archive, %s GB are full in %s days.
 
-        %s"""
-        .formatted(
-            shown(plan.commandsPerSecond()),
-            shown(plan.symbols()),
-            shown(forecast.quoteRequestsPerDay()),
-            shown(forecast.quoteDollarsPerDay()),
-            shown(forecast.diskBytesPerDay() / 1e9),
-            shown(measured.sizes().diskBytes() / 1e9),
-            shown(forecast.daysUntilDiskFull()),
-            table.text());
+        %s""",
+        shown(plan.commandsPerSecond()),
+        shown(plan.symbols()),
+        shown(forecast.quoteRequestsPerDay()),
+        shown(forecast.quoteDollarsPerDay()),
+        shown(forecast.diskBytesPerDay() / 1e9),
+        shown(measured.sizes().diskBytes() / 1e9),
+        shown(forecast.daysUntilDiskFull()),
+        table.text());
   }
 
   /** Replaces the files of an earlier report, each atomically. */
