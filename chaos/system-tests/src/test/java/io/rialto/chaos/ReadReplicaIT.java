@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.Commands;
+import io.rialto.client.sdk.ReadPreference;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.ResultCode;
@@ -74,9 +75,8 @@ class ReadReplicaIT {
   @Test
   @Order(2)
   void withoutItsLeaderItAnswersStaleReadsOfClientsThatFoundItAndNoLinearizableOne() {
-    ClientOptions spreading =
-        cluster.clientOptions().withReadReplicas(true).withDeadline(Duration.ofSeconds(2));
-    try (RialtoClient client = RialtoClient.connect(spreading)) {
+    ClientOptions options = cluster.clientOptions().withDeadline(Duration.ofSeconds(2));
+    try (RialtoClient client = RialtoClient.connect(options, ReadPreference.READ_REPLICAS)) {
       // Only a replica that the client has found can answer while the voter is paused.
       await()
           .atMost(PATIENCE)
@@ -107,16 +107,16 @@ class ReadReplicaIT {
   void whileItIsDownCommandsGoOnAndAnUpgradeIsRefused() throws Exception {
     cli.ok("cluster", "kill", "n2");
     try (RialtoClient client =
-        RialtoClient.connect(cluster.clientOptions().withReadReplicas(true))) {
+        RialtoClient.connect(cluster.clientOptions(), ReadPreference.READ_REPLICAS)) {
       client.submit(Commands.add("alice", 1)).join();
       assertThat(cash(client.summary("alice", Consistency.STRICT).join())).isEqualTo(31);
     }
     assertThat(cli.run("cluster", "upgrade").toString()).contains("n2 does not answer");
 
-    Files.move(checkout.path("cluster/n2"), checkout.path("n2.lost"));
+    Files.move(checkout.path("cluster/n2.read-replica"), checkout.path("n2.lost"));
     assertThat(checkout.run("rialto", "cluster", "restart", "n2").words())
         .contains("cluster replace n2");
-    Files.move(checkout.path("n2.lost"), checkout.path("cluster/n2"));
+    Files.move(checkout.path("n2.lost"), checkout.path("cluster/n2.read-replica"));
     checkout.ok("rialto", "cluster", "restart", "n2");
     assertThat(cli.ok("cluster", "status")).containsPattern("n2 +REPLICA +yes");
   }
@@ -124,6 +124,10 @@ class ReadReplicaIT {
   @Test
   @Order(5)
   void itExitsWhenItIsRemovedFromElsewhere() throws Exception {
+    assertThat(
+            cli.run("cluster", "snapshot", "follower", "--endpoints", cluster.node("n1").endpoint())
+                .toString())
+        .contains("no follower is running");
     cli.ok("cluster", "remove", "n2", "--endpoints", cluster.node("n1").endpoint());
 
     await()

@@ -3,6 +3,8 @@ package io.rialto.chaos.run;
 import io.rialto.chaos.history.HistoryWriter;
 import io.rialto.chaos.history.RecordingClient;
 import io.rialto.client.sdk.ClientOptions;
+import io.rialto.client.sdk.ReadPreference;
+import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.trading.Consistency;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +50,8 @@ final class Reads implements AutoCloseable {
     this.recorder = recorder;
     this.random = random;
     replicaReader =
-        RecordingClient.connect(options.withReadReplicas(true), history, "replica-reader");
+        RecordingClient.of(
+            RialtoClient.connect(options, ReadPreference.READ_REPLICAS), history, "replica-reader");
     for (String endpoint : options.endpoints()) {
       readers.add(
           RecordingClient.connect(

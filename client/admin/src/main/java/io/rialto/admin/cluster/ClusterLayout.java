@@ -3,6 +3,7 @@ package io.rialto.admin.cluster;
 import io.rialto.admin.certificates.CertificateMaker;
 import io.rialto.client.cli.ClusterFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -13,6 +14,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Where everything of a cluster on this machine is: ports, logs, data. */
 public final class ClusterLayout {
@@ -24,6 +26,18 @@ public final class ClusterLayout {
 
   static Path nodeData(Path data, String id) {
     return data.resolve(id);
+  }
+
+  static Path nodeData(ClusterFile file, String id, boolean isReadReplica) {
+    return Path.of(
+        file.dataDirectory(), isReadReplica ? id + ClusterFile.Node.READ_REPLICA_SUFFIX : id);
+  }
+
+  /** What a node of this name has left, in either role. */
+  static Optional<Path> formerData(ClusterFile file, String id) {
+    return Stream.of(nodeData(file, id, false), nodeData(file, id, true))
+        .filter(Files::exists)
+        .findFirst();
   }
 
   /** The ids of the nodes. */
@@ -87,7 +101,7 @@ public final class ClusterLayout {
    * @param address RAFTHOST:PORT/HOST:PORT; empty for free ports of the loopback interface
    */
   static ClusterFile.Node newNode(
-      ClusterFile file, Path directory, String id, Optional<String> address)
+      ClusterFile file, Path directory, String id, Optional<String> address, boolean isReadReplica)
       throws ClusterException {
     List<String> endpoints =
         address.isPresent()
@@ -102,7 +116,7 @@ public final class ClusterLayout {
         endpoints.get(1),
         0,
         directory.resolve(id + ".log").toString(),
-        nodeData(Path.of(file.dataDirectory()), id).toString());
+        nodeData(file, id, isReadReplica).toString());
   }
 
   /** A simulator on a free port, for a cluster that had none. */

@@ -24,6 +24,7 @@ public final class DistantMembers {
   private final ClientOptions reached;
   private final Duration patience;
   private final Consumer<String> progress;
+  private final NodeStatus statusBefore;
   private final ClusterFile before;
 
   /**
@@ -36,7 +37,8 @@ public final class DistantMembers {
     this.reached = reached;
     this.patience = patience;
     this.progress = progress;
-    before = NodeStatuses.clusterAt(reached);
+    statusBefore = NodeStatuses.statusAt(reached);
+    before = NodeStatuses.clusterOf(statusBefore, reached.tls());
   }
 
   /**
@@ -85,7 +87,7 @@ public final class DistantMembers {
             other -> NodeIds.succeeds(other, id),
             Optional.of(NodeIds.successor(id)),
             address,
-            before.node(id).readReplica());
+            NodeStatuses.isReadReplica(id, statusBefore));
     try (NodeOrders orders = new NodeOrders(with(successor), reached)) {
       orders.removeMember(id, true);
     }
@@ -147,7 +149,8 @@ public final class DistantMembers {
                 .max(Comparator.comparingLong(NodeStatus::getCommitLogIndex))
                 .orElse(NodeStatus.getDefaultInstance());
         for (ClusterFile.Node member : NodeStatuses.nodesOf(latest)) {
-          if (isMeant.test(member.id()) && member.readReplica() == isReadReplica) {
+          if (isMeant.test(member.id())
+              && NodeStatuses.isReadReplica(member.id(), latest) == isReadReplica) {
             return member;
           }
         }
@@ -179,7 +182,7 @@ public final class DistantMembers {
 
   private String command(Optional<String> name, Optional<String> address, boolean isReadReplica) {
     return "rialto node --join "
-        + String.join(",", before.endpoints())
+        + String.join(",", statusBefore.getMembersList().stream().map(Member::getEndpoint).toList())
         + (isReadReplica ? " --read-replica" : "")
         + name.map(id -> " --id " + id).orElse("")
         + address.map(at -> " --address " + at).orElse("")

@@ -1,9 +1,11 @@
 package io.rialto.admin.cluster;
 
 import io.rialto.client.cli.ClusterFile;
+import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.shape.NodeIds;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -37,7 +39,12 @@ public final class NodeChoice {
     try (NodeStatuses statuses = new NodeStatuses(cluster)) {
       return switch (word) {
         case "leader" -> leader(cluster);
-        case "follower" -> follower(cluster, statuses.all()::containsKey);
+        case "follower" -> {
+          Map<String, NodeStatus> answers = statuses.all();
+          yield follower(
+              cluster,
+              id -> answers.containsKey(id) && !NodeStatuses.isReadReplica(id, answers.get(id)));
+        }
         default -> named(word, ids);
       };
     }

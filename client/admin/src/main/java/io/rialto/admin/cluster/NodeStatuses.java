@@ -35,9 +35,17 @@ public final class NodeStatuses implements AutoCloseable {
     this.client = RialtoClient.connect(cluster.clientOptions());
   }
 
-  /** The cluster as the first of some nodes that answers knows it; without processes or files. */
+  /**
+   * The cluster as the first of some nodes that answers knows it; without processes, files or
+   * roles.
+   */
   static ClusterFile clusterAt(ClientOptions reached)
       throws ClusterException, InterruptedException {
+    return clusterOf(statusAt(reached), reached.tls());
+  }
+
+  /** The status of the first of some nodes that answers. */
+  static NodeStatus statusAt(ClientOptions reached) throws ClusterException, InterruptedException {
     List<String> endpoints = reached.endpoints();
     long deadline = System.nanoTime() + ClusterLimits.LEADER_MAX.toNanos();
     try (RialtoClient client = RialtoClient.connect(reached)) {
@@ -45,7 +53,7 @@ public final class NodeStatuses implements AutoCloseable {
       do {
         Optional<NodeStatus> answer = firstAnswer(client, endpoints);
         if (answer.isPresent()) {
-          return clusterOf(answer.get(), reached.tls());
+          return answer.get();
         }
       } while (System.nanoTime() < deadline && endpoints.stream().anyMatch(Ports::answers));
     }
@@ -69,7 +77,7 @@ public final class NodeStatuses implements AutoCloseable {
     return Optional.empty();
   }
 
-  private static ClusterFile clusterOf(NodeStatus status, Path tls) {
+  static ClusterFile clusterOf(NodeStatus status, Path tls) {
     List<ClusterFile.Node> nodes = nodesOf(status);
     return new ClusterFile(
         status.getClusterId(), null, nodes, null, null, tls == null ? null : tls.toString());
@@ -77,10 +85,13 @@ public final class NodeStatuses implements AutoCloseable {
 
   /** The voters and read replicas that a node knows. */
   static List<ClusterFile.Node> nodesOf(NodeStatus status) {
-    return Stream.concat(
-            status.getMembersList().stream().map(NodeStatuses::nodeOf),
-            status.getReadReplicasList().stream().map(replica -> nodeOf(replica).asReadReplica()))
+    return Stream.concat(status.getMembersList().stream(), status.getReadReplicasList().stream())
+        .map(NodeStatuses::nodeOf)
         .toList();
+  }
+
+  static boolean isReadReplica(String id, NodeStatus status) {
+    return status.getReadReplicasList().stream().map(Member::getNodeId).anyMatch(id::equals);
   }
 
   private static ClusterFile.Node nodeOf(Member member) {

@@ -320,11 +320,10 @@ public final class ProcessCluster implements Cluster {
       throw new ClusterException(
           id
               + " was another node, whose data is in "
-              + ClusterLayout.nodeData(Path.of(file.dataDirectory()), id)
+              + ClusterLayout.formerData(file, id).orElseThrow()
               + ": choose another name");
     }
-    ClusterFile.Node node = ClusterLayout.newNode(file, directory, id, address);
-    file = file.withNewNode(isReadReplica ? node.asReadReplica() : node);
+    file = file.withNewNode(ClusterLayout.newNode(file, directory, id, address, isReadReplica));
     newcomers.add(id);
     try {
       launch(id, false);
@@ -338,7 +337,7 @@ public final class ProcessCluster implements Cluster {
 
   /** Whether a node of this name was here before: nodes go on calling that one's address. */
   synchronized boolean hadNode(String id) {
-    return Files.exists(ClusterLayout.nodeData(Path.of(file.dataDirectory()), id));
+    return ClusterLayout.formerData(file, id).isPresent();
   }
 
   /** Ends a node that is no member any more; its data stays. */

@@ -55,30 +55,22 @@ public record ClusterFile(
    * @param processId of its latest process, 0 if it was never started
    * @param log the file with what its process printed
    * @param data its data directory
-   * @param readReplica whether it serves reads and never votes
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Node(
-      String id,
-      String raftEndpoint,
-      String endpoint,
-      long processId,
-      String log,
-      String data,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean readReplica) {
-    /** A voter. */
-    public Node(
-        String id, String raftEndpoint, String endpoint, long processId, String log, String data) {
-      this(id, raftEndpoint, endpoint, processId, log, data, false);
-    }
+      String id, String raftEndpoint, String endpoint, long processId, String log, String data) {
 
-    public Node asReadReplica() {
-      return new Node(id, raftEndpoint, endpoint, processId, log, data, true);
+    /** Ends the name of a read replica's data directory, after its id. */
+    public static final String READ_REPLICA_SUFFIX = ".read-replica";
+
+    /** Whether its data directory is a read replica's; false if that is unknown. */
+    public boolean readReplica() {
+      return data != null && Path.of(data).endsWith(id + READ_REPLICA_SUFFIX);
     }
 
     public Node withProcessId(long newProcessId) {
-      return new Node(id, raftEndpoint, endpoint, newProcessId, log, data, readReplica);
+      return new Node(id, raftEndpoint, endpoint, newProcessId, log, data);
     }
   }
 

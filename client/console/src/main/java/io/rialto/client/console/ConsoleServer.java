@@ -32,6 +32,7 @@ import io.rialto.client.console.web.Query;
 import io.rialto.client.console.web.Router;
 import io.rialto.client.console.web.Viewers;
 import io.rialto.client.sdk.ClientOptions;
+import io.rialto.client.sdk.ReadPreference;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.proto.access.Role;
@@ -97,11 +98,20 @@ public final class ConsoleServer implements AutoCloseable {
   /** The same, and the HTTP API also serves the methods of a custom state machine. */
   public ConsoleServer(ClientOptions cluster, ConsoleOptions options, Optional<Contract> machine)
       throws IOException {
+    this(cluster, ReadPreference.VOTERS, options, machine);
+  }
+
+  ConsoleServer(
+      ClientOptions cluster,
+      ReadPreference reads,
+      ConsoleOptions options,
+      Optional<Contract> machine)
+      throws IOException {
     this.options = options;
     nodes = RialtoClient.connect(cluster);
-    visitors = new Visitors(cluster);
+    visitors = new Visitors(cluster, reads);
     access = new AccessCalls(visitors, options.authenticationMarker(cluster.endpoints()), refusals);
-    api = new Api(cluster, access, machine);
+    api = new Api(cluster, reads, access, machine);
     playground = new Playground(visitors, options.helper(), this::tell);
     MachineDesk machines = new MachineDesk();
     broadcast = new Broadcast(options, access, playground, machines, viewers, history);

@@ -8,6 +8,7 @@ import io.rialto.client.console.ops.ConsoleOptions;
 import io.rialto.client.console.ops.ReverseProxy;
 import io.rialto.client.sdk.AccessClient;
 import io.rialto.client.sdk.ClientOptions;
+import io.rialto.client.sdk.ReadPreference;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.machine.plugin.MachineJar;
 import io.rialto.metrics.CertificateMetrics;
@@ -186,11 +187,13 @@ public final class ConsoleVerb implements Callable<Integer> {
       if (drainSeconds < 0) {
         return complain("--drain-seconds must be 0 or more");
       }
-      ClientOptions cluster = place.options().withReadReplicas(readsFromReplicas);
+      ClientOptions cluster = place.options();
+      ReadPreference reads =
+          readsFromReplicas ? ReadPreference.READ_REPLICAS : ReadPreference.VOTERS;
       if ((!options.isOnLoopback() || options.proxy().isUsed()) && !isOpen) {
         requireLocks(cluster, options);
       }
-      try (ConsoleServer server = new ConsoleServer(cluster, options, contract())) {
+      try (ConsoleServer server = new ConsoleServer(cluster, reads, options, contract())) {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> drain(server), "rialto-drain"));
         if (health != null) {
           serveHealth(server);

@@ -48,7 +48,7 @@ public final class AccessClient implements AutoCloseable {
   }
 
   public static AccessClient connect(ClientOptions options) {
-    return new AccessClient(options, new Wires(options), true);
+    return new AccessClient(options, new Wires(options, ReadPreference.VOTERS), true);
   }
 
   /** A part of another client, over its connections. */

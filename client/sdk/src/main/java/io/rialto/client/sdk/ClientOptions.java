@@ -13,15 +13,13 @@ import java.util.List;
  * @param commandsInFlightMax further submits wait in the client
  * @param credentials who the client is; an open cluster asks nobody
  * @param tls the folder whose {@code nodes-ca.crt} vouches for the nodes; null for plain text
- * @param readsFromReplicas see {@link #withReadReplicas}
  */
 public record ClientOptions(
     List<String> endpoints,
     Duration deadline,
     int commandsInFlightMax,
     Credentials credentials,
-    Path tls,
-    boolean readsFromReplicas) {
+    Path tls) {
 
   /** What "for ever" comes to: longer than any client lives, and a clock can be added to it. */
   private static final Duration FOR_EVER = Duration.ofDays(36_500);
@@ -41,16 +39,6 @@ public record ClientOptions(
     }
   }
 
-  /** With all reads at the voters. */
-  public ClientOptions(
-      List<String> endpoints,
-      Duration deadline,
-      int commandsInFlightMax,
-      Credentials credentials,
-      Path tls) {
-    this(endpoints, deadline, commandsInFlightMax, credentials, tls, false);
-  }
-
   /** Without a log-in, in plain text. */
   public ClientOptions(List<String> endpoints, Duration deadline, int commandsInFlightMax) {
     this(endpoints, deadline, commandsInFlightMax, Credentials.NONE, null);
@@ -61,17 +49,15 @@ public record ClientOptions(
   }
 
   public ClientOptions withEndpoints(List<String> newEndpoints) {
-    return new ClientOptions(
-        newEndpoints, deadline, commandsInFlightMax, credentials, tls, readsFromReplicas);
+    return new ClientOptions(newEndpoints, deadline, commandsInFlightMax, credentials, tls);
   }
 
   public ClientOptions withDeadline(Duration newDeadline) {
-    return new ClientOptions(
-        endpoints, newDeadline, commandsInFlightMax, credentials, tls, readsFromReplicas);
+    return new ClientOptions(endpoints, newDeadline, commandsInFlightMax, credentials, tls);
   }
 
   public ClientOptions withCommandsInFlightMax(int newMax) {
-    return new ClientOptions(endpoints, deadline, newMax, credentials, tls, readsFromReplicas);
+    return new ClientOptions(endpoints, deadline, newMax, credentials, tls);
   }
 
   /**
@@ -96,8 +82,7 @@ public record ClientOptions(
   }
 
   private ClientOptions with(Credentials newCredentials) {
-    return new ClientOptions(
-        endpoints, deadline, commandsInFlightMax, newCredentials, tls, readsFromReplicas);
+    return new ClientOptions(endpoints, deadline, commandsInFlightMax, newCredentials, tls);
   }
 
   /**
@@ -107,17 +92,7 @@ public record ClientOptions(
    *     {@code client.crt} and {@code client.key} there are shown to nodes
    */
   public ClientOptions withTls(Path newTls) {
-    return new ClientOptions(
-        endpoints, deadline, commandsInFlightMax, credentials, newTls, readsFromReplicas);
-  }
-
-  /**
-   * Whether reads, watches and dumps take turns over the cluster's ready read replicas, which the
-   * client discovers. Each consistency level keeps its guarantee. Without a ready replica the
-   * voters answer.
-   */
-  public ClientOptions withReadReplicas(boolean isWanted) {
-    return new ClientOptions(endpoints, deadline, commandsInFlightMax, credentials, tls, isWanted);
+    return new ClientOptions(endpoints, deadline, commandsInFlightMax, credentials, newTls);
   }
 
   /** The deadline in nanoseconds, never so long that it overflows beside a clock. */

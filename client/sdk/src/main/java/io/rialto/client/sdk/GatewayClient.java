@@ -39,15 +39,15 @@ public final class GatewayClient implements AutoCloseable {
   private final UnknownRequests unknownRequests = new UnknownRequests();
   private final SeenLog seenLog = new SeenLog();
 
-  private GatewayClient(ClientOptions options) {
+  private GatewayClient(ClientOptions options, ReadPreference reads) {
     this.options = options;
-    this.wires = new Wires(options);
+    this.wires = new Wires(options, reads);
     this.resultThread = new ResultThread(wires.scheduler(), () -> {});
   }
 
   /** Returns at once. The options' credentials are not used. */
-  public static GatewayClient connect(ClientOptions options) {
-    return new GatewayClient(options.withToken(""));
+  public static GatewayClient connect(ClientOptions options, ReadPreference reads) {
+    return new GatewayClient(options.withToken(""), reads);
   }
 
   /**

@@ -98,7 +98,12 @@ public final class RialtoClient implements Trader, AutoCloseable {
 
   /** Returns at once; the session is opened with the first command. */
   public static RialtoClient connect(ClientOptions options) {
-    return new RialtoClient(options, new Wires(options));
+    return connect(options, ReadPreference.VOTERS);
+  }
+
+  /** The same, with a choice of the nodes that serve its reads. */
+  public static RialtoClient connect(ClientOptions options, ReadPreference reads) {
+    return new RialtoClient(options, new Wires(options, reads));
   }
 
   /**

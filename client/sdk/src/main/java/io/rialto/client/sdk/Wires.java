@@ -53,13 +53,13 @@ final class Wires {
    *
    * @throws IllegalArgumentException if the nodes' CA certificate cannot be read
    */
-  Wires(ClientOptions options) {
+  Wires(ClientOptions options, ReadPreference reads) {
     this(
         options,
         new ThreadScheduler(),
         new NettyTransport(options.tls()),
         () -> ThreadLocalRandom.current().nextLong());
-    new MemberWatch(this, options.readsFromReplicas()).start();
+    new MemberWatch(this, reads == ReadPreference.READ_REPLICAS).start();
   }
 
   /** Without a {@link MemberWatch}, whose timer never rests: who wants one starts it. */

@@ -2,6 +2,7 @@ package io.rialto.client.console.access;
 
 import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.sdk.ClientOptions;
+import io.rialto.client.sdk.ReadPreference;
 import io.rialto.client.sdk.RialtoClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import java.util.function.Function;
 public final class Visitors implements AutoCloseable {
 
   private final ClientOptions nodes;
+  private final ReadPreference reads;
 
   /** By token, which is empty for who has not logged in. Guarded by this. */
   private final Map<String, Visit> visits = new HashMap<>();
@@ -54,7 +56,8 @@ public final class Visitors implements AutoCloseable {
   /**
    * @param nodes how they are reached, without a log-in
    */
-  public Visitors(ClientOptions nodes) {
+  public Visitors(ClientOptions nodes, ReadPreference reads) {
+    this.reads = reads;
     this.nodes = nodes.withDeadline(Duration.ofMillis(ConsoleLimits.CALL_MILLIS_MAX));
   }
 
@@ -80,7 +83,7 @@ public final class Visitors implements AutoCloseable {
   private synchronized RialtoClient enter(String token) {
     Visit visit =
         visits.computeIfAbsent(
-            token, shown -> new Visit(RialtoClient.connect(nodes.withToken(shown))));
+            token, shown -> new Visit(RialtoClient.connect(nodes.withToken(shown), reads)));
     visit.uses++;
     endIdle();
     return visit.client;

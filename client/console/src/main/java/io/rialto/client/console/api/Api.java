@@ -10,6 +10,7 @@ import io.rialto.client.console.web.PlainText;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.GatewayClient;
+import io.rialto.client.sdk.ReadPreference;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.AccessReply;
@@ -57,9 +58,11 @@ public final class Api implements AutoCloseable {
   /**
    * @param machine of a custom state machine, whose methods are served too
    */
-  public Api(ClientOptions nodes, AccessCalls access, Optional<Contract> machine) {
+  public Api(
+      ClientOptions nodes, ReadPreference reads, AccessCalls access, Optional<Contract> machine) {
     this.cluster =
-        GatewayClient.connect(nodes.withDeadline(Duration.ofMillis(ConsoleLimits.CALL_MILLIS_MAX)));
+        GatewayClient.connect(
+            nodes.withDeadline(Duration.ofMillis(ConsoleLimits.CALL_MILLIS_MAX)), reads);
     this.access = access;
     this.owners = new TokenOwners(cluster);
     this.machine = machine;

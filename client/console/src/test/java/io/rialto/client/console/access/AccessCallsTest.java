@@ -10,6 +10,7 @@ import io.rialto.client.console.web.PageCalls.Question;
 import io.rialto.client.scripted.ScriptedLog;
 import io.rialto.client.scripted.ScriptedNode;
 import io.rialto.client.sdk.ClientOptions;
+import io.rialto.client.sdk.ReadPreference;
 import io.rialto.proto.access.Role;
 import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.trading.ResultCode;
@@ -45,7 +46,7 @@ class AccessCallsTest {
   @BeforeEach
   void start() throws IOException {
     node = new ScriptedNode(new ScriptedLog());
-    visitors = new Visitors(ClientOptions.of(List.of(node.endpoint())));
+    visitors = new Visitors(ClientOptions.of(List.of(node.endpoint())), ReadPreference.VOTERS);
     restartTheConsole();
   }
 
