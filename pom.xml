@@ -79,8 +79,10 @@
     <!-- For each module. Two modules are built at a time (.mvn/maven.config), and most tests wait for something. -->
     <unitTestProcesses>2</unitTestProcesses>
     <clusterTestProcesses>2</clusterTestProcesses>
+    <!-- JVM flags for tests that only some hosts support; .ci/run sets them. -->
+    <hostJvm/>
     <!-- Tests end before C2 pays, and load thousands of classes that javac has just checked. -->
-    <quickJvm>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</quickJvm>
+    <quickJvm>${hostJvm} -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</quickJvm>
     <testJvm>${quickJvm} -XX:+UseSerialGC</testJvm>
     <!-- For the nodes and other programs that tests start: C1 leaves start-up code alone, the heap and the class data
          archive are not read in advance, and Netty does not load the flight recorder. -->

@@ -3,9 +3,11 @@ package io.rialto.chaos;
 import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.Programs;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The programs that the modules before this one have packaged. */
@@ -40,22 +42,45 @@ public final class BuiltPrograms {
     }
   }
 
-  /**
-   * The launcher's, but for nodes the fuller one that the server's tests left, if it is current.
-   */
+  /** The launcher's, but for nodes a fuller one if the server's tests have listed its classes. */
   private static Path archives() throws IOException, InterruptedException {
     Path launchers = LinkedCheckout.archivesOfThisJava();
     Path jar = root().resolve("raft-node/server/target/raft-node.jar");
-    Path fuller = jar.resolveSibling("node-for-tests-" + Runtime.version() + ".jsa");
-    if (fuller.toFile().lastModified() <= jar.toFile().lastModified()) {
+    Path classes = jar.resolveSibling("node-for-tests-" + Runtime.version() + ".classlist");
+    if (classes.toFile().lastModified() <= jar.toFile().lastModified()) {
       return launchers;
     }
     Path folder = Files.createTempDirectory(launchers.getParent(), "linked-");
-    Files.createSymbolicLink(folder.resolve("raft-node.jsa"), fuller);
-    for (String name : List.of("quote-proxy.jsa", "rialto.jsa")) {
+    dump(classes, folder.resolve("raft-node.jsa"));
+    for (String name : List.of("console.jsa", "quote-proxy.jsa", "rialto.jsa")) {
       Files.createSymbolicLink(folder.resolve(name), launchers.resolve(name));
     }
     return folder;
+  }
+
+  /** An archive fits only the jar files that it was made of, and no copy of them. */
+  private static void dump(Path classes, Path archive) throws IOException, InterruptedException {
+    java(
+        "raft-node",
+        "-Xshare:dump",
+        "-XX:SharedClassListFile=" + classes,
+        "-XX:SharedArchiveFile=" + archive);
+  }
+
+  /** Runs this Java with a program's class path and flags; returns its output if it succeeds. */
+  static String java(String program, String... arguments) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add("@" + root().resolve("distribution/jvm/common.flags"));
+    command.add("-XX:+UseSerialGC");
+    command.add("--class-path=" + Programs.below(root()).installation().jar(program));
+    command.addAll(List.of(arguments));
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (process.waitFor() != 0) {
+      throw new IOException(command + " failed: " + output);
+    }
+    return output;
   }
 
   /** Whether {@code .ci/run} has installed what faults need: then none may be missing. */

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -109,6 +111,19 @@ final class Box implements AutoCloseable {
                 "--strip-components=1"));
     assertThat(tar.exitCode()).as(tar.words()).isZero();
     return folder;
+  }
+
+  /**
+   * Builds an unpacked archive's image. Test processes take turns, to reuse each other's layers.
+   */
+  static void buildImage(Path root, String tag) throws IOException, InterruptedException {
+    try (FileChannel lock =
+        FileChannel.open(
+            Path.of("target", "image.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      lock.lock();
+      Ended build = docker("build", "--tag", tag, root.toString());
+      assertThat(build.exitCode()).as(build.words()).isZero();
+    }
   }
 
   /** Runs a line of shell as a user, to its end. */

@@ -59,7 +59,7 @@ class ComposeIT {
     Box.assumeImage(named("compose.yaml", "image: (prom/\\S+)"));
     Box.assumeImage(named("compose.yaml", "image: (haproxy:\\S+)"));
     compose = installedCompose();
-    ok(Box.docker("build", "--tag", NAME, root.toString()));
+    Box.buildImage(root, NAME);
     compose("down --volumes --timeout 0");
     compose("up -d prometheus haproxy gateway " + String.join(" ", PROGRAMS));
     prometheus = published("prometheus 9090");

@@ -125,6 +125,8 @@ final class DockerPods {
       assertThat(variable.at("/valueFrom/fieldRef/fieldPath").asText()).isEqualTo("metadata.name");
       arguments.replaceAll(word -> word.replace("$(" + variable.get("name").asText() + ")", pod));
     }
+    // The tests' JVM flags, from this process. ComposeIT runs the image with its own.
+    words.add("--env=RIALTO_JVM_OPTIONS");
     words.add(container.get("image").asText());
     words.addAll(arguments);
     return words;

@@ -108,7 +108,7 @@ class HelmChartIT {
   @Test
   void itsPodsTradeSurviveANodeAtANewAddressAndBackUp() throws IOException, InterruptedException {
     Box.assumeImage("eclipse-temurin:25-jre");
-    assertThat(Box.docker("build", "--tag", NAME, root.toString()).exitCode()).isZero();
+    Box.buildImage(root, NAME);
     pods.makeNetwork();
     pods.start("Deployment/rialto-quote-simulator", "simulator");
     pods.start("StatefulSet/rialto-quote-proxy", "rialto-quote-proxy-0");

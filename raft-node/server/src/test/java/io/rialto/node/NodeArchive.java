@@ -15,13 +15,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The class data archive from which test nodes start, in this module and in the system tests. It is
- * recorded once per build from a node that both leads and follows, so it covers more than the
- * launcher's archive, which comes from a single node.
+ * The class data archive from which test nodes start, and the list of its classes for the system
+ * tests. Both are recorded once per build from nodes that lead and follow, so they cover more than
+ * the launcher's archive, which comes from a single node.
  */
 final class NodeArchive {
   private static final Path FILE =
       NodeClasses.JAR.resolveSibling("node-for-tests-" + Runtime.version() + ".jsa");
+
+  private static final Path CLASS_LIST =
+      NodeClasses.JAR.resolveSibling("node-for-tests-" + Runtime.version() + ".classlist");
 
   private NodeArchive() {}
 
@@ -58,13 +61,15 @@ final class NodeArchive {
         new NodeProcesses(
             NodeProcesses.directory("archive"), NodeProcesses.NO_ENVIRONMENT, "--without=n3")) {
       nodes.startFrom(NodeClasses.packaged("-XX:ArchiveClassesAtExit=" + archive), "n1");
-      nodes.startFrom(NodeClasses.packaged("-Xshare:auto"), "n2");
+      nodes.startFrom(NodeClasses.packaged("-XX:DumpLoadedClassList=" + CLASS_LIST), "n2");
       nodes.awaitAdded("n1", "before");
       String first = nodes.leader();
       nodes.awaitCashCents("n1");
       nodes.handOver(first, first.equals("n1") ? "n2" : "n1");
       nodes.awaitAdded("n1", "after");
       nodes.awaitCashCents("n1");
+      nodes.awaitAdded("n2", "other");
+      nodes.awaitCashCents("n2");
       nodes.readyReasons("n1");
       nodes.ask("n1", calls -> calls.takeSnapshot(TakeSnapshotRequest.getDefaultInstance()));
       Process recording = nodes.process("n1");

@@ -40,6 +40,7 @@ class FailoverIT {
     assertThat(events.processesStarted()).hasSize(8).noneMatch(RecordedEvents::isRunning);
   }
 
+  @Tag("extended")
   @Test
   void aLeaderUnderFullLoadDoesNotOutrunItsFollowers() throws Exception {
     FailoverPlan plan =

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Short loads on real clusters: whether the figures are there and fit together. */
 @Tag("full")
+@Tag("extended")
 class LoadIT {
 
   private static final int RATE = 200;
@@ -78,7 +79,6 @@ class LoadIT {
     assertThat(ceiling.commandsPerSecond()).isPositive();
   }
 
-  @Tag("extended")
   @ParameterizedTest
   @EnumSource
   void anOpenLoopGoesOnWhileColdNodesAreMeasured(Upheaval upheaval) throws Exception {
@@ -102,7 +102,6 @@ class LoadIT {
     assertThat(LoadText.of(json)).contains("after a " + upheaval);
   }
 
-  @Tag("extended")
   @Test
   void etcdIsMeasuredWithTransactionsAndSinglePutsFromANewJvm() throws Exception {
     Optional<String> lacking = EtcdCluster.lacking();
@@ -134,7 +133,6 @@ class LoadIT {
     assertThat(etcd.at("/serial/p50Millis").asDouble()).isPositive();
   }
 
-  @Tag("extended")
   @Test
   void whatCertificatesAndLogInsCostIsMeasured() throws Exception {
     SecurePeer secure =

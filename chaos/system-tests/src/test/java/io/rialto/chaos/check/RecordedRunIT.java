@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
  * dies, is recorded and passes: what the model says is what the machine does.
  */
 @Tag("full")
+@Tag("extended")
 class RecordedRunIT {
 
   private static final Duration PATIENCE = Duration.ofSeconds(120);

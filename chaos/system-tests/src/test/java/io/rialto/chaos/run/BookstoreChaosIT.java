@@ -34,6 +34,7 @@ class BookstoreChaosIT {
     assertThat(report.totals().rejected()).isPositive();
   }
 
+  @Tag("extended")
   @Test
   void aMutantThatSellsTheLastCopyTwiceIsFound(@TempDir Path folder)
       throws IOException, InterruptedException {

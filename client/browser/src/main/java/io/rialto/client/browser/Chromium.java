@@ -56,7 +56,8 @@ public final class Chromium implements AutoCloseable {
 
   public static Chromium start() throws IOException {
     Optional<Path> node = onPath("node");
-    Optional<Path> program = onPath("chromium");
+    // The same engine without the browser's own user interface, which costs CPU for every page.
+    Optional<Path> program = onPath("chromium-headless-shell").or(() -> onPath("chromium"));
     boolean isThere =
         node.isPresent()
             && program.isPresent()

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * users with a buy trigger in each of a hundred symbols.
  */
 @Tag("full")
+@Tag("extended")
 class MillionTriggersTest {
   private static final int USERS = 10_000;
   private static final int SYMBOLS = 100;
