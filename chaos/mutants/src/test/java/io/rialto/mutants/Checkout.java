@@ -125,7 +125,7 @@ final class Checkout {
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve("output.txt").toFile())
             .start();
-    return TestReport.await(process, report);
+    return TestReport.await(process, report, tests.size());
   }
 
   /**

@@ -2,8 +2,10 @@ package io.rialto.chaos.fault;
 
 import io.rialto.admin.cluster.Cluster;
 import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.ClusterLimits;
 import io.rialto.admin.cluster.Folders;
 import io.rialto.admin.cluster.NodeStatuses;
+import io.rialto.admin.cluster.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,15 +41,22 @@ final class LostDisksBreak implements Break {
   }
 
   /**
-   * For as long as it takes nodes to start and to elect one. Whoever led before takes a moment to
-   * notice that nobody follows any more.
+   * Watches for as long as the nodes would take to elect a leader. The time they take to open their
+   * ports measures the host's speed and extends the watch. The previous leader takes a moment to
+   * notice that it has lost its quorum.
    */
   private void requireNoLeader(List<String> members) throws IOException, InterruptedException {
     long start = System.nanoTime();
     long noticed = start + FaultLimits.MAJORITY_MISSED_MAX.toNanos();
     long deadline = start + FaultLimits.DISKS_LOST_MIN.toNanos();
+    boolean opened = false;
     try (NodeStatuses statuses = new NodeStatuses(cluster.file())) {
       while (System.nanoTime() < deadline) {
+        long elapsed = System.nanoTime() - start;
+        if (elapsed < ClusterLimits.START_MAX.toNanos() && !opened) {
+          opened = members.stream().noneMatch(this::isStarting);
+          deadline = start + 2 * elapsed + FaultLimits.DISKS_LOST_MIN.toNanos();
+        }
         Optional<String> leader = statuses.readyLeader();
         if (leader.isPresent() && System.nanoTime() > noticed) {
           throw new ClusterException(
@@ -59,6 +68,10 @@ final class LostDisksBreak implements Break {
         TimeUnit.NANOSECONDS.sleep(FaultLimits.LOOK_EVERY.toNanos());
       }
     }
+  }
+
+  private boolean isStarting(String node) {
+    return cluster.isRunning(node) && !Ports.answers(cluster.file().node(node).endpoint());
   }
 
   @Override
