@@ -7,13 +7,12 @@ import io.rialto.node.bootstrap.MemberSurvey.Disk;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.QuorumProbe;
 import io.rialto.node.ops.Transport;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.StatusRequest;
-import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.SummaryReply;
-import io.rialto.proto.trading.SummaryRequest;
 import io.rialto.proto.trading.TradingGrpc;
 import java.util.HashMap;
 import java.util.List;
@@ -29,10 +28,6 @@ import org.slf4j.LoggerFactory;
  */
 final class PeerStatusClient implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerStatusClient.class);
-
-  /** Whose account is read does not matter, nor whether there is one. */
-  private static final SummaryRequest STRICT_READ =
-      SummaryRequest.newBuilder().setUser("nobody").setConsistency(Consistency.STRICT).build();
 
   private final Membership membership;
   private final Map<String, ManagedChannel> channels = new HashMap<>();
@@ -99,12 +94,8 @@ final class PeerStatusClient implements AutoCloseable {
       SummaryReply reply =
           TradingGrpc.newBlockingStub(channels.get(id))
               .withDeadlineAfter(Limits.ROLL_CALL_ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS)
-              .summary(STRICT_READ);
-      // Who may read is looked at in the state that the read has reached.
-      return switch (reply.getCode()) {
-        case OK, UNKNOWN_USER, NOT_LOGGED_IN -> true;
-        default -> false;
-      };
+              .summary(QuorumProbe.REQUEST);
+      return QuorumProbe.provesQuorum(reply.getCode());
     } catch (StatusRuntimeException noAnswer) {
       LOG.debug("{} answers no strict read", id, noAnswer);
       return false;

@@ -222,6 +222,9 @@ public final class Limits {
   /** How long another node may take to answer. */
   public static final long ROLL_CALL_ANSWER_MILLIS_MAX = 2_000;
 
+  /** Quorum probes that a node serves for callers with neither a login nor a node's certificate. */
+  public static final int QUORUM_PROBES_PER_SECOND_MAX = 1;
+
   // Comparing replicas.
 
   /** Every node reports its hash after the first entry at or above each multiple of this. */

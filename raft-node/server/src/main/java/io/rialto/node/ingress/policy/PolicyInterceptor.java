@@ -1,5 +1,6 @@
 package io.rialto.node.ingress.policy;
 
+import com.google.common.util.concurrent.RateLimiter;
 import io.grpc.BindableService;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -15,6 +16,7 @@ import io.rialto.node.ingress.policy.Policy.Audience;
 import io.rialto.node.ingress.policy.Policy.Route;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Origin;
+import io.rialto.node.ops.QuorumProbe;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.sequencer.Leaders;
 import io.rialto.node.sequencer.Refusal;
@@ -37,6 +39,8 @@ public final class PolicyInterceptor implements ServerInterceptor {
   private final Rights rights;
   private final Refusals refusals;
   private final Map<String, CallSlots> slots = new HashMap<>();
+  private final RateLimiter strangersProbes =
+      RateLimiter.create(Limits.QUORUM_PROBES_PER_SECOND_MAX);
   private final CallSlots refusedStreams =
       new CallSlots(Limits.REFUSED_STREAMS_MAX, Limits.REFUSED_STREAMS_MAX);
 
@@ -102,10 +106,18 @@ public final class PolicyInterceptor implements ServerInterceptor {
     if (refusal == null) {
       return serve(policy, callerOf(identity), call, headers, service);
     }
+    if (refusal.code() == ResultCode.NOT_LOGGED_IN && is(method, TradingGrpc.getSummaryMethod())) {
+      return new FirstRequest<>(
+          call,
+          request ->
+              request.filter(QuorumProbe.REQUEST::equals).isPresent()
+                  ? serveQuorumProbe(policy, call, headers, service)
+                  : refusals.refuse(call, refusal));
+    }
     // A stream that just ends leaves its commands' outcomes unknown, so a few are let in to have
     // each command refused.
     Optional<Runnable> slot =
-        isCommandStream(method) ? refusedStreams.take(null) : Optional.empty();
+        is(method, TradingGrpc.getStreamMethod()) ? refusedStreams.take(null) : Optional.empty();
     if (slot.isPresent()) {
       return start(slot.get(), call, headers, service);
     }
@@ -113,8 +125,19 @@ public final class PolicyInterceptor implements ServerInterceptor {
         call, policy.route() == Route.LEADER ? leaders.unlessLeading().orElse(refusal) : refusal);
   }
 
-  private static boolean isCommandStream(MethodDescriptor<?, ?> method) {
-    return method.getFullMethodName().equals(TradingGrpc.getStreamMethod().getFullMethodName());
+  /**
+   * A blank node takes NOT_LOGGED_IN as proof of a quorum, so the service gives that refusal, after
+   * the barrier. Each barrier is a log write: callers that are not nodes share a rate limit.
+   */
+  private <Q, R> ServerCall.Listener<Q> serveQuorumProbe(
+      Policy policy, ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> service) {
+    return transport.mayBeNode(Authentication.origin()) || strangersProbes.tryAcquire()
+        ? serve(policy, callerOf(Authentication.identity()), call, headers, service)
+        : refusals.refuse(call, Refusal.overloaded("too many quorum probes without a login"));
+  }
+
+  private static boolean is(MethodDescriptor<?, ?> method, MethodDescriptor<?, ?> other) {
+    return method.getFullMethodName().equals(other.getFullMethodName());
   }
 
   /** Whose share of the calls it is; null for an administrator. No user's name holds a blank. */
