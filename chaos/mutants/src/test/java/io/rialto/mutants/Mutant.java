@@ -28,7 +28,7 @@ record Mutant(
   static List<Mutant> chosen(Path directory) throws IOException {
     String only = System.getProperty("rialto.mutant");
     return readAll(directory).stream()
-        .filter(mutant -> only == null || mutant.name().equals(only))
+        .filter(mutant -> only == null || List.of(only.split(",", -1)).contains(mutant.name()))
         .toList();
   }
 

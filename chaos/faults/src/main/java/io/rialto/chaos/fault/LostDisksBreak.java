@@ -57,6 +57,7 @@ final class LostDisksBreak implements Break {
           opened = members.stream().noneMatch(this::isStarting);
           deadline = start + 2 * elapsed + FaultLimits.DISKS_LOST_MIN.toNanos();
         }
+        requireWaiting(statuses, members);
         Optional<String> leader = statuses.readyLeader();
         if (leader.isPresent() && System.nanoTime() > noticed) {
           throw new ClusterException(
@@ -66,6 +67,16 @@ final class LostDisksBreak implements Break {
                   + " have lost their data");
         }
         TimeUnit.NANOSECONDS.sleep(FaultLimits.LOOK_EVERY.toNanos());
+      }
+    }
+  }
+
+  /** A blank node with a term takes part in elections, whether or not one has succeeded yet. */
+  private static void requireWaiting(NodeStatuses statuses, List<String> members)
+      throws ClusterException, InterruptedException {
+    for (String node : members) {
+      if (statuses.of(node).filter(status -> status.getTerm() > 0).isPresent()) {
+        throw new ClusterException(node + " votes, though a majority has lost its data");
       }
     }
   }
