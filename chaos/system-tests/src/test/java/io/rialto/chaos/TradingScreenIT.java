@@ -80,6 +80,7 @@ class TradingScreenIT {
   }
 
   @Test
+  @Tag("extended")
   void randomClicksInTwoTabsFillExactlyWhatWasConfirmed() throws IOException {
     List<TradingScreen> tabs = List.of(funded("randy"), open("randy"));
     RandomTrading.SYMBOLS.forEach(symbol -> tabs.get(0).buy(symbol, 300));

@@ -32,6 +32,7 @@ class ArchiveIT {
 
   @Test
   @Tag("full")
+  @Tag("extended")
   void theDemoRunsInAnEmptyContainerForSomebodyWhoMayWriteNowhereButToTmp()
       throws IOException, InterruptedException {
     try (Box box =

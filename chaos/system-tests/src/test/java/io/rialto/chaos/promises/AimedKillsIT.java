@@ -70,13 +70,21 @@ class AimedKillsIT {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = ".*SNAPSHOT.*", mode = EnumSource.Mode.MATCH_NONE)
   void nothingIsLostOrDoubledWhenANodeIsKilledAsSoonAs(Moment moment)
       throws IOException, InterruptedException {
     try (NumberedAdds load = new NumberedAdds(cluster, "aimed-" + moment.name())) {
       killUnder(load, moment);
       load.assertEachWasDoneOnceAndInOrder();
     }
+  }
+
+  @Tag("extended")
+  @ParameterizedTest
+  @EnumSource(names = ".*SNAPSHOT.*", mode = EnumSource.Mode.MATCH_ALL)
+  void nothingIsLostOrDoubledWhenANodeIsKilledDuringASnapshot(Moment moment)
+      throws IOException, InterruptedException {
+    nothingIsLostOrDoubledWhenANodeIsKilledAsSoonAs(moment);
   }
 
   private void killUnder(NumberedAdds load, Moment moment)

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Chaos on another machine than trading. */
 @Tag("full")
+@Tag("extended")
 class BookstoreChaosIT {
 
   @Test
@@ -34,7 +35,6 @@ class BookstoreChaosIT {
     assertThat(report.totals().rejected()).isPositive();
   }
 
-  @Tag("extended")
   @Test
   void aMutantThatSellsTheLastCopyTwiceIsFound(@TempDir Path folder)
       throws IOException, InterruptedException {

@@ -49,6 +49,7 @@ class ChaosIT {
   }
 
   @Tag("full")
+  @Tag("extended")
   @Test
   void aNodeIsKilledWhileArchivingToAStoreThatReturnsWrongBytes()
       throws IOException, InterruptedException {
