@@ -28,6 +28,9 @@ public final class Membership {
    */
   private final Map<String, Member> met = new ConcurrentHashMap<>();
 
+  /** The Raft address of each ID that the log named at startup. */
+  private final Map<String, String> reserved = new ConcurrentHashMap<>();
+
   private volatile List<Member> members;
   private volatile List<Member> listeners = List.of();
   private volatile List<Member> readReplicas = List.of();
@@ -117,6 +120,11 @@ public final class Membership {
     met.putIfAbsent(node.id(), node);
   }
 
+  /** Keeps an ID for one Raft address. Unlike {@link #meet}, it adds none of the {@link #hosts}. */
+  public void reserve(String id, String raftAddress) {
+    reserved.put(id, raftAddress);
+  }
+
   public String clusterId() {
     return clusterId;
   }
@@ -148,9 +156,10 @@ public final class Membership {
     return members.stream().anyMatch(member -> member.id().equals(id));
   }
 
-  /** Ids of nodes that were members or newcomers since the start, and are no members now. */
+  /** Ids of nodes that were members or newcomers, as far as this node knows, and are none now. */
   public NavigableSet<String> formerIds() {
     NavigableSet<String> former = new TreeSet<>(met.keySet());
+    former.addAll(reserved.keySet());
     former.removeAll(ids());
     return former;
   }
@@ -163,7 +172,11 @@ public final class Membership {
 
   /** Whether an id is that of another node, of now or before: nobody finds a newcomer by it. */
   public boolean isAnothers(Member newcomer) {
-    return !met.getOrDefault(newcomer.id(), newcomer).equals(newcomer);
+    Member known = met.get(newcomer.id());
+    String address = newcomer.raft().toString();
+    return known == null
+        ? !reserved.getOrDefault(newcomer.id(), address).equals(address)
+        : !known.equals(newcomer);
   }
 
   public NavigableSet<String> ids() {

@@ -31,6 +31,7 @@ import io.rialto.node.raft.ratis.EntriesInTurn;
 import io.rialto.node.raft.ratis.EntryMessage;
 import io.rialto.node.raft.ratis.LearnerMode;
 import io.rialto.node.raft.ratis.LogScan;
+import io.rialto.node.raft.ratis.PeerAddresses;
 import io.rialto.node.raft.ratis.PeerServiceOnly;
 import io.rialto.node.raft.ratis.SilentPeers;
 import io.rialto.node.raft.ratis.SnapshotGuard;
@@ -221,6 +222,8 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
     ThreadSwitches.shorten(division());
     catchUp.start(division());
     Configuration.read(division().getRaftConf(), membership);
+    PeerAddresses.refresh(division(), group);
+    PeerAddresses.reserveIds(division(), membership);
     new LearnerMode(division(), membership, events).start();
     started = true;
     earlyElection.start(server);
@@ -263,6 +266,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
       if (!closing && !info.isAlive()) {
         host.ratisShutdown().halt("the engine is " + info.getLifeCycleState());
       }
+      PeerAddresses.refresh(division(), group);
       silentPeers.look(info);
       members.look(System.nanoTime());
       stallDetector.look(

@@ -44,6 +44,7 @@ public final class InProcessCluster implements AutoCloseable {
   private final Map<String, RaftNode> nodes = new ConcurrentSkipListMap<>();
   private final Map<String, CountDownLatch> held = new ConcurrentHashMap<>();
   private final Map<String, Member> newcomers = new ConcurrentHashMap<>();
+  private final Map<String, Membership> memberships = new ConcurrentHashMap<>();
   private final Collection<String> readReplicas = new ConcurrentLinkedQueue<>();
   private volatile String corrupted = "";
   private volatile long heldFrom;
@@ -104,7 +105,7 @@ public final class InProcessCluster implements AutoCloseable {
       RaftNode node =
           new RaftNode(
               directory.resolve(id),
-              membership(id),
+              memberships.compute(id, (same, earlier) -> membership(id)),
               nodeSettings,
               StoreOptions.standard(),
               new Trading(MachineLimits.standard()),
@@ -217,6 +218,10 @@ public final class InProcessCluster implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  Membership membershipOf(String id) {
+    return memberships.get(id);
   }
 
   public Path directoryOf(String id) {

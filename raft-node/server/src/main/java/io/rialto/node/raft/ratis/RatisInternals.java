@@ -2,11 +2,14 @@ package io.rialto.node.raft.ratis;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.UnaryOperator;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -15,6 +18,7 @@ import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.stub.AbstractStub;
 import org.apache.ratis.util.AwaitForSignal;
 import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.PeerProxyMap;
 import org.apache.ratis.util.TimeoutExecutor;
 
 /**
@@ -39,6 +43,11 @@ final class RatisInternals {
   private static final Field TIMEOUTS = field(GrpcLogAppender.class, "scheduler");
   private static final Field STUB =
       field(load("org.apache.ratis.grpc.server.GrpcServerProtocolClient"), "asyncStub");
+
+  private static final Field PEERS = field(PeerProxyMap.class, "peers");
+  private static final Field PEERS_LOCK = field(PeerProxyMap.class, "resetLock");
+  private static final Field PEER =
+      field(load("org.apache.ratis.util.PeerProxyMap$PeerAndProxy"), "peer");
 
   /** Marks a stub that has {@link InlineReplies}. */
   private static final CallOptions.Key<Boolean> INTERCEPTED =
@@ -73,6 +82,21 @@ final class RatisInternals {
           connection,
           stub.withOption(INTERCEPTED, true).withInterceptors(new InlineReplies()));
     }
+  }
+
+  static List<RaftPeer> cachedPeers(PeerProxyMap<?> proxies) {
+    Map<?, ?> peers = (Map<?, ?>) get(PEERS, proxies);
+    synchronized (get(PEERS_LOCK, proxies)) {
+      return peers.values().stream().map(entry -> (RaftPeer) get(PEER, entry)).toList();
+    }
+  }
+
+  /** Closes the connection to a cached peer; the next one goes to the given address. */
+  static void replacePeer(PeerProxyMap<?> proxies, RaftPeer peer) {
+    synchronized (get(PEERS_LOCK, proxies)) {
+      set(PEER, ((Map<?, ?>) get(PEERS, proxies)).get(peer.getId()), peer);
+    }
+    proxies.resetProxy(peer.getId());
   }
 
   /** Ends a leader's belief that it is still bringing a node up. */

@@ -1,0 +1,55 @@
+package io.rialto.node.raft.ratis;
+
+import io.rialto.node.ops.Membership;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpcWithProxy;
+import org.apache.ratis.util.PeerProxyMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps Ratis from sending one node's messages to another. Ratis caches the first address it sees
+ * for an ID, and at startup it reads every configuration in the retained log, including those
+ * before the snapshot, which the state machine never applies.
+ */
+public final class PeerAddresses {
+  private static final Logger LOG = LoggerFactory.getLogger(PeerAddresses.class);
+
+  private PeerAddresses() {}
+
+  /** Keeps joining nodes from taking the IDs that Ratis found in the log. */
+  public static void reserveIds(RaftServer.Division division, Membership membership) {
+    for (RaftPeer peer : RatisInternals.cachedPeers(proxies(division))) {
+      membership.reserve(peer.getId().toString(), peer.getAddress());
+    }
+  }
+
+  /**
+   * Switches to the latest configuration's addresses. They differ if the others forgot an ID and
+   * reused it while this node was down.
+   *
+   * @param initial the members on the command line, whose addresses override the log's
+   */
+  public static void refresh(RaftServer.Division division, RaftGroup initial) {
+    PeerProxyMap<?> proxies = proxies(division);
+    for (RaftPeer cached : RatisInternals.cachedPeers(proxies)) {
+      RaftPeer latest =
+          division
+              .getRaftConf()
+              .getPeer(cached.getId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER);
+      if (latest != null
+          && initial.getPeer(cached.getId()) == null
+          && !latest.getAddress().equals(cached.getAddress())) {
+        LOG.info("{} is at {}, not {}", latest.getId(), latest.getAddress(), cached.getAddress());
+        RatisInternals.replacePeer(proxies, latest);
+      }
+    }
+  }
+
+  private static PeerProxyMap<?> proxies(RaftServer.Division division) {
+    return ((RaftServerRpcWithProxy<?, ?>) division.getRaftServer().getServerRpc()).getProxies();
+  }
+}
