@@ -13,6 +13,7 @@ import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummaryReply;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -123,6 +124,22 @@ class ReadReplicaIT {
 
   @Test
   @Order(5)
+  void statusCoversANodeThatTheClusterFileLacks() throws Exception {
+    Path directory = checkout.path("cluster");
+    ClusterFile whole = ClusterFile.load(directory);
+    cli.ok("cluster", "pause", "n2");
+    whole.withoutNode("n2").save(directory);
+    try {
+      assertThat(cli.run("cluster", "status", "--json").toString())
+          .contains("\"healthy\":false", "\"id\":\"n2\",\"role\":\"SILENT\"");
+    } finally {
+      whole.save(directory);
+      cli.ok("cluster", "resume", "n2");
+    }
+  }
+
+  @Test
+  @Order(6)
   void itExitsWhenItIsRemovedFromElsewhere() throws Exception {
     assertThat(
             cli.run("cluster", "snapshot", "follower", "--endpoints", cluster.node("n1").endpoint())

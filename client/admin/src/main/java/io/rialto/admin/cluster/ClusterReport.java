@@ -144,9 +144,19 @@ public record ClusterReport(
         + " is a listener, and gets a vote when it has caught up";
   }
 
-  /** Looks at a cluster of this launcher. */
+  /** Looks at a cluster of this launcher, and at the nodes that joined it by hand. */
   public static ClusterReport of(ProcessCluster cluster) throws InterruptedException {
-    return of(cluster.file(), Optional.of(cluster));
+    ClusterFile file = cluster.file();
+    ClusterReport own = of(file, Optional.of(cluster));
+    List<ClusterFile.Node> joined =
+        own.leaderStatus()
+            .flatMap(status -> NodeStatuses.nodesOf(status).stream())
+            .filter(node -> !cluster.allNodes().contains(node.id()))
+            .toList();
+    for (ClusterFile.Node node : joined) {
+      file = file.withNewNode(node);
+    }
+    return joined.isEmpty() ? own : of(file, Optional.of(cluster));
   }
 
   /**
@@ -168,7 +178,8 @@ public record ClusterReport(
           answers.values().stream().mapToLong(NodeStatus::getAppliedLogIndex).max().orElse(0);
       List<Node> nodes = new ArrayList<>();
       for (ClusterFile.Node node : file.nodes()) {
-        nodes.add(node(node, cluster, Optional.ofNullable(answers.get(node.id())), applied));
+        Optional<ProcessCluster> owner = cluster.filter(own -> own.allNodes().contains(node.id()));
+        nodes.add(node(node, owner, Optional.ofNullable(answers.get(node.id())), applied));
       }
       return new ClusterReport(
           file.clusterId(),

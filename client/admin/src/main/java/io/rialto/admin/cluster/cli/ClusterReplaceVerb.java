@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     description = {
       "Replaces a node, which may have failed, with a new node on an empty disk.",
-      "The new node becomes a voting member before the old one is removed. The"
+      "The new node joins in the same role before the old one is removed. The"
           + " replacement of n1 has the id n1.2, and the name n1 then refers to it.",
       NewcomerByHand.HOW
     },

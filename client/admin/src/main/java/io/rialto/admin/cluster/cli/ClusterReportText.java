@@ -69,7 +69,7 @@ final class ClusterReportText {
     return text.toString();
   }
 
-  /** Names a read replica that is down, or that somebody else has started. */
+  /** Names a read replica whose row does not show its role. */
   private static String unlisted(Member replica, ClusterReport report) {
     return report.nodes().stream()
             .anyMatch(
@@ -78,10 +78,7 @@ final class ClusterReportText {
         : replica.getNodeId()
             + " at "
             + replica.getEndpoint()
-            + " is a read replica, which no quorum needs"
-            + (report.nodes().stream().anyMatch(node -> node.id().equals(replica.getNodeId()))
-                ? ""
-                : "; to see or remove it, use --endpoints");
+            + " is a read replica, which no quorum needs";
   }
 
   /** A line, unless no node that answers names its commit. */

@@ -3,6 +3,7 @@ package io.rialto.admin.cluster.cli;
 import io.rialto.admin.cluster.NodeOrders;
 import io.rialto.client.cli.LogInFile;
 import io.rialto.client.sdk.ClientOptions;
+import io.rialto.tls.TlsFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,11 +34,21 @@ final class NodesByHand {
           "With --endpoints: the directory that contains nodes-ca.crt, if the nodes use" + " TLS.")
   private Path tls;
 
-  /** Throws {@link ParameterException} if the verb was told another cluster, too. */
+  /**
+   * Throws {@link ParameterException} if the verb was told another cluster, too, or if the CA
+   * certificate cannot be read.
+   */
   boolean areMeant() {
     CommandLine verb = spec.commandLine();
     if (!endpoints.isEmpty() && verb.getParseResult().hasMatchedOption("--cluster")) {
       throw new ParameterException(verb, "--cluster and --endpoints are mutually exclusive");
+    }
+    if (!endpoints.isEmpty() && tls != null) {
+      try {
+        new TlsFolder(tls).ofClient();
+      } catch (IOException e) {
+        throw new ParameterException(verb, e.getMessage(), e);
+      }
     }
     return !endpoints.isEmpty();
   }

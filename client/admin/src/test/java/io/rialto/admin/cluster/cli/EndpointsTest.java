@@ -27,6 +27,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Subcommands on a cluster whose processes are elsewhere: two scripted nodes. */
@@ -78,6 +80,30 @@ class EndpointsTest {
                     .map(Map.Entry::getKey))
         .containsExactlyInAnyOrder(
             "up", "down", "kill", "pause", "resume", "restart", "recover", "log", "helper");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "status",
+        "add",
+        "remove n1",
+        "replace n1",
+        "move n1",
+        "lead n1",
+        "snapshot n1",
+        "upgrade",
+        "symbols"
+      })
+  void aMissingCertificateIsAUsageError(String subcommand) {
+    StringWriter said = new StringWriter();
+    int ended =
+        new CommandLine(new ClusterVerb())
+            .setErr(new PrintWriter(said, true))
+            .execute((subcommand + " --tls missing --endpoints " + endpoint("n2")).split(" "));
+
+    assertThat(ended).as("%s", said).isEqualTo(2);
+    assertThat(said.toString()).contains("nodes-ca.crt").doesNotContain("Exception");
   }
 
   @Test
