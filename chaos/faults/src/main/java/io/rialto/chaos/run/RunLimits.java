@@ -35,15 +35,18 @@ public final class RunLimits {
   /** A fifth of the real quote server's delays: prices are slow, but do not set the pace. */
   static final double QUOTE_DELAY_SCALE = 0.2;
 
-  /**
-   * The nodes take a snapshot every few seconds, and in between write rows to files about once a
-   * second, so that a restart finds more than the snapshot and less than all.
-   */
   private static final List<String> FREQUENT_FILES =
-      List.of("--snapshot-entries=500", "--log-segment-bytes=65536", "--memtable-bytes=1048576");
+      List.of("--log-segment-bytes=65536", "--memtable-bytes=1048576");
 
-  private static final String LITTLE_LOG = "--log-entries-kept=200";
-  private static final String MUCH_LOG = "--log-entries-kept=20000";
+  private static final List<String> LITTLE_LOG =
+      List.of("--snapshot-entries=500", "--log-entries-kept=200");
+
+  /**
+   * Memtables must fill between snapshots, so that a restart finds state ahead of the snapshot. On
+   * an idle host an entry holds about one command, and 500 entries do not fill one.
+   */
+  private static final List<String> MUCH_LOG =
+      List.of("--snapshot-entries=5000", "--log-entries-kept=20000");
 
   /**
    * Options of the nodes. With an odd seed they keep little log behind a snapshot, so that what was
@@ -52,7 +55,7 @@ public final class RunLimits {
    */
   static List<String> nodeOptions(long seed) {
     List<String> options = new ArrayList<>(FREQUENT_FILES);
-    options.add(seed % 2 == 0 ? MUCH_LOG : LITTLE_LOG);
+    options.addAll(seed % 2 == 0 ? MUCH_LOG : LITTLE_LOG);
     return options;
   }
 
