@@ -79,7 +79,8 @@ def stop(environment: Environment, **_: Any) -> None:
 
 events.init_command_line_parser.add_listener(add_options)
 events.test_start.add_listener(start)
-events.quitting.add_listener(stop)
+# Not `quitting`, which fires while requests are still in flight.
+events.test_stop.add_listener(stop)
 
 
 class Trader(FastHttpUser):  # type: ignore[misc]
