@@ -25,12 +25,12 @@ import picocli.CommandLine.Spec;
       "Ramps load up and down with Locust through HAProxy, adds and removes gateways as"
           + " Kubernetes' autoscaler would, kills the leader, and checks every balance.",
       "Needs haproxy, locust, and Linux control groups for the gateways' CPU quota."
-          + " Takes about five minutes."
+          + " Takes about seven minutes."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:measured; no request failed, and all balances are right",
-      "1:measured, but one of these checks failed, or the control run did not saturate",
+      "1:measured, but one of these checks failed, or two gateways did not saturate",
       "2:invalid options",
       "3:the run could not be completed; there are no results"
     })
@@ -62,7 +62,9 @@ final class BenchScaleVerb implements Callable<Integer> {
       names = "--seconds",
       paramLabel = "N",
       defaultValue = "30",
-      description = "Length of each ramp and measured window (default: ${DEFAULT-VALUE}).")
+      description =
+          "Length of the control run and of each ramp; an alternating window lasts a fifth of it"
+              + " (default: ${DEFAULT-VALUE}).")
   private int seconds;
 
   @Option(
@@ -70,6 +72,11 @@ final class BenchScaleVerb implements Callable<Integer> {
       paramLabel = "DIR",
       description = "A control group that you may write to, if you are not root.")
   private Optional<Path> cgroup = Optional.empty();
+
+  @Option(
+      names = "--share-cores",
+      description = "Run the gateways on the same cores as Locust, HAProxy and the nodes.")
+  private boolean sharesCores;
 
   @Option(
       names = "--chart",
@@ -91,7 +98,13 @@ final class BenchScaleVerb implements Callable<Integer> {
             "open " + chart,
             (programs, screen) -> {
               ScalePlan plan =
-                  new ScalePlan(users, gateways, quotaCores, Duration.ofSeconds(seconds), cgroup);
+                  new ScalePlan(
+                      users,
+                      gateways,
+                      quotaCores,
+                      Duration.ofSeconds(seconds),
+                      cgroup,
+                      sharesCores);
               Files.createDirectories(chart.toAbsolutePath().getParent());
               ScaleOutcome outcome = new ScaleBench(plan, programs, screen).run(keep);
               writeChart(outcome);

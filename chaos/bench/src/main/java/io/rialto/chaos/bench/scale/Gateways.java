@@ -1,34 +1,27 @@
 package io.rialto.chaos.bench.scale;
 
-import io.rialto.admin.cluster.Ports;
 import io.rialto.admin.cluster.Programs;
 import io.rialto.chaos.experiments.ProcessUse;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.function.IntPredicate;
 
-/**
- * HAProxy and the gateways behind it. HAProxy knows every slot from the start, and finds out by its
- * health checks which are filled. One thread.
- */
+/** The gateway processes behind the balancer. One thread. */
 final class Gateways {
   /** A JVM's start takes seconds of CPU time, and so minutes under a small quota. */
   private static final Duration START_WITHOUT_QUOTA = Duration.ofSeconds(15);
-
-  private static final String BALANCER = "haproxy";
 
   private static final class Gateway {
     final String name;
     final Process process;
     final long startedNanos = System.nanoTime();
     boolean isHeld;
+    boolean isDrained;
     boolean isStopping;
     long readNanos;
     long readMicros;
@@ -54,11 +47,9 @@ final class Gateways {
   private final Programs programs;
   private final Processes processes;
   private final CpuQuotas quotas;
+  private final CpuAffinity affinity;
   private final Path folder;
-
-  /** For each slot the gateway's port and its health port; in the end HAProxy's. */
-  private final List<Integer> ports;
-
+  private final Balancer balancer;
   private final NavigableMap<Integer, Gateway> bySlot = new TreeMap<>();
   private int started;
   private boolean isHolding;
@@ -66,42 +57,48 @@ final class Gateways {
   /**
    * @param folder the cluster's
    */
-  Gateways(ScalePlan plan, Programs programs, Processes processes, CpuQuotas quotas, Path folder)
+  Gateways(
+      ScalePlan plan,
+      Programs programs,
+      Processes processes,
+      CpuQuotas quotas,
+      CpuAffinity affinity,
+      Path folder)
       throws IOException {
     this.plan = plan;
     this.programs = programs;
     this.processes = processes;
     this.quotas = quotas;
+    this.affinity = affinity;
     this.folder = folder;
-    this.ports = Ports.free(2 * plan.gatewaysMax() + 1);
+    this.balancer = new Balancer(plan.gatewaysMax(), processes);
   }
 
   /** Returns its URL. */
   String startBalancer(String haproxy) throws IOException {
-    String address = Programs.loopback(ports.get(ports.size() - 1));
-    String servers =
-        IntStream.range(0, plan.gatewaysMax())
-            .mapToObj(
-                slot ->
-                    "server g"
-                        + slot
-                        + " "
-                        + Programs.loopback(ports.get(2 * slot))
-                        + " port "
-                        + ports.get(2 * slot + 1))
-            .collect(Collectors.joining("\n  "));
-    String configuration =
-        Files.readString(programs.installation().file("scale/haproxy.cfg"))
-            .replaceFirst("(?s)resolvers docker\n.*?\n\n", "")
-            .replaceFirst("bind .*", "bind " + address)
-            .replaceFirst("server-template .*", servers);
-    Path file = Files.writeString(folder.resolve("haproxy.cfg"), configuration);
-    processes.start(BALANCER, List.of(haproxy, "-db", "-f", file.toString()));
-    return "http://" + address;
+    return balancer.start(haproxy, programs.installation().file("scale/haproxy.cfg"), folder);
+  }
+
+  /** The others keep running, but get no requests and are not counted. */
+  void routeTo(IntPredicate slots) throws IOException {
+    // In this order, so that some gateway takes requests at all times.
+    setDrained(slots, false);
+    setDrained(slots.negate(), true);
+  }
+
+  private void setDrained(IntPredicate slots, boolean isDrained) throws IOException {
+    for (Map.Entry<Integer, Gateway> slot : bySlot.entrySet()) {
+      if (slots.test(slot.getKey())) {
+        balancer.setDrained(slot.getKey(), isDrained);
+        slot.getValue().isDrained = isDrained;
+      }
+    }
   }
 
   private List<Gateway> serving() {
-    return bySlot.values().stream().filter(gateway -> !gateway.isStopping).toList();
+    return bySlot.values().stream()
+        .filter(gateway -> !gateway.isStopping && !gateway.isDrained)
+        .toList();
   }
 
   int count() {
@@ -131,16 +128,16 @@ final class Gateways {
   private void start(int slot) throws IOException {
     List<String> command = programs.console();
     command.addAll(List.of("--cluster", folder.toString(), "--drain-seconds", "5"));
-    command.addAll(List.of("--port", ports.get(2 * slot).toString()));
-    command.addAll(List.of("--health", Programs.loopback(ports.get(2 * slot + 1))));
+    command.addAll(List.of("--port", Integer.toString(balancer.port(slot))));
+    command.addAll(List.of("--health", Programs.loopback(balancer.healthPort(slot))));
     command.addAll(List.of("--machine-keys", folder.resolve("machine-keys-" + slot).toString()));
     String name = "gateway-" + ++started;
     bySlot.put(slot, new Gateway(name, processes.start(name, command)));
   }
 
   /** Puts those that have started under their quota; throws if a program has ended by itself. */
-  void look() throws IOException {
-    processes.requireRunning(BALANCER);
+  void look() throws IOException, InterruptedException {
+    balancer.requireRunning();
     bySlot.values().removeIf(gateway -> gateway.isStopping && !gateway.process.isAlive());
     for (Map.Entry<Integer, Gateway> slot : bySlot.entrySet()) {
       Gateway gateway = slot.getValue();
@@ -151,6 +148,7 @@ final class Gateways {
           && !gateway.isHeld
           && !gateway.isStopping
           && System.nanoTime() - gateway.startedNanos > START_WITHOUT_QUOTA.toNanos()) {
+        affinity.pinGateway(gateway.process.toHandle());
         quotas.hold(slot.getKey(), gateway.process.pid());
         gateway.isHeld = true;
         gateway.read();
@@ -158,8 +156,11 @@ final class Gateways {
     }
   }
 
-  /** Quotas apply from now on. */
-  void holdToQuotas() {
+  /** Quotas and CPU affinity apply from now on; {@link #look} moves the gateways to their cores. */
+  void holdToQuotas() throws IOException, InterruptedException {
+    for (ProcessHandle process : ProcessHandle.current().descendants().toList()) {
+      affinity.pinOther(process);
+    }
     isHolding = true;
   }
 

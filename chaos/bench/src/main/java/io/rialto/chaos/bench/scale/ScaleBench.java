@@ -36,6 +36,7 @@ public record ScaleBench(ScalePlan plan, Programs programs, ProgressScreen scree
     String locustfile = programs.installation().file("scale/locustfile.py").toString();
     List<String> locust = List.of(Processes.find("locust", "python3-locust"), "-f", locustfile);
     try (CpuQuotas quotas = new CpuQuotas(plan)) {
+      CpuAffinity affinity = CpuAffinity.divide(CpuAffinity.coresOf(ProcessHandle.current()), plan);
       return BenchRun.onCluster(
           folder -> new ClusterPlan(folder, folder, 3, 0, 1, true),
           keep,
@@ -46,7 +47,7 @@ public record ScaleBench(ScalePlan plan, Programs programs, ProgressScreen scree
               Runtime.getRuntime()
                   .addShutdownHook(new Thread(() -> cleanUp(processes, quotas), "stop-scale"));
               Gateways gateways =
-                  new Gateways(plan, programs, processes, quotas, cluster.directory());
+                  new Gateways(plan, programs, processes, quotas, affinity, cluster.directory());
               ClientOptions root = ClusterAccess.close(cluster.file());
               gateways.scaleTo(ScalePlan.GATEWAYS_MIN);
               String url = gateways.startBalancer(haproxy);
@@ -95,8 +96,7 @@ public record ScaleBench(ScalePlan plan, Programs programs, ProgressScreen scree
     run.ramp(low, peak);
     run.awaitGateways(plan.gatewaysMax());
     run.setAutoscaling(false);
-    screen.event("measuring " + plan.gatewaysMax() + " gateways");
-    Window scaled = run.measure(plan.step().toSeconds());
+    Comparison comparison = run.compare();
     run.setAutoscaling(true);
     String leader = killLeader(cluster);
     run.pass(plan.step().toSeconds() / 3);
@@ -105,7 +105,7 @@ public record ScaleBench(ScalePlan plan, Programs programs, ProgressScreen scree
     run.awaitGateways(ScalePlan.GATEWAYS_MIN);
     List<Sample> samples = run.finish();
     return new ScaleOutcome(
-        plan, samples, control, scaled, leader, wrongBalances(root, load.expectedCash()));
+        plan, samples, control, comparison, leader, wrongBalances(root, load.expectedCash()));
   }
 
   private String killLeader(ProcessCluster cluster) throws IOException, InterruptedException {
@@ -127,6 +127,12 @@ public record ScaleBench(ScalePlan plan, Programs programs, ProgressScreen scree
           Consistency.STRICT,
           reply -> found.put(reply.getSummary().getUser(), reply.getSummary().getCashCents()));
     }
+    expected.forEach(
+        (user, cents) -> {
+          if (!cents.equals(found.get(user))) {
+            screen.event(user + " has " + found.get(user) + " cents, but should have " + cents);
+          }
+        });
     long right = found.entrySet().stream().filter(expected.entrySet()::contains).count();
     return plan.users() - right;
   }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.chaos.chart.LineChart;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
@@ -13,15 +14,15 @@ import java.util.stream.Stream;
 /**
  * What a run came to.
  *
- * @param control the fewest gateways at the peak rate
- * @param scaled the most, at the same rate
+ * @param control the fewest gateways at the peak rate, before any is added
+ * @param comparison at the same rate
  * @param wrongBalances accounts whose cash in the end is not what their user was told
  */
 public record ScaleOutcome(
     ScalePlan plan,
     List<Sample> samples,
     Window control,
-    Window scaled,
+    Comparison comparison,
     String killed,
     long wrongBalances) {
   private static final int SECONDS_PER_POINT = 3;
@@ -30,13 +31,32 @@ public record ScaleOutcome(
   record Sample(Locust.Second second, int gateways) {}
 
   /**
-   * Consecutive seconds, after the one that says when they began.
+   * Seconds that are measured together.
    *
+   * @param millis their total length
    * @param utilization the gateways' mean share of their quota
    */
-  record Window(List<Sample> samples, double utilization) {
+  record Window(List<Sample> samples, long millis, double utilization) {
+    /** Consecutive seconds, after the one that says when they began. */
+    static Window of(List<Sample> samples, double utilization) {
+      long millis = samples.get(samples.size() - 1).second().at() - samples.get(0).second().at();
+      return new Window(samples.stream().skip(1).toList(), millis, utilization);
+    }
+
+    /** Without the time between them. */
+    static Window pooled(List<Window> windows) {
+      return new Window(
+          windows.stream().flatMap(window -> window.samples().stream()).toList(),
+          windows.stream().mapToLong(Window::millis).sum(),
+          windows.stream().mapToDouble(Window::utilization).average().orElseThrow());
+    }
+
+    boolean isSaturated() {
+      return utilization > 0.9 && served() < 0.9 * offered();
+    }
+
     private Stream<Locust.Second> seconds() {
-      return samples.stream().skip(1).map(Sample::second);
+      return samples.stream().map(Sample::second);
     }
 
     private Sample last() {
@@ -44,7 +64,6 @@ public record ScaleOutcome(
     }
 
     double served() {
-      long millis = last().second().at() - samples.get(0).second().at();
       return seconds().mapToInt(second -> second.millis().size()).sum() * 1e3 / millis;
     }
 
@@ -80,7 +99,7 @@ public record ScaleOutcome(
 
   /** Else the gateways were not the bottleneck, and the speedup says nothing. */
   private boolean controlSaturated() {
-    return control.utilization() > 0.9 && control.served() < 0.9 * control.offered();
+    return control.isSaturated() && Window.pooled(comparison.baseline()).isSaturated();
   }
 
   /** Whether nothing failed, the balances are right, and the control run saturated. */
@@ -90,12 +109,12 @@ public record ScaleOutcome(
   }
 
   public ObjectNode json() {
-    Window whole = new Window(samples, 0);
+    Window whole = Window.of(samples, 0);
     ObjectNode json =
         JsonNodeFactory.instance
             .objectNode()
             .put("bench", "scale")
-            .put("speedup", Math.round(100 * scaled.served() / control.served()) / 100.0)
+            .put("speedup", comparison.speedup())
             .put("failed", total(Locust.Second::failed))
             .put("served", total(second -> second.millis().size()))
             .put("writes", total(Locust.Second::writes))
@@ -107,28 +126,35 @@ public record ScaleOutcome(
             .put("maxMillis", Math.round(whole.percentile(1)))
             .put("users", plan.users())
             .put("quotaCores", plan.quotaCores())
+            .put("sharedCores", plan.sharesCores())
             .put("seconds", plan.step().toSeconds())
             .put("killed", killed)
             .put("controlSaturated", controlSaturated());
+    comparison.roundSpeedups().forEach(json.putArray("roundSpeedups")::add);
     json.set("control", control.json());
-    return json.set("scaled", scaled.json());
+    json.set("baseline", Window.pooled(comparison.baseline()).json());
+    return json.set("scaled", Window.pooled(comparison.scaled()).json());
   }
 
   public String text() {
     ObjectNode json = json();
     return String.format(
             Locale.ROOT,
-            "%d users; each gateway may use %s cores%n%ngateways  offered/s  served/s  p50 ms  p99 ms  quota used%n",
+            "%d users; each gateway may use %s cores%n%n          gateways  offered/s  served/s  p50 ms  p99 ms  quota used%n",
             plan.users(),
             plan.quotaCores())
-        + row(control)
-        + row(scaled)
+        + row("control", control)
+        + row("baseline", Window.pooled(comparison.baseline()))
+        + row("scaled", Window.pooled(comparison.scaled()))
         + String.format(
             Locale.ROOT,
-            "%nspeedup %s%s%n%s requests served, %s failed, %s retries; the leader %s was killed%n"
+            "%nspeedup %s over the baseline (rounds: %s to %s)%s%n"
+                + "%s requests served, %s failed, %s retries; the leader %s was killed%n"
                 + "%s wrong reads, %s wrong balances%n",
             json.get("speedup"),
-            controlSaturated() ? "" : " is void: the control run did not saturate; lower --quota",
+            Collections.min(comparison.roundSpeedups()),
+            Collections.max(comparison.roundSpeedups()),
+            controlSaturated() ? "" : " is void: two gateways did not saturate; lower --quota",
             json.get("served"),
             json.get("failed"),
             json.get("retries"),
@@ -137,10 +163,11 @@ public record ScaleOutcome(
             wrongBalances);
   }
 
-  private static String row(Window window) {
+  private static String row(String name, Window window) {
     return String.format(
         Locale.ROOT,
-        "%8d  %9.0f  %8.0f  %6.0f  %6.0f  %8.0f %%%n",
+        "%-8s  %8d  %9.0f  %8.0f  %6.0f  %6.0f  %8.0f %%%n",
+        name,
         window.last().gateways(),
         window.offered(),
         window.served(),
@@ -154,7 +181,7 @@ public record ScaleOutcome(
     List<Window> points = new ArrayList<>();
     for (int from = 0; from + 1 < samples.size(); from += SECONDS_PER_POINT) {
       points.add(
-          new Window(
+          Window.of(
               samples.subList(from, Math.min(samples.size(), from + SECONDS_PER_POINT + 1)), 0));
     }
     long startMillis = samples.get(0).second().at();

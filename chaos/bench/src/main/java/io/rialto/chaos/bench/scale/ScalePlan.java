@@ -10,9 +10,15 @@ import java.util.Optional;
  * @param quotaCores the CPU that one gateway may use
  * @param step the length of a measured window, and of a ramp
  * @param cgroup below which the quotas are made; empty for the system's root
+ * @param sharesCores whether the gateways run on the same cores as everything else
  */
 public record ScalePlan(
-    int users, int gatewaysMax, double quotaCores, Duration step, Optional<Path> cgroup) {
+    int users,
+    int gatewaysMax,
+    double quotaCores,
+    Duration step,
+    Optional<Path> cgroup,
+    boolean sharesCores) {
   static final int GATEWAYS_MIN = 2;
 
   public ScalePlan {

@@ -75,13 +75,28 @@ final class ScaleRun {
         () -> gateways.count() == count && gateways.areSettled());
   }
 
+  /** Needs the most gateways, and leaves all of them serving. */
+  Comparison compare() throws IOException, InterruptedException {
+    screen.event(
+        "alternating between " + ScalePlan.GATEWAYS_MIN + " and " + gateways.count() + " gateways");
+    Comparison comparison =
+        Comparison.measure(
+            gateways.count(),
+            slots -> {
+              gateways.routeTo(slots);
+              return measure(plan.step().toSeconds() / 5);
+            });
+    gateways.routeTo(slot -> true);
+    return comparison;
+  }
+
   /** The autoscaler must be off: both read the gateways' CPU time. */
-  Window measure(long seconds) throws IOException, InterruptedException {
+  private Window measure(long seconds) throws IOException, InterruptedException {
     pass(2);
     int from = samples.size() - 1;
     gateways.utilization();
     pass(seconds);
-    return new Window(List.copyOf(samples.subList(from, samples.size())), gateways.utilization());
+    return Window.of(samples.subList(from, samples.size()), gateways.utilization());
   }
 
   /** Ends the load; returns all its seconds. */
