@@ -4,6 +4,7 @@ import io.rialto.chaos.bench.scale.ScaleBench;
 import io.rialto.chaos.bench.scale.ScaleOutcome;
 import io.rialto.chaos.bench.scale.ScalePlan;
 import io.rialto.client.cli.Checkout;
+import io.rialto.client.cli.OutputFile;
 import io.rialto.client.cli.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +25,9 @@ import picocli.CommandLine.Spec;
     description = {
       "Ramps load up and down with Locust through HAProxy, adds and removes gateways as"
           + " Kubernetes' autoscaler would, kills the leader, and checks every balance.",
-      "Needs haproxy, locust, and Linux control groups for the gateways' CPU quota."
+      "The control run has two gateways before any is added. The baseline has two in windows that"
+          + " alternate with all gateways, and the speedup compares those.",
+      "Needs haproxy, locust, taskset, and Linux control groups for the gateways' CPU quota."
           + " Takes about seven minutes."
     },
     exitCodeListHeading = "%nExit codes:%n",
@@ -48,14 +51,15 @@ final class BenchScaleVerb implements Callable<Integer> {
       names = "--gateways",
       paramLabel = "N",
       description =
-          "The most gateways; the run starts and ends with 2 (default: 2 per core, at least 4).")
+          "The most gateways, 3 to 32; the run starts and ends with 2"
+              + " (default: 2 per core, at least 4).")
   private int gateways = Math.min(32, Math.max(4, 2 * Runtime.getRuntime().availableProcessors()));
 
   @Option(
       names = "--quota",
       paramLabel = "CORES",
       defaultValue = "0.06",
-      description = "CPU quota of each gateway (default: ${DEFAULT-VALUE}).")
+      description = "CPU quota of each gateway, 0.01 to 8 (default: ${DEFAULT-VALUE}).")
   private double quotaCores;
 
   @Option(
@@ -105,6 +109,9 @@ final class BenchScaleVerb implements Callable<Integer> {
                       Duration.ofSeconds(seconds),
                       cgroup,
                       sharesCores);
+              if (Files.isDirectory(chart)) {
+                throw new IllegalArgumentException("--chart names a directory: " + chart);
+              }
               Files.createDirectories(chart.toAbsolutePath().getParent());
               ScaleOutcome outcome = new ScaleBench(plan, programs, screen).run(keep);
               writeChart(outcome);
@@ -115,7 +122,7 @@ final class BenchScaleVerb implements Callable<Integer> {
   /** The figures took minutes, and are worth having without it. */
   private void writeChart(ScaleOutcome outcome) {
     try {
-      Files.writeString(chart, outcome.chart());
+      OutputFile.write(chart, outcome.chart());
     } catch (IOException e) {
       spec.commandLine().getErr().println("bench scale: there is no chart: " + Reason.of(e));
     }

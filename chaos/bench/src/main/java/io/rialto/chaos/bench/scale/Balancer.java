@@ -27,8 +27,9 @@ final class Balancer {
   /** For each slot the gateway's port and its health port; in the end HAProxy's. */
   private final List<Integer> ports;
 
-  /** Of the runtime API. The cluster's folder may be too deep for a socket's 100-byte path. */
-  private final Path socket = Files.createTempDirectory("rialto-haproxy").resolve("api");
+  /** Of the runtime API. Not in java.io.tmpdir, because a socket's path is limited to 97 bytes. */
+  private final Path socket =
+      Files.createTempDirectory(Path.of("/tmp"), "rialto-haproxy").resolve("api");
 
   Balancer(int slots, Processes processes) throws IOException {
     this.slots = slots;

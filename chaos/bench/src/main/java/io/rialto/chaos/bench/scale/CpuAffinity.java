@@ -34,7 +34,8 @@ record CpuAffinity(String taskset, List<Integer> gateways, List<Integer> others)
               + needed
               + " of "
               + cores.size()
-              + " cores, which leaves none for the rest: lower --quota or --gateways, or use --share-cores");
+              + " cores, which leaves none for the rest: use --share-cores"
+              + (cores.size() > 1 ? ", or lower --quota or --gateways" : ""));
     }
     return new CpuAffinity(
         Processes.find("taskset", "util-linux"),

@@ -29,6 +29,7 @@ final class CpuQuotas implements AutoCloseable {
       throw new BenchException(
           "CPU quotas need Linux and the right to make control groups in "
               + parent
+              + ", whose own quota must not be below --quota"
               + ": run as root, or name a delegated one with --cgroup ("
               + Reason.of(refused)
               + ")");
@@ -44,6 +45,8 @@ final class CpuQuotas implements AutoCloseable {
     for (int slot = 0; slot < plan.gatewaysMax(); slot++) {
       Path group = parent.resolve("rialto-" + ProcessHandle.current().pid() + "-" + slot);
       groups.add(Files.createDirectory(group));
+      // For a signal: this comes after the shutdown hooks, which end the processes.
+      group.toFile().deleteOnExit();
       write(group.resolve(isVersion2 ? "cpu.max" : "cpu.cfs_quota_us"), Long.toString(micros));
     }
   }

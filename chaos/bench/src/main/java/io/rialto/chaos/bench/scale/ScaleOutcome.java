@@ -102,6 +102,12 @@ public record ScaleOutcome(
     return control.isSaturated() && Window.pooled(comparison.baseline()).isSaturated();
   }
 
+  /** Whether linear scaling would have served more than was offered, as after a short warm-up. */
+  private boolean limitedByLoad() {
+    Window baseline = Window.pooled(comparison.baseline());
+    return baseline.served() * plan.gatewaysMax() / ScalePlan.GATEWAYS_MIN > baseline.offered();
+  }
+
   /** Whether nothing failed, the balances are right, and the control run saturated. */
   public boolean holds() {
     return total(Locust.Second::failed) + total(Locust.Second::wrong) + wrongBalances == 0
@@ -129,6 +135,7 @@ public record ScaleOutcome(
             .put("sharedCores", plan.sharesCores())
             .put("seconds", plan.step().toSeconds())
             .put("killed", killed)
+            .put("limitedByLoad", limitedByLoad())
             .put("controlSaturated", controlSaturated());
     comparison.roundSpeedups().forEach(json.putArray("roundSpeedups")::add);
     json.set("control", control.json());
@@ -148,7 +155,7 @@ public record ScaleOutcome(
         + row("scaled", Window.pooled(comparison.scaled()))
         + String.format(
             Locale.ROOT,
-            "%nspeedup %s over the baseline (rounds: %s to %s)%s%n"
+            "%nspeedup %s over the baseline (rounds: %.2f to %.2f)%s%n"
                 + "%s requests served, %s failed, %s retries; the leader %s was killed%n"
                 + "%s wrong reads, %s wrong balances%n",
             json.get("speedup"),
@@ -160,7 +167,10 @@ public record ScaleOutcome(
             json.get("retries"),
             killed,
             json.get("wrongReads"),
-            wrongBalances);
+            wrongBalances)
+        + (limitedByLoad()
+            ? "the offered rate limits the speedup; raise --seconds for a longer warm-up\n"
+            : "");
   }
 
   private static String row(String name, Window window) {

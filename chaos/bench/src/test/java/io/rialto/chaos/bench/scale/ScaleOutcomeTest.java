@@ -50,7 +50,9 @@ class ScaleOutcomeTest {
     assertThat(outcome.json().get("speedup").asDouble()).isEqualTo(1.8);
     assertThat(outcome.json().get("roundSpeedups")).hasToString("[2.0,1.64]");
     assertThat(outcome.json().at("/baseline/servedPerSecond").asInt()).isEqualTo(90);
-    assertThat(outcome.text()).contains("speedup 1.8 over the baseline (rounds: 1.64 to 2.0)");
+    assertThat(outcome.text())
+        .contains("speedup 1.8 over the baseline (rounds: 1.64 to 2.00)")
+        .doesNotContain("limits");
     assertThat(outcome.json().get("control").toString())
         .contains("\"servedPerSecond\":100,\"p50Millis\":50,\"p99Millis\":99");
     assertThat(outcome.chart())
@@ -68,6 +70,15 @@ class ScaleOutcomeTest {
                 outcome(0, 0, 0.5, 0),
                 outcome(0, 0, 1, 1)))
         .noneMatch(ScaleOutcome::holds);
+  }
+
+  @Test
+  void warnsIfTooLittleWasOfferedForLinearScaling() {
+    Window window = Window.of(seconds(130, 0, 0), 1);
+    Comparison comparison = new Comparison(List.of(window), List.of(window));
+    ScaleOutcome outcome = new ScaleOutcome(PLAN, window.samples(), window, comparison, "n1", 0);
+    assertThat(outcome.json().get("limitedByLoad").asBoolean()).isTrue();
+    assertThat(outcome.text()).contains("the offered rate limits the speedup");
   }
 
   @Test
