@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
-/** CPU quotas for processes, by Linux's control groups of version 1 or 2. Thread-safe. */
+/** CPU quotas for processes, by Linux's control groups of version 1 or 2. One thread. */
 final class CpuQuotas implements AutoCloseable {
   private static final Path MOUNT = Path.of("/sys/fs/cgroup");
   private static final long PERIOD_MICROS = 100_000;
@@ -36,7 +36,7 @@ final class CpuQuotas implements AutoCloseable {
     }
   }
 
-  private synchronized void make(Path parent, ScalePlan plan) throws IOException {
+  private void make(Path parent, ScalePlan plan) throws IOException {
     boolean isVersion2 = Files.exists(parent.resolve("cgroup.controllers"));
     if (isVersion2) {
       write(parent.resolve("cgroup.subtree_control"), "+cpu");
@@ -56,13 +56,13 @@ final class CpuQuotas implements AutoCloseable {
     Files.writeString(file, text, StandardOpenOption.WRITE);
   }
 
-  synchronized void hold(int slot, long processId) throws IOException {
+  void hold(int slot, long processId) throws IOException {
     write(groups.get(slot).resolve("cgroup.procs"), Long.toString(processId));
   }
 
   /** Their processes must have ended. */
   @Override
-  public synchronized void close() throws IOException {
+  public void close() throws IOException {
     for (Path group : groups) {
       Files.deleteIfExists(group);
     }

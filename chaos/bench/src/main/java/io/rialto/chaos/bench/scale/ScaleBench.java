@@ -44,8 +44,7 @@ public record ScaleBench(ScalePlan plan, Programs programs, ProgressScreen scree
           screen,
           cluster -> {
             try (Processes processes = new Processes(cluster.directory())) {
-              Runtime.getRuntime()
-                  .addShutdownHook(new Thread(() -> cleanUp(processes, quotas), "stop-scale"));
+              Runtime.getRuntime().addShutdownHook(new Thread(processes::close, "stop-scale"));
               Gateways gateways =
                   new Gateways(plan, programs, processes, quotas, affinity, cluster.directory());
               ClientOptions root = ClusterAccess.close(cluster.file());
@@ -56,15 +55,6 @@ public record ScaleBench(ScalePlan plan, Programs programs, ProgressScreen scree
               return measure(cluster, root, new ScaleRun(plan, gateways, load, screen), load);
             }
           });
-    }
-  }
-
-  private static void cleanUp(Processes processes, CpuQuotas quotas) {
-    processes.close();
-    try {
-      quotas.close();
-    } catch (IOException e) {
-      System.err.println("cleaning up: " + e);
     }
   }
 
@@ -127,13 +117,16 @@ public record ScaleBench(ScalePlan plan, Programs programs, ProgressScreen scree
           Consistency.STRICT,
           reply -> found.put(reply.getSummary().getUser(), reply.getSummary().getCashCents()));
     }
-    expected.forEach(
-        (user, cents) -> {
-          if (!cents.equals(found.get(user))) {
-            screen.event(user + " has " + found.get(user) + " cents, but should have " + cents);
-          }
-        });
-    long right = found.entrySet().stream().filter(expected.entrySet()::contains).count();
+    long right = 0;
+    for (Map.Entry<String, Long> account : expected.entrySet()) {
+      Long cents = found.get(account.getKey());
+      if (account.getValue().equals(cents)) {
+        right++;
+      } else {
+        screen.event(
+            account.getKey() + " has " + cents + " cents, but should have " + account.getValue());
+      }
+    }
     return plan.users() - right;
   }
 }
