@@ -10,7 +10,7 @@
   </parent>
   <artifactId>tls</artifactId>
   <name>tls</name>
-  <description>Certificates from a folder: who is a node, and how clients know one.</description>
+  <description>Certificates from a folder: who is a node, and how clients know one. Also the durable file writer.</description>
 
   <dependencies>
     <dependency>

@@ -35,6 +35,7 @@ class ArrowsTest {
                             "io.rialto.quoteproxy..",
                             "io.rialto.proto..",
                             "io.rialto.tls..",
+                            "io.rialto.files..",
                             "io.rialto.net..",
                             "io.rialto.metrics.."))))
         .check(module);

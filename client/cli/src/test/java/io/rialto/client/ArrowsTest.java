@@ -35,6 +35,7 @@ class ArrowsTest {
                             "io.rialto.client..",
                             "io.rialto.proto..",
                             "io.rialto.machine..",
+                            "io.rialto.files..",
                             "io.rialto.tls.."))))
         .check(module);
   }

@@ -1,15 +1,11 @@
 package io.rialto.quoteproxy.proxy;
 
+import io.rialto.files.DurableFiles;
 import io.rialto.quoteproxy.Limits;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
@@ -56,7 +52,7 @@ final class KeyDirectory {
    * @throws IOException also if there is a file that cannot be understood: it is never replaced
    */
   KeyRing open() throws IOException, GeneralSecurityException {
-    Files.createDirectories(directory);
+    DurableFiles.createDirectories(directory);
     return keys("");
   }
 
@@ -88,7 +84,8 @@ final class KeyDirectory {
         .forEach(published::add);
     List<String> lines = lines(published);
     if (!lines.equals(lines(before))) {
-      write(publicKeysFile(), String.join("\n", lines) + "\n");
+      byte[] text = (String.join("\n", lines) + "\n").getBytes(StandardCharsets.US_ASCII);
+      DurableFiles.write(publicKeysFile(), "rw-r--r--", out -> out.write(text));
     }
     return new KeyRing(signing, List.copyOf(published));
   }
@@ -122,7 +119,8 @@ final class KeyDirectory {
 
   private SigningKey create(Path file) throws IOException, GeneralSecurityException {
     SigningKey key = SigningKey.generate();
-    write(file, pem(PRIVATE_KEY, key.privateKey()) + pem(PUBLIC_KEY, key.publicKey()), OWNER_ONLY);
+    DurableFiles.writePrivate(
+        file, pem(PRIVATE_KEY, key.privateKey()) + pem(PUBLIC_KEY, key.publicKey()));
     LOG.info("made a new signing key {} in {}", key.keyId(), file);
     return key;
   }
@@ -170,30 +168,6 @@ final class KeyDirectory {
       throw new IllegalArgumentException("it holds no " + kind);
     }
     return Base64.getMimeDecoder().decode(block.group(1));
-  }
-
-  private void write(Path file, String text) throws IOException {
-    write(file, text, PosixFilePermissions.fromString("rw-r--r--"));
-  }
-
-  private void write(Path file, String text, Set<PosixFilePermission> permissions)
-      throws IOException {
-    FileAttribute<?>[] attributes =
-        isPosix()
-            ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(permissions)}
-            : new FileAttribute<?>[0];
-    Path whole = file.resolveSibling(file.getFileName() + ".tmp");
-    Files.deleteIfExists(whole);
-    try (FileChannel channel =
-        FileChannel.open(
-            whole, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), attributes)) {
-      ByteBuffer bytes = StandardCharsets.US_ASCII.encode(text);
-      while (bytes.hasRemaining()) {
-        channel.write(bytes);
-      }
-      channel.force(true);
-    }
-    Files.move(whole, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
   private boolean isPosix() {

@@ -247,6 +247,7 @@ class ArrowsTest {
                             "io.rialto.node..",
                             "io.rialto.proto..",
                             "io.rialto.tls..",
+                            "io.rialto.files..",
                             "io.rialto.net..",
                             "io.rialto.machine..",
                             "io.rialto.metrics.."))))

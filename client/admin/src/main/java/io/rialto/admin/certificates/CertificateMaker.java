@@ -2,7 +2,7 @@ package io.rialto.admin.certificates;
 
 import io.grpc.util.CertificateUtils;
 import io.rialto.client.cli.OutputFile;
-import io.rialto.client.cli.PrivateFile;
+import io.rialto.files.DurableFiles;
 import io.rialto.tls.TlsFolder;
 import java.io.IOException;
 import java.io.InputStream;
@@ -271,7 +271,7 @@ public final class CertificateMaker {
   }
 
   private static void write(Path file, PrivateKey key) throws IOException {
-    PrivateFile.write(file, pem("PRIVATE KEY", key.getEncoded()));
+    DurableFiles.writePrivate(file, pem("PRIVATE KEY", key.getEncoded()));
   }
 
   private static String pem(String kind, byte[] content) {

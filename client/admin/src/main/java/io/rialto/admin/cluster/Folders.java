@@ -3,7 +3,6 @@ package io.rialto.admin.cluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,19 +11,6 @@ import java.util.stream.Stream;
 public final class Folders {
 
   private Folders() {}
-
-  /** Creates a folder that only its owner can enter. One that exists keeps its mode. */
-  static void createPrivate(Path folder) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      Path parent = folder.toAbsolutePath().getParent();
-      if (!Files.isDirectory(parent)) {
-        Files.createDirectories(parent);
-      }
-      Files.createDirectories(
-          folder,
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-    }
-  }
 
   /** Fails unless files can be made in a folder, which need not be there yet. */
   public static void requireWritable(Path folder) throws ClusterException {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.cli.OutputFile;
 import io.rialto.client.cli.Reason;
+import io.rialto.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ public final class HealthPorts {
 
   /** From now on each program gets one when it is started. */
   public void open() throws IOException {
-    Files.createDirectories(folder);
+    DurableFiles.createDirectories(folder);
   }
 
   /** Host:port of a program that was started with one; also empty if its file is damaged. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.cli.OutputFile;
 import io.rialto.client.cli.Reason;
+import io.rialto.files.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -105,7 +106,7 @@ public record PriceSettings(Map<String, List<String>> options) {
   /** They count from the proxy's next start on. */
   public void save(ClusterFile cluster) throws IOException {
     Path data = Path.of(cluster.quoteProxy().data());
-    Folders.createPrivate(data);
+    DurableFiles.createPrivateDirectory(data);
     OutputFile.write(data.resolve(FILE), JSON.writeValueAsString(options) + "\n");
   }
 }

@@ -2,6 +2,7 @@ package io.rialto.admin.cluster;
 
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.cli.Reason;
+import io.rialto.files.DurableFiles;
 import io.rialto.proto.quotes.SpeedPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -92,8 +93,8 @@ public final class ProcessCluster implements Cluster {
       throws IOException {
     try {
       plan.refuseForeignFiles();
-      Folders.createPrivate(plan.directory());
-      Folders.createPrivate(plan.data());
+      DurableFiles.createPrivateDirectory(plan.directory());
+      DurableFiles.createPrivateDirectory(plan.data());
       ProcessLedger ledger = new ProcessLedger(plan.delayScale(), plan.seed(), plan.quotePolicy());
       ledger.save(plan.directory());
       ClusterLayout.makeCertificates(file);

@@ -5,12 +5,12 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import io.rialto.client.cli.ClusterFile;
+import io.rialto.files.DurableFiles;
 import io.rialto.proto.quotes.SpeedPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -132,8 +132,7 @@ record ProcessLedger(
   }
 
   void save(Path directory) throws IOException {
-    Path whole = directory.resolve(NAME + ".tmp");
-    Files.writeString(whole, JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this));
-    Files.move(whole, directory.resolve(NAME), StandardCopyOption.REPLACE_EXISTING);
+    DurableFiles.write(
+        directory.resolve(NAME), JSON.writerWithDefaultPrettyPrinter().writeValueAsString(this));
   }
 }

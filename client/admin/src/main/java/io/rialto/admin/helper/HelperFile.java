@@ -3,7 +3,7 @@ package io.rialto.admin.helper;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.rialto.client.cli.PrivateFile;
+import io.rialto.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -38,6 +38,6 @@ record HelperFile(int port, String secret, long helper, long console, String add
   }
 
   void save(Path directory) throws IOException {
-    PrivateFile.write(directory.resolve(NAME), JSON.writeValueAsString(this) + "\n");
+    DurableFiles.writePrivate(directory.resolve(NAME), JSON.writeValueAsString(this) + "\n");
   }
 }

@@ -1,5 +1,6 @@
 package io.rialto.client.cli;
 
+import io.rialto.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -66,7 +67,7 @@ public final class CurrentCluster {
 
   /** Makes a cluster that was started the current one. */
   public static void become(Path root, Path directory) throws IOException {
-    Files.createDirectories(pointer(root).getParent());
+    DurableFiles.createDirectories(pointer(root).getParent());
     Set<Path> started = new LinkedHashSet<>(started(root));
     if (Files.exists(pointer(root))) {
       // Whoever made it the current one may not have known the list.
@@ -93,7 +94,7 @@ public final class CurrentCluster {
     Path pointer = pointer(root);
     if (Files.exists(pointer)
         && Path.of(Files.readString(pointer).strip()).equals(directory.toAbsolutePath())) {
-      Files.deleteIfExists(pointer);
+      DurableFiles.delete(pointer);
     }
   }
 

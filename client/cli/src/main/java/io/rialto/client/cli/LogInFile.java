@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.client.sdk.ClientOptions;
+import io.rialto.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -102,7 +103,7 @@ public final class LogInFile {
 
   /** Forgets all log-ins: the cluster is gone. */
   public void delete() throws IOException {
-    Files.deleteIfExists(file);
+    DurableFiles.delete(file);
   }
 
   /** Who logged in last; empty if nobody did. */
@@ -121,6 +122,6 @@ public final class LogInFile {
   }
 
   private void write(ObjectNode kept) throws IOException {
-    PrivateFile.write(file, JSON.writeValueAsString(kept) + "\n");
+    DurableFiles.writePrivate(file, JSON.writeValueAsString(kept) + "\n");
   }
 }

@@ -1,10 +1,10 @@
 package io.rialto.client.cli;
 
+import io.rialto.files.DurableFiles;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -106,7 +106,7 @@ public final class OutputFile extends OutputStream {
   /** Makes a folder that a user has named to be written into, unless it is there. */
   public static void createFolder(Path named) throws IOException {
     try {
-      Files.createDirectories(named);
+      DurableFiles.createDirectories(named);
     } catch (FileAlreadyExistsException file) {
       throw UnwritableFileException.file(named);
     } catch (IOException fault) {
@@ -152,14 +152,13 @@ public final class OutputFile extends OutputStream {
     try {
       out.close();
       // Some disks say only now that they are full.
-      try (FileChannel written = FileChannel.open(part, StandardOpenOption.WRITE)) {
-        written.force(true);
-      }
+      DurableFiles.sync(part);
       if (Files.exists(place)) {
         replace();
       } else {
         Files.move(part, place, StandardCopyOption.ATOMIC_MOVE);
       }
+      DurableFiles.sync(place.getParent());
     } catch (IOException fault) {
       throw UnwritableFileException.of(named, fault);
     }
@@ -205,6 +204,7 @@ public final class OutputFile extends OutputStream {
             place, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
       Files.copy(part, old);
     }
+    DurableFiles.sync(place);
   }
 
   private static Path createPart(Path place) throws IOException {

@@ -1,5 +1,6 @@
 package io.rialto.node.backup;
 
+import io.rialto.files.DurableFiles;
 import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.store.Directories;
@@ -168,7 +169,7 @@ final class RestoreCommand implements Callable<Integer> {
           Files.copy(unproven, out);
         }
       } else {
-        Files.move(unproven, accounts);
+        DurableFiles.move(unproven, accounts);
       }
     } finally {
       Directories.deleteFully(work);

@@ -1,5 +1,6 @@
 package io.rialto.node.backup;
 
+import io.rialto.files.DurableFiles;
 import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.Code;
@@ -96,6 +97,8 @@ final class RestoreTarget {
       throw e;
     }
     Directories.deleteFully(work);
+    // A work directory that came back would mark the restore as unfinished.
+    Directories.sync(data);
     return restored;
   }
 
@@ -103,7 +106,7 @@ final class RestoreTarget {
     try (StateView view = state.view()) {
       Optional<Code> inForce = StoredCode.in(view);
       if (inForce.isPresent()) {
-        Directories.sync(Files.write(file, inForce.get().bytes()));
+        DurableFiles.write(file, out -> out.write(inForce.get().bytes()));
       }
     }
   }

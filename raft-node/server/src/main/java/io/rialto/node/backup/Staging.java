@@ -1,5 +1,6 @@
 package io.rialto.node.backup;
 
+import io.rialto.files.DurableFiles;
 import io.rialto.node.raft.ratis.LogSegment;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.PrivateFiles;
@@ -8,7 +9,6 @@ import io.rialto.proto.cluster.BackupFile;
 import io.rialto.proto.cluster.BackupRecord;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -117,22 +117,18 @@ final class Staging implements Closeable {
   void commit(BackupRecord record, Consumer<String> remarks) throws IOException {
     // Writing comes first: after it, a full disk can hardly stop the rest half way.
     Path written = work.resolve("record");
-    try (OutputStream out = PrivateFiles.create(written)) {
-      out.write(RecordFile.bytes(record));
-    }
-    Directories.sync(written);
+    DurableFiles.write(
+        written, DurableFiles.OWNER_ONLY, out -> out.write(RecordFile.bytes(record)));
     Path committed = folder.place(record, BackupFolder.RECORD);
     Path pending = folder.place(record, BackupFolder.RETIRED);
     makeWay(List.of(committed, pending), remarks);
-    rename(written, pending);
-    Directories.sync(folder.recordDirectory());
+    DurableFiles.move(written, pending);
     for (Map.Entry<Path, Path> file : incoming.entrySet()) {
       rename(file.getValue(), file.getKey());
     }
     Directories.sync(folder.log());
     Directories.sync(folder.files());
-    rename(pending, committed);
-    Directories.sync(folder.recordDirectory());
+    DurableFiles.move(pending, committed);
   }
 
   /** Deletes what a record shows to be Rialto's, and moves anything else aside. */

@@ -2,8 +2,8 @@ package io.rialto.node.bootstrap;
 
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
+import io.rialto.files.DurableFiles;
 import io.rialto.node.ops.AddressException;
-import io.rialto.node.ops.DurableFile;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Member.Address;
@@ -95,7 +95,7 @@ public record JoinRecord(
 
   /** Writes it into the node's directory; it is on the disk then. */
   public void keep(Path directory) throws IOException {
-    DurableFile.write(quoteKeys(directory), String.join("\n", quoteKeys));
+    DurableFiles.write(quoteKeys(directory), String.join("\n", quoteKeys));
     Properties kept = new Properties();
     kept.setProperty("cluster", clusterId);
     kept.setProperty("self", text(List.of(self)));
@@ -104,7 +104,7 @@ public record JoinRecord(
     if (isReadReplica) {
       kept.setProperty(READ_REPLICA, "true");
     }
-    DurableFile.write(directory.resolve(FILE), kept, "What this node was told when it joined");
+    DurableFiles.write(directory.resolve(FILE), kept, "What this node was told when it joined");
   }
 
   private static String text(List<Member> members) {

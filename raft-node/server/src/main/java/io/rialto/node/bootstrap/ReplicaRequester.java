@@ -4,7 +4,7 @@ import com.google.protobuf.TextFormat;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.rialto.node.ops.DurableFile;
+import io.rialto.files.DurableFiles;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Transport;
@@ -124,7 +124,7 @@ public final class ReplicaRequester implements AutoCloseable {
       if (!reply.hasAdmission()) {
         removed.accept("this read replica was removed, or its cluster was restored or recovered");
       } else if (!request.hasAdmission()) {
-        DurableFile.write(file, TextFormat.printer().printToString(reply.getAdmission()));
+        DurableFiles.write(file, TextFormat.printer().printToString(reply.getAdmission()));
         request.setAdmission(reply.getAdmission());
         LOG.info("this node is a read replica");
       }

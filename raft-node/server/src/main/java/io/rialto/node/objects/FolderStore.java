@@ -1,6 +1,6 @@
 package io.rialto.node.objects;
 
-import io.rialto.node.store.Directories;
+import io.rialto.files.DurableFiles;
 import io.rialto.node.store.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,7 +9,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,37 +33,22 @@ public final class FolderStore implements ObjectStore {
   public void put(String key, Path file) throws IOException {
     Path target = root.resolve(key);
     PrivateFiles.createDirectory(root);
-    Path directory = PrivateFiles.createDirectory(target.getParent());
-    Path part = Files.createTempFile(directory, ".", ".part", PrivateFiles.FILE);
+    PrivateFiles.createDirectory(target.getParent());
     try {
-      copy(file, part);
-      Directories.sync(part);
-      Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+      DurableFiles.write(target, DurableFiles.OWNER_ONLY, out -> Files.copy(file, out));
     } catch (IOException e) {
       // A full disk's message names no file.
       throw e instanceof FileSystemException
           ? e
           : new IOException(target + ": " + e.getMessage(), e);
-    } finally {
-      Files.deleteIfExists(part);
-    }
-    // Each directory on the way may be new.
-    for (Path above = directory;
-        above != null && above.startsWith(root);
-        above = above.getParent()) {
-      Directories.sync(above);
     }
   }
 
   @Override
   public void get(String key, Path file) throws IOException {
-    copy(root.resolve(key), file);
-  }
-
-  /** The target keeps its mode. */
-  private static void copy(Path from, Path to) throws IOException {
-    try (InputStream in = Files.newInputStream(from);
-        OutputStream out = Files.newOutputStream(to)) {
+    // The target keeps its mode.
+    try (InputStream in = Files.newInputStream(root.resolve(key));
+        OutputStream out = Files.newOutputStream(file)) {
       in.transferTo(out);
     }
   }
@@ -100,7 +84,7 @@ public final class FolderStore implements ObjectStore {
 
   @Override
   public void delete(String key) throws IOException {
-    Files.deleteIfExists(root.resolve(key));
+    DurableFiles.delete(root.resolve(key));
   }
 
   @Override

@@ -1,13 +1,13 @@
 package io.rialto.node.offline;
 
 import com.google.protobuf.ByteString;
+import io.rialto.files.DurableFiles;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.offline.History.HaltingEntryException;
 import io.rialto.node.offline.History.Replay;
-import io.rialto.node.ops.DurableFile;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.plugged.Takeovers;
@@ -70,7 +70,7 @@ public final class JarAdoption {
     String before = Files.exists(record) ? Files.readString(record).strip() : "";
     String now = jar.digest() + versionSuffix();
     if (!before.equals(now) && (Identity.isUnused(directory) || fits(before))) {
-      DurableFile.write(record, now + "\n");
+      DurableFiles.write(record, now + "\n");
     }
   }
 

@@ -1,5 +1,6 @@
 package io.rialto.node.ops;
 
+import io.rialto.files.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -30,7 +31,7 @@ public final class DirectoryMark {
 
   public void set(String reason) {
     try {
-      DurableFile.write(file, Instant.now() + " " + reason + "\n");
+      DurableFiles.write(file, Instant.now() + " " + reason + "\n");
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file + ": " + reason, e);
     }

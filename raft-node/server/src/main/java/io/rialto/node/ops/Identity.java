@@ -1,5 +1,6 @@
 package io.rialto.node.ops;
 
+import io.rialto.files.DurableFiles;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -96,7 +97,7 @@ public record Identity(String clusterId, String nodeId, UUID incarnation, long l
               + " holds no node. If this node has run before, check --data and that its disk is"
               + " mounted; --bootstrap starts a new one on an empty directory");
     }
-    Files.createDirectories(directory);
+    DurableFiles.createDirectories(directory);
     if (!files.isEmpty()) {
       throw new ForeignDirectoryException(
           directory + " is not empty, but holds no node's identity");
@@ -158,6 +159,6 @@ public record Identity(String clusterId, String nodeId, UUID incarnation, long l
     if (life != 0) {
       properties.setProperty(LIFE, Long.toString(life));
     }
-    DurableFile.write(file, properties, "Which node this directory belongs to");
+    DurableFiles.write(file, properties, "Which node this directory belongs to");
   }
 }

@@ -1,5 +1,6 @@
 package io.rialto.node.ops;
 
+import io.rialto.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,9 +10,10 @@ import java.util.stream.Stream;
 /** What is in a node's data directory, as far as its identity is concerned. */
 public record NodeFiles(Path directory) {
 
-  /** Nothing but what mkfs puts on a new volume; a directory that does not exist is empty too. */
+  /** Nothing but what mkfs or a killed write leaves; a missing directory is empty too. */
   public boolean isEmpty() throws IOException {
     return children(directory).stream()
+        .filter(child -> !DurableFiles.isTemporary(child))
         .allMatch(child -> child.endsWith("lost+found") && Files.isDirectory(child));
   }
 

@@ -1,11 +1,10 @@
 package io.rialto.node.plugged;
 
+import io.rialto.files.DurableFiles;
 import io.rialto.node.machine.chassis.Code;
-import io.rialto.node.store.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -78,13 +77,10 @@ public final class Takeovers {
 
   /** Stores one in a node's data directory; it is durable then. */
   public void keep(Path dataDirectory, long logIndex, Code code) throws IOException {
-    Path directory = Files.createDirectories(directory(dataDirectory));
+    Path directory = DurableFiles.createDirectories(directory(dataDirectory));
     String name = name(logIndex, code.digest());
-    Path written = Files.write(directory.resolve(name + ".new"), code.bytes());
-    Directories.sync(written);
-    Path file = Files.move(written, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-    Directories.sync(directory);
-    Directories.sync(dataDirectory);
+    Path file = directory.resolve(name);
+    DurableFiles.write(file, out -> out.write(code.bytes()));
     add(name, file);
   }
 

@@ -1,13 +1,12 @@
 package io.rialto.node.store;
 
+import io.rialto.files.DurableFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 
 /** What the JDK lacks for directories that must survive a power cut. */
@@ -17,9 +16,7 @@ public final class Directories {
 
   /** Makes a file's contents, or a directory's entries, durable. */
   public static void sync(Path path) throws IOException {
-    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    DurableFiles.sync(path);
   }
 
   /** For files that never change: exFAT and some network file systems have no hard links. */

@@ -1,10 +1,10 @@
 package io.rialto.node.store;
 
+import io.rialto.files.DurableFiles;
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.stream.Stream;
 
 /**
@@ -13,7 +13,6 @@ import java.util.stream.Stream;
  */
 public final class LiveDirectory {
   private static final String LIVE = "LIVE";
-  private static final String LIVE_WRITTEN = LIVE + ".new";
   private static final String PREFIX = "db-";
 
   private final Path root;
@@ -54,19 +53,14 @@ public final class LiveDirectory {
 
   /** No database is live any more: the next one is made anew from a snapshot. */
   public void forget() throws IOException {
-    Files.deleteIfExists(root.resolve(LIVE));
-    Directories.sync(root);
+    DurableFiles.delete(root.resolve(LIVE));
   }
 
   private Path makeLive(Path directory) throws IOException {
     Directories.sync(directory);
-    Path pointer = root.resolve(LIVE);
-    Path written = root.resolve(LIVE_WRITTEN);
-    Files.writeString(written, directory.getFileName() + "\n");
-    Directories.sync(written);
-    Files.move(
-        written, pointer, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    // The directory must be durable before the pointer that names it.
     Directories.sync(root);
+    DurableFiles.write(root.resolve(LIVE), directory.getFileName() + "\n");
     return directory;
   }
 
@@ -79,10 +73,10 @@ public final class LiveDirectory {
     if (!Files.isDirectory(root)) {
       return;
     }
-    Files.deleteIfExists(root.resolve(LIVE_WRITTEN));
     try (Stream<Path> entries = Files.list(root)) {
       for (Path entry : entries.toList()) {
-        if (entry.getFileName().toString().startsWith(PREFIX) && !entry.equals(live)) {
+        if (DurableFiles.isTemporary(entry)
+            || (entry.getFileName().toString().startsWith(PREFIX) && !entry.equals(live))) {
           Directories.deleteFully(entry);
         }
       }
@@ -90,7 +84,7 @@ public final class LiveDirectory {
   }
 
   private Path next() throws IOException {
-    Files.createDirectories(root);
+    DurableFiles.createDirectories(root);
     int highest = 0;
     try (Stream<Path> entries = Files.list(root)) {
       for (Path entry : entries.toList()) {

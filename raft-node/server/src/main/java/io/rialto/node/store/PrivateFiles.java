@@ -1,5 +1,6 @@
 package io.rialto.node.store;
 
+import io.rialto.files.DurableFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -26,14 +27,7 @@ public final class PrivateFiles {
 
   /** Creates a directory unless it exists. Missing parents follow the umask. */
   public static Path createDirectory(Path directory) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      Path parent = directory.toAbsolutePath().getParent();
-      if (!Files.isDirectory(parent)) {
-        Files.createDirectories(parent);
-      }
-      Files.createDirectories(directory, DIRECTORY);
-    }
-    return directory;
+    return DurableFiles.createPrivateDirectory(directory);
   }
 
   /** Creates a file that does not exist yet. */

@@ -1,5 +1,6 @@
 package io.rialto.node.store;
 
+import io.rialto.files.DurableFiles;
 import io.rialto.node.machine.chassis.AppliedMark;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +39,7 @@ public final class SnapshotDirectory {
    * complete.
    */
   public StoredSnapshot create(long term, long index, Consumer<Path> writer) throws IOException {
-    Files.createDirectories(root);
+    DurableFiles.createDirectories(root);
     Path finished = root.resolve(term + "_" + index);
     if (Files.exists(finished.resolve(READY))) {
       return read(finished);
@@ -54,7 +55,7 @@ public final class SnapshotDirectory {
    * on writing meanwhile.
    */
   public StoredSnapshot create(Catch writer) throws IOException {
-    Files.createDirectories(root);
+    DurableFiles.createDirectories(root);
     Path unfinished = root.resolve(UNFINISHED + "unnamed");
     Directories.deleteFully(unfinished);
     AppliedMark mark = writer.write(unfinished);
@@ -89,9 +90,7 @@ public final class SnapshotDirectory {
     Directories.sync(directory);
     Path written = root.resolve(UNFINISHED + READY);
     Files.writeString(written, listing, StandardCharsets.UTF_8);
-    Directories.sync(written);
-    Files.move(written, directory.resolve(READY), StandardCopyOption.ATOMIC_MOVE);
-    Directories.sync(directory);
+    DurableFiles.move(written, directory.resolve(READY));
     Directories.sync(root);
     return read(directory);
   }

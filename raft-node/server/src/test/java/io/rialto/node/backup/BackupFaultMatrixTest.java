@@ -328,8 +328,11 @@ class BackupFaultMatrixTest {
             assertThat(fault).isEqualTo(StepFault.CRASH);
             assertThatThrownBy(() -> new RestoreTarget(data)).hasMessageContaining("not finished");
           } else {
-            assertThat(inside.isEmpty()).as("%s", inside).isNotEqualTo(hasSucceeded);
-            if (!hasSucceeded) {
+            // A crash at the last fsync leaves a complete restore.
+            if (hasSucceeded || fault != StepFault.CRASH) {
+              assertThat(inside.isEmpty()).as("%s", inside).isNotEqualTo(hasSucceeded);
+            }
+            if (inside.isEmpty()) {
               new RestoreTarget(data).fill(folder.restoration(), moment);
             }
             assertThat(Identity.in(data.resolve("n1.2"))).isPresent();

@@ -48,6 +48,12 @@ public final class FragileDisk extends FileSystemProvider {
   private int growingSteps;
   private boolean renamesNeedSpace;
   private boolean hasLinks = true;
+  private FsyncListener fsyncs = path -> {};
+
+  /** Sees the real path before each fsync, and may fail it. */
+  public interface FsyncListener {
+    void before(Path path) throws IOException;
+  }
 
   /** The process is no more. */
   public static final class KilledError extends Error {
@@ -83,6 +89,16 @@ public final class FragileDisk extends FileSystemProvider {
     FragileDisk disk = new FragileDisk(Integer.MAX_VALUE);
     disk.hasLinks = false;
     return disk;
+  }
+
+  public static FragileDisk watchedBy(FsyncListener fsyncs) {
+    FragileDisk disk = new FragileDisk(Integer.MAX_VALUE);
+    disk.fsyncs = fsyncs;
+    return disk;
+  }
+
+  void fsync(Path path) throws IOException {
+    fsyncs.before(path);
   }
 
   /** Whether a step has failed. */
@@ -219,17 +235,16 @@ public final class FragileDisk extends FileSystemProvider {
       alive();
       return disk.newByteChannel(onDisk(path), options, attributes);
     }
-    stepOrGrow(path);
-    return new FragileChannel(this, disk.newByteChannel(onDisk(path), options, attributes));
+    return newFileChannel(path, options, attributes);
   }
 
-  /** Only used to sync and to lock. */
   @Override
   public FileChannel newFileChannel(
       Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
       throws IOException {
     stepOrGrow(path);
-    return disk.newFileChannel(onDisk(path), options, attributes);
+    return new FragileChannel(
+        this, onDisk(path), disk.newFileChannel(onDisk(path), options, attributes));
   }
 
   @Override

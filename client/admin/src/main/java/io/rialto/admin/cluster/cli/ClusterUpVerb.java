@@ -19,8 +19,8 @@ import io.rialto.client.cli.CurrentCluster;
 import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.cli.MachineVerbs;
 import io.rialto.client.cli.PasswordOptions;
-import io.rialto.client.cli.PrivateFile;
 import io.rialto.client.cli.Reason;
+import io.rialto.files.DurableFiles;
 import io.rialto.machine.plugin.MachineJar;
 import io.rialto.proto.quotes.SpeedPolicy;
 import io.rialto.proto.shape.SymbolRules;
@@ -346,7 +346,7 @@ final class ClusterUpVerb implements Callable<Integer> {
   private static void close(ProcessCluster cluster) throws IOException {
     Path file = password(cluster);
     if (!Files.exists(file)) {
-      PrivateFile.write(file, UUID.randomUUID() + "\n");
+      DurableFiles.writePrivate(file, UUID.randomUUID() + "\n");
     }
     ClusterAccess.close(cluster.file(), PasswordOptions.in(file).strip());
   }

@@ -1,5 +1,6 @@
 package io.rialto.client.console.access;
 
+import io.rialto.files.DurableFiles;
 import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.ResultCode;
@@ -109,9 +110,9 @@ final class AccessMode {
     mode = next;
     try {
       if (next == Mode.CLOSED) {
-        Files.write(marker, new byte[0]);
+        DurableFiles.write(marker, "");
       } else {
-        Files.deleteIfExists(marker);
+        DurableFiles.delete(marker);
       }
     } catch (IOException failure) {
       LOG.warn("cannot record whether authentication is enabled: {}", failure.toString());

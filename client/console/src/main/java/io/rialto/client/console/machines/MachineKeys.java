@@ -1,7 +1,7 @@
 package io.rialto.client.console.machines;
 
-import io.rialto.client.cli.PrivateFile;
 import io.rialto.client.console.ops.ConsoleLimits;
+import io.rialto.files.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -59,7 +59,7 @@ public final class MachineKeys {
    */
   public static MachineKeys of(Path file) throws IOException {
     if (!Files.exists(file)) {
-      PrivateFile.write(file, random(SECRET_BYTES) + "\n");
+      DurableFiles.writePrivate(file, random(SECRET_BYTES) + "\n");
     }
     String secret = Files.readString(file).strip();
     if (secret.isEmpty()) {

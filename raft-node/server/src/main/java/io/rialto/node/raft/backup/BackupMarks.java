@@ -1,6 +1,6 @@
 package io.rialto.node.raft.backup;
 
-import io.rialto.node.ops.DurableFile;
+import io.rialto.files.DurableFiles;
 import io.rialto.node.ops.Limits;
 import java.io.IOException;
 import java.io.StringReader;
@@ -110,8 +110,7 @@ final class BackupMarks {
       properties.setProperty(prefix(i) + "everyMillis", Long.toString(mark.everyMillis()));
       properties.setProperty(prefix(i) + "previousMillis", Long.toString(mark.previousMillis()));
     }
-    Files.createDirectories(file.getParent());
-    DurableFile.write(file, properties, "How far the backups in each folder go");
+    DurableFiles.write(file, properties, "How far the backups in each folder go");
     marks = List.copyOf(next);
   }
 

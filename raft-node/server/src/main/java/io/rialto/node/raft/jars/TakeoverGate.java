@@ -1,17 +1,16 @@
 package io.rialto.node.raft.jars;
 
+import io.rialto.files.DurableFiles;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Standing;
-import io.rialto.node.ops.DurableFile;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.plugged.Takeovers;
-import io.rialto.node.store.Directories;
 import io.rialto.proto.cluster.JarReport;
 import io.rialto.proto.cluster.JarTakeover;
 import java.io.IOException;
@@ -178,10 +177,9 @@ public final class TakeoverGate {
     if (!isInformed()
         && (reports.values().stream().anyMatch(JarReport::getInformed)
             || reports.size() + 1 > (firstOthers.size() + 1) / 2)) {
-      DurableFile.write(
-          Files.createDirectories(Takeovers.directory(directory)).resolve(INFORMED),
+      DurableFiles.write(
+          DurableFiles.createDirectories(Takeovers.directory(directory)).resolve(INFORMED),
           "This node has asked the others for earlier takeovers.\n");
-      Directories.sync(directory);
     }
     return isInformed();
   }

@@ -2,6 +2,7 @@ package io.rialto.node.raft.ratis;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.rialto.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -170,7 +171,7 @@ public final class StoredLog {
 
   /** Writes the readable entries between two indexes into a directory, as closed segments. */
   public void copy(long first, long last, Path directory) throws IOException {
-    Files.createDirectories(directory);
+    DurableFiles.createDirectories(directory);
     for (Piece piece : within(first, last)) {
       LogPiece cut =
           LogPiece.cut(
@@ -181,7 +182,7 @@ public final class StoredLog {
       if (cut == null) {
         throw new IOException(piece.file() + " has changed while it was read");
       }
-      Files.write(directory.resolve(cut.name()), cut.bytes().toByteArray());
+      DurableFiles.write(directory.resolve(cut.name()), cut.bytes()::writeTo);
     }
   }
 

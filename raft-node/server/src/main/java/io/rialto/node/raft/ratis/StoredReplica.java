@@ -1,5 +1,6 @@
 package io.rialto.node.raft.ratis;
 
+import io.rialto.files.DurableFiles;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.store.Directories;
 import java.io.IOException;
@@ -43,9 +44,8 @@ public record StoredReplica(
 
   /** Writes the Raft metadata of a node that has voted for nobody in this term. */
   public static void writeTermWithoutVote(Path group, long term) throws IOException {
-    Path current = Files.createDirectories(group.resolve("current"));
-    Files.writeString(
-        current.resolve("raft-meta"),
+    DurableFiles.write(
+        group.resolve("current").resolve("raft-meta"),
         "term=" + term + "\nvotedFor=" + RaftStorageMetadata.getDefault().getVotedFor() + "\n");
   }
 
@@ -85,7 +85,7 @@ public record StoredReplica(
    */
   public void copyTo(Path directory, String clusterId) throws IOException {
     Path target = group(directory, clusterId);
-    Files.createDirectories(target.getParent());
+    DurableFiles.createDirectories(target.getParent());
     Files.walkFileTree(
         group,
         new SimpleFileVisitor<>() {
@@ -120,5 +120,6 @@ public record StoredReplica(
             return FileVisitResult.CONTINUE;
           }
         });
+    Directories.sync(target.getParent());
   }
 }
