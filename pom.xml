@@ -22,6 +22,7 @@
     <module>common/net</module>
     <module>raft-node/api</module>
     <module>raft-node/parent</module>
+    <module>raft-node/ratis</module>
     <module>raft-node/server</module>
     <module>quote-proxy</module>
     <module>examples/bookstore</module>
@@ -40,6 +41,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <ratis.version>3.3.0</ratis.version>
+    <byte-buddy.version>1.18.17</byte-buddy.version>
     <grpc.version>1.85.1</grpc.version>
     <!-- The newest published generator; its code runs on every newer run time. -->
     <grpc.generator.version>1.83.0</grpc.generator.version>
@@ -204,6 +206,22 @@
         <groupId>io.rialto</groupId>
         <artifactId>raft-node</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rialto</groupId>
+        <artifactId>patched-ratis-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <!-- Byte Buddy: applies our safety patches to Ratis at build time. Its agent lets tests watch and stall file I/O. -->
+      <dependency>
+        <groupId>net.bytebuddy</groupId>
+        <artifactId>byte-buddy</artifactId>
+        <version>${byte-buddy.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.bytebuddy</groupId>
+        <artifactId>byte-buddy-agent</artifactId>
+        <version>${byte-buddy.version}</version>
       </dependency>
       <!-- Ratis: the Raft engine; 3.3.0 closes several log and snapshot holes of 3.2. -->
       <dependency>

@@ -49,6 +49,7 @@ import io.rialto.node.store.PrivateFiles;
 import io.rialto.node.store.StoreException;
 import io.rialto.node.store.StoreOptions;
 import io.rialto.proto.shape.SavedText;
+import io.rialto.ratis.Patch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
@@ -122,6 +123,8 @@ public final class NodeMain implements Callable<Integer> {
       return refuse(ExitCode.REMOVED, e);
     } catch (LogDamagedException e) {
       return refuse(ExitCode.LOG_DAMAGED, e);
+    } catch (Patch.MissingException e) {
+      return refuse(ExitCode.ENGINE, e);
     } catch (StoreException e) {
       return refuse(ExitCode.STORE, e);
     } catch (DiskFullException e) {
@@ -211,6 +214,7 @@ public final class NodeMain implements Callable<Integer> {
             blueprint,
             FailStop.process(),
             UnaryOperator.identity());
+    node.voteFloor().riskDataLossWithout(options.riskDataLossWithout());
     Bootstrap bootstrap = new Bootstrap(membership, options.without(), transport);
     JoinRequester joining =
         new JoinRequester(
@@ -229,6 +233,7 @@ public final class NodeMain implements Callable<Integer> {
         () ->
             node.takeoverGate()
                 .map(TakeoverGate::waits)
+                .or(() -> node.voteFloor().waits(membership.nodeId()))
                 .orElseGet(
                     () -> bootstrap.reason() == null ? notAdmitted.get() : bootstrap.reason());
     ClusterService status =

@@ -249,6 +249,7 @@ class ArrowsTest {
                             "io.rialto.tls..",
                             "io.rialto.files..",
                             "io.rialto.net..",
+                            "io.rialto.ratis..",
                             "io.rialto.machine..",
                             "io.rialto.metrics.."))))
         .check(node);

@@ -37,13 +37,17 @@ public final class FreePorts {
     while (true) {
       given = given % (OF_A_PROCESS - 1) + 1;
       int port = BLOCK.getLocalPort() + given;
-      try (ServerSocket free = listen(port)) {
-        if (free != null) {
-          return port;
-        }
-      } catch (IOException e) {
-        throw new IllegalStateException("port " + port + " cannot be closed", e);
+      if (isFree(port)) {
+        return port;
       }
+    }
+  }
+
+  public static boolean isFree(int port) {
+    try (ServerSocket free = listen(port)) {
+      return free != null;
+    } catch (IOException e) {
+      throw new IllegalStateException("port " + port + " cannot be closed", e);
     }
   }
 

@@ -87,7 +87,7 @@ public interface Cluster {
 
   /** Waits until a node takes part again: it leads, or follows a leader closely. */
   default void awaitReady(String node) throws ClusterException, InterruptedException {
-    new MemberWait(this).awaitReady(node);
+    new MemberWait(this).awaitReady(node, line -> {});
   }
 
   /** Waits until a member does its work: a node takes part, a service listens. */

@@ -1,9 +1,10 @@
 package io.rialto.admin.cluster;
 
 import io.rialto.proto.cluster.NodeStatus;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -14,6 +15,8 @@ public final class MemberWait {
   public interface Condition {
     boolean holds() throws InterruptedException;
   }
+
+  private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(8);
 
   private final Cluster cluster;
 
@@ -81,15 +84,25 @@ public final class MemberWait {
         : "is not ready in term " + status.getTerm() + ", at index " + status.getAppliedLogIndex();
   }
 
-  void awaitReady(String node) throws ClusterException, InterruptedException {
+  /** Meanwhile it reports whom the nodes wait for, if it takes more than a few seconds. */
+  void awaitReady(String node, Consumer<String> progress)
+      throws ClusterException, InterruptedException {
+    long quietUntil = System.nanoTime() + QUIET_NANOS;
+    Set<String> reported = new HashSet<>(Set.of(""));
     try (NodeStatuses statuses = new NodeStatuses(cluster.file())) {
       await(
           node + " to be ready",
           List.of(node),
-          () ->
-              Optional.ofNullable(statuses.all().get(node))
-                  .map(NodeStatus::getReady)
-                  .orElse(false));
+          () -> {
+            Map<String, NodeStatus> all = statuses.all();
+            if (System.nanoTime() - quietUntil > 0) {
+              all.values().stream()
+                  .map(NodeStatus::getWaits)
+                  .filter(reported::add)
+                  .forEach(progress);
+            }
+            return all.containsKey(node) && all.get(node).getReady();
+          });
     }
   }
 

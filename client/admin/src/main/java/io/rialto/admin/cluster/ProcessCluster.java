@@ -290,6 +290,11 @@ public final class ProcessCluster implements Cluster {
     }
   }
 
+  @Override
+  public void awaitReady(String node) throws ClusterException, InterruptedException {
+    watch.awaitReady(node, progress);
+  }
+
   private void launchIfDown(String member) throws ClusterException {
     if (!isRunning(member)) {
       launch(member);

@@ -29,6 +29,15 @@ public final class DirectoryMark {
     return new DirectoryMark(dataDirectory.resolve("REMOVED"));
   }
 
+  /** Of a node whose log may lack acknowledged entries. It starts, but its votes are restricted. */
+  public static DirectoryMark logIncomplete(Path dataDirectory) {
+    return new DirectoryMark(dataDirectory.resolve("LOG_INCOMPLETE"));
+  }
+
+  public void clear() throws IOException {
+    DurableFiles.delete(file);
+  }
+
   public void set(String reason) {
     try {
       DurableFiles.write(file, Instant.now() + " " + reason + "\n");

@@ -34,7 +34,8 @@ public record NodeFiles(Path directory) {
   /** Whether a node has run here: log files, snapshots or a live database. */
   boolean hasLogOrState() throws IOException {
     for (Path group : children(directory.resolve("raft"))) {
-      if (!children(group.resolve("current")).isEmpty()
+      if (children(group.resolve("current")).stream()
+              .anyMatch(file -> !file.endsWith("raft-meta.tmp"))
           || !children(group.resolve("sm")).isEmpty()) {
         return true;
       }

@@ -97,6 +97,16 @@ public final class NodeOptions {
   private Set<String> without = Set.of();
 
   @Option(
+      names = "--risk-data-loss-without",
+      split = ",",
+      paramLabel = "ID",
+      description =
+          "If this node's log has lost its tail, vote without waiting for these voters."
+              + " Acknowledged commands that only they hold are lost. Use it for one start, and only"
+              + " if their data is gone for good.")
+  private Set<String> riskDataLossWithout = Set.of();
+
+  @Option(
       names = "--symbols",
       defaultValue = "course",
       paramLabel = "RULES",
@@ -319,6 +329,10 @@ public final class NodeOptions {
   /** Throws {@link IllegalArgumentException} if there are no such rules. */
   public SymbolRules symbols() {
     return named("--symbols", () -> SymbolRules.named(symbols));
+  }
+
+  public Set<String> riskDataLossWithout() {
+    return riskDataLossWithout;
   }
 
   public boolean bootstrap() {

@@ -1,5 +1,6 @@
 package io.rialto.node.raft;
 
+import io.rialto.files.DurableFiles;
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Entry;
@@ -25,18 +26,15 @@ import io.rialto.node.raft.jars.TakeoverGate;
 import io.rialto.node.raft.membership.Configuration;
 import io.rialto.node.raft.membership.MemberChanges;
 import io.rialto.node.raft.membership.ReplicaChanges;
-import io.rialto.node.raft.ratis.CommitIndexGuard;
-import io.rialto.node.raft.ratis.EntriesAtOnce;
-import io.rialto.node.raft.ratis.EntriesInTurn;
 import io.rialto.node.raft.ratis.EntryMessage;
 import io.rialto.node.raft.ratis.LearnerMode;
-import io.rialto.node.raft.ratis.LogScan;
 import io.rialto.node.raft.ratis.PeerAddresses;
-import io.rialto.node.raft.ratis.PeerServiceOnly;
+import io.rialto.node.raft.ratis.RaftPort;
+import io.rialto.node.raft.ratis.RaftSafety;
 import io.rialto.node.raft.ratis.SilentPeers;
-import io.rialto.node.raft.ratis.SnapshotGuard;
 import io.rialto.node.raft.ratis.Submissions;
 import io.rialto.node.raft.ratis.ThreadSwitches;
+import io.rialto.node.raft.ratis.VoteFloor;
 import io.rialto.node.raft.snapshot.SnapshotFigures;
 import io.rialto.node.raft.snapshot.SnapshotScheduler;
 import io.rialto.node.raft.snapshot.Stragglers;
@@ -64,7 +62,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -91,6 +88,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
   private final SilentPeers silentPeers;
   private final LeaderStallDetector stallDetector;
   private final MachineHost host;
+  private final RaftSafety safety;
   private final Optional<TakeoverGate> gate;
   private final SnapshotScheduler snapshotScheduler;
   private final NodeBackups backups;
@@ -121,6 +119,28 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
       FailStop failStop,
       UnaryOperator<Entry> received)
       throws IOException {
+    this(
+        directory,
+        membership,
+        settings,
+        storeOptions,
+        blueprint,
+        failStop,
+        received,
+        RaftPort.PLAIN);
+  }
+
+  /** The same with a Raft port through which tests inject faults. */
+  public RaftNode(
+      Path directory,
+      Membership membership,
+      RaftSettings settings,
+      StoreOptions storeOptions,
+      Blueprint blueprint,
+      FailStop failStop,
+      UnaryOperator<Entry> received,
+      RaftPort port)
+      throws IOException {
     this.failStop = failStop;
     this.membership = membership;
     Upkeep upkeep = new Upkeep(settings.upkeep());
@@ -128,9 +148,9 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
     Path storage = directory.resolve("raft");
     Path live = directory.resolve("live").resolve(groupId.getUuid().toString());
     Files.createDirectories(storage);
-    Files.createDirectories(live);
+    DurableFiles.createDirectories(live);
     Path log = storage.resolve(groupId.getUuid().toString()).resolve("current");
-    LogScan.check(log);
+    safety = new RaftSafety(directory, log.getParent(), failStop);
     boolean hasData = Files.exists(log);
     // Who has no members to begin with calls no election, and waits until a leader writes to it.
     group =
@@ -150,6 +170,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
     host =
         new MachineHost(
             new LiveDirectory(live),
+            safety,
             storeOptions,
             machine,
             gate,
@@ -164,13 +185,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
         new EarlyElection(
             self, groupId, membership::ids, events, host.succession(), this::announceLeadership);
     Parameters parameters = settings.parameters();
-    GrpcConfigKeys.Server.setServicesCustomizer(
-        parameters,
-        new PeerServiceOnly(
-            new EntriesAtOnce(
-                new EntriesInTurn(
-                    new SnapshotGuard(new CommitIndexGuard(earlyElection.lines()), this::division)),
-                this::isFollower)));
+    port.configure(parameters, safety, earlyElection.lines(), this::isFollower);
     server =
         RaftServer.newBuilder()
             .setServerId(self)
@@ -225,6 +240,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
     PeerAddresses.refresh(division(), group);
     PeerAddresses.reserveIds(division(), membership);
     new LearnerMode(division(), membership, events).start();
+    safety.start(division());
     started = true;
     earlyElection.start(server);
     events.scheduleAtFixedRate(this::watch, WATCH_MILLIS, WATCH_MILLIS, TimeUnit.MILLISECONDS);
@@ -254,6 +270,11 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
     return snapshotScheduler.takeSnapshot();
   }
 
+  /** What restricts this node's votes while its log may be incomplete. */
+  public VoteFloor voteFloor() {
+    return safety.votes();
+  }
+
   /** What this node can give to backups, and what it knows of them. */
   public NodeBackups backups() {
     return backups;
@@ -267,6 +288,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
         host.ratisShutdown().halt("the engine is " + info.getLifeCycleState());
       }
       PeerAddresses.refresh(division(), group);
+      safety.checkConfiguration(division());
       silentPeers.look(info);
       members.look(System.nanoTime());
       stallDetector.look(
@@ -466,7 +488,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
 
   /** Whether the node can be counted on; {@link #health} says why not. */
   public boolean ready() {
-    return health().ready();
+    return health().ready() && safety.voteFloor().isEmpty();
   }
 
   /** What can be seen from outside of whether this node lives and takes part; any thread. */
@@ -592,6 +614,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
     silentPeers.close();
     server.close();
     host.close();
+    safety.close();
     if (gate.isPresent()) {
       gate.get().close(host.snapshotIndex());
     }

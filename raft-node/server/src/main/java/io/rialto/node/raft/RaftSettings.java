@@ -191,7 +191,7 @@ public record RaftSettings(
     properties.set(RaftServerConfigKeys.Log.UNSAFE_FLUSH_ENABLED_KEY, "false");
     properties.set(RaftServerConfigKeys.Log.ASYNC_FLUSH_ENABLED_KEY, "false");
     // With it, a follower that is still writing an old leader's entry takes a new leader's entry of
-    // the same index for the same, and acknowledges what it does not hold (TwoLeadersTest).
+    // the same index for the same, and acknowledges what it does not hold.
     properties.set(RaftServerConfigKeys.Log.APPEND_ENTRIES_COMPOSE_ENABLED_KEY, "false");
     // Else each advance of the commit index is an entry of its own.
     properties.set(RaftServerConfigKeys.Log.LOG_METADATA_ENABLED_KEY, "false");

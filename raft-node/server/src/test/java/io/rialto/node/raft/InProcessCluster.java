@@ -33,6 +33,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
+import org.apache.ratis.server.RaftServer;
 
 /** Three real engines on loopback in one process, with their directories below one folder. */
 public final class InProcessCluster implements AutoCloseable {
@@ -78,7 +79,11 @@ public final class InProcessCluster implements AutoCloseable {
     }
   }
 
-  static Member member(String id) {
+  public static RaftServer.Division division(RaftNode node) throws IOException {
+    return node.division();
+  }
+
+  public static Member member(String id) {
     return new Member(
         id, new Member.Address("127.0.0.1", FreePorts.next()), new Member.Address("127.0.0.1", 1));
   }
@@ -283,7 +288,7 @@ public final class InProcessCluster implements AutoCloseable {
             result -> result != null);
   }
 
-  private LogEntry addition(RaftNode leader, String user, String requestId) {
+  public static LogEntry addition(RaftNode leader, String user, String requestId) {
     Command command =
         Command.newBuilder().setKind(CommandKind.ADD).setUser(user).setAmountCents(100).build();
     return entry(leader)

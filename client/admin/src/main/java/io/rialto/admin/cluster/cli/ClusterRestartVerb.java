@@ -5,6 +5,7 @@ import io.rialto.admin.cluster.PriceSettings;
 import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.Programs;
 import io.rialto.client.cli.Checkout;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -18,6 +19,7 @@ import picocli.CommandLine.Option;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:done", "1:the operation failed", "2:invalid options"})
 final class ClusterRestartVerb extends MemberVerb {
+  private static final String RISK_DATA_LOSS = "--risk-data-loss-without";
 
   @Option(
       names = "--bootstrap",
@@ -25,6 +27,15 @@ final class ClusterRestartVerb extends MemberVerb {
           "Allow an empty data directory, for a node whose disk was replaced. The node"
               + " catches up from the others.")
   private boolean bootstrap;
+
+  @Option(
+      names = RISK_DATA_LOSS,
+      split = ",",
+      paramLabel = "ID",
+      description =
+          "If the node's log has lost its tail, let it vote without waiting for these voters."
+              + " Acknowledged commands that only they hold are lost.")
+  private List<String> abandoned = List.of();
 
   @Override
   String done() {
@@ -45,6 +56,16 @@ final class ClusterRestartVerb extends MemberVerb {
   void act(ProcessCluster cluster, String id) throws ClusterException, InterruptedException {
     if (id.equals(ProcessCluster.QUOTE_PROXY)) {
       requireKey(cluster);
+    }
+    if (!abandoned.isEmpty()) {
+      requireNode(cluster, id);
+      for (String voter : abandoned) {
+        if (voter.equals(id) || !cluster.nodes().contains(voter)) {
+          throw new ClusterException(
+              RISK_DATA_LOSS + " " + voter + ": no other voter has that id; nothing was done");
+        }
+      }
+      cluster.setNodeOptions(List.of(RISK_DATA_LOSS, String.join(",", abandoned)));
     }
     if (cluster.isRunning(id)) {
       cluster.kill(id);

@@ -11,6 +11,7 @@ import io.rialto.node.ops.Advice;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.raft.LogDamagedException;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.backup.RetainedLog;
@@ -18,6 +19,7 @@ import io.rialto.node.raft.election.SuccessionWatch;
 import io.rialto.node.raft.jars.TakeoverGate;
 import io.rialto.node.raft.membership.Configuration;
 import io.rialto.node.raft.ratis.EntryMessage;
+import io.rialto.node.raft.ratis.RaftSafety;
 import io.rialto.node.raft.ratis.SnapshotStorage;
 import io.rialto.node.raft.snapshot.SnapshotFigures;
 import io.rialto.node.raft.snapshot.SnapshotMaker;
@@ -29,7 +31,9 @@ import io.rialto.node.store.StoreException;
 import io.rialto.node.store.StoreFigures;
 import io.rialto.node.store.StoreOptions;
 import io.rialto.proto.log.LogEntry;
+import io.rialto.ratis.PatchContext;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -65,12 +69,13 @@ import org.slf4j.LoggerFactory;
  * of it after a restart: entries that it holds already are passed over. Whatever goes wrong here
  * halts the node, because the engine would go on without a state machine and still look alive.
  */
-public final class MachineHost extends BaseStateMachine {
+public final class MachineHost extends BaseStateMachine implements PatchContext.Owner {
   private static final Logger LOG = LoggerFactory.getLogger(MachineHost.class);
 
   private final SnapshotStorage snapshots = new SnapshotStorage();
   private final SnapshotMaker maker = new SnapshotMaker(snapshots);
   private final LiveDirectory live;
+  private final RaftSafety safety;
   private final StoreOptions storeOptions;
   private final Blueprint blueprint;
   private final Optional<TakeoverGate> gate;
@@ -103,6 +108,7 @@ public final class MachineHost extends BaseStateMachine {
    */
   public MachineHost(
       LiveDirectory live,
+      RaftSafety safety,
       StoreOptions storeOptions,
       Blueprint blueprint,
       Optional<TakeoverGate> gate,
@@ -114,6 +120,7 @@ public final class MachineHost extends BaseStateMachine {
       UnaryOperator<Entry> received,
       Runnable leadershipChanged) {
     this.live = live;
+    this.safety = safety;
     this.storeOptions = storeOptions;
     this.blueprint = blueprint;
     this.gate = gate;
@@ -125,6 +132,11 @@ public final class MachineHost extends BaseStateMachine {
     this.failStop = failStop;
     this.received = received;
     this.leadershipChanged = leadershipChanged;
+  }
+
+  @Override
+  public PatchContext patchContext() {
+    return safety.context();
   }
 
   // Life cycle.
@@ -139,18 +151,23 @@ public final class MachineHost extends BaseStateMachine {
   /** Halts inside the transition: Ratis logs a stack trace of its own for one that fails. */
   private void open(RaftStorage storage) throws IOException {
     try {
+      safety.syncLog();
       snapshots.init(storage);
       keptLog = RetainedLog.in(storage.getStorageDir().getRoot().toPath());
       long start = System.nanoTime();
       load();
+      safety.recoverLog(storage, snapshots.getLatestSnapshot());
       maker.opened(state.applied().index(), millisSince(start));
+    } catch (LogDamagedException e) {
+      failStop.halt(ExitCode.LOG_DAMAGED, e.getMessage(), null);
+      throw e;
     } catch (SnapshotDamagedException e) {
       failStop.halt(ExitCode.SNAPSHOT, e.getMessage() + ". " + Advice.REBUILD_OR_RECOVER, e);
       throw e;
     } catch (OtherMachineException e) {
       failStop.halt(ExitCode.IDENTITY, e.getMessage(), null);
       throw e;
-    } catch (IOException | StoreException | IllegalStateException e) {
+    } catch (IOException | UncheckedIOException | StoreException | IllegalStateException e) {
       failStop.halt(ExitCode.STORE, "the state cannot be opened: " + e.getMessage(), e);
       throw e;
     }
@@ -181,6 +198,10 @@ public final class MachineHost extends BaseStateMachine {
     lock.lock();
     try {
       getLifeCycle().startAndTransition(this::load, IOException.class);
+      patchContext()
+          .configuration()
+          .entry()
+          .ifPresent(stored -> Configuration.read(stored.getConfigurationEntry(), membership));
       maker.installed(millisSince(pausedNanos));
     } catch (IOException | RuntimeException e) {
       failStop.halt(ExitCode.SNAPSHOT, "an installed snapshot cannot be loaded", e);
@@ -204,7 +225,12 @@ public final class MachineHost extends BaseStateMachine {
     AppliedMark mark = opened.applied();
     boolean newestIsOfEarlierForm =
         newest != null && opened.wasUpgraded() && newest.index() < mark.index();
-    if ((newest == null && mark.index() > 0) || newestIsOfEarlierForm) {
+    // If the log has lost entries that the state holds, their indexes must not be used again.
+    boolean isAheadOfLog =
+        before == null
+            && newest != null
+            && mark.index() > Math.max(newest.index(), safety.lastIndexAtStartup());
+    if ((newest == null && mark.index() > 0) || newestIsOfEarlierForm || isAheadOfLog) {
       // Without a snapshot the engine would replay from the first entry, which may have been
       // purged. And whoever started from one of an earlier form would upgrade before the entries
       // behind it, which were applied to rows of that form: its hash would differ.

@@ -13,12 +13,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The engine is set to go on after a bad checksum, because a crash in the middle of a write
  * leaves one; it then drops the rest of the file, whatever that is. So the two cases are told apart
- * here. The end of the newest file may be torn: what was being written when the node died was never
- * acknowledged by it, and the engine cuts it off. Anything else lost or changed may have been
- * acknowledged: the node refuses to start.
- *
- * <p>The limit: damage to the very last entry looks like a torn write and is cut off too. Its other
- * copies are on a majority's disks, unless these rot at the same time.
+ * here. The end of the newest file may be torn, and is cut off. Damage to the last entry looks the
+ * same, so {@link VoteFloor} then restricts the node's votes. With damage anywhere else, the node
+ * refuses to start.
  */
 public final class LogScan {
   private static final Logger LOG = LoggerFactory.getLogger(LogScan.class);
@@ -56,6 +53,11 @@ public final class LogScan {
    * @throws LogDamagedException naming file, offset and what to do
    */
   public static Found check(Path directory) throws IOException {
+    return check(directory, LogEnd.UNKNOWN);
+  }
+
+  /** The same for a log that was fsynced up to an index. After it, a power cut can leave holes. */
+  static Found check(Path directory, long syncedIndex) throws IOException {
     Found found = Found.NOTHING;
     List<LogSegment> segments = LogSegment.in(directory);
     for (int i = 0; i < segments.size(); i++) {
@@ -69,15 +71,16 @@ public final class LogScan {
                 + ", but the file before it ends with entry "
                 + found.lastIndex());
       }
-      found = check(segment, i == segments.size() - 1).after(found);
+      found = check(segment, i == segments.size() - 1, syncedIndex).after(found);
     }
     return found;
   }
 
-  private static Found check(LogSegment segment, boolean newest) throws IOException {
+  private static Found check(LogSegment segment, boolean newest, long syncedIndex)
+      throws IOException {
     SegmentScan scan = SegmentScan.read(segment.file(), segment.start());
     if (segment.open() && newest) {
-      return checkNewest(segment, scan);
+      return checkNewest(segment, scan, syncedIndex);
     }
     if (segment.open()) {
       throw damaged(segment, scan, "it is unfinished, but another file follows it");
@@ -92,18 +95,18 @@ public final class LogScan {
     return new Found(scan.lastIndex(), 0, scan.lastEntry(), scan.lastOfMachine());
   }
 
-  private static Found checkNewest(LogSegment segment, SegmentScan scan) throws IOException {
+  private static Found checkNewest(LogSegment segment, SegmentScan scan, long syncedIndex)
+      throws IOException {
     boolean torn = scan.fault() != null;
     if (torn && !scan.headerIsWhole()) {
       throw damaged(segment, scan, scan.fault());
     }
-    if (torn && scan.entriesBehind()) {
+    if (torn && scan.lastIndex() < syncedIndex && scan.entriesBehind()) {
       throw damaged(segment, scan, "unreadable, but whole entries follow");
     }
     if (torn) {
       LOG.warn(
-          "{} is torn at byte {}, behind entry {}: the {} bytes there were being written when the"
-              + " node died and are cut off. What was acknowledged is with a majority",
+          "{} is torn at byte {}, after entry {}: the {} bytes from there on are truncated",
           segment.file(),
           scan.end(),
           scan.lastIndex(),

@@ -85,6 +85,9 @@ final class Sender extends GrpcLogAppender {
       getLeaderState().restart(this);
       return null;
     }
+    if (isAcknowledgementLost()) {
+      getFollower().setNextIndex(lastSentIndex());
+    }
     long nowNanos = System.nanoTime();
     boolean isHeartbeat = heartbeat || withheld || isCommitDue(nowNanos);
     AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, isHeartbeat);
@@ -99,6 +102,18 @@ final class Sender extends GrpcLogAppender {
     announcedCommit = Math.max(announcedCommit, request.getLeaderCommit());
     announceAtNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(COMMIT_INTERVAL_MILLIS);
     return request;
+  }
+
+  /**
+   * Only the reply to an entry raises the match index. If the last one is lost, Ratis waits for the
+   * next entry, but a new leader writes none until its first has committed.
+   */
+  private boolean isAcknowledgementLost() {
+    return getHeartbeatWaitTimeMs() <= 0
+        && !hasAppendEntries()
+        && !hasPendingDataRequests()
+        && lastSentIndex()
+            > Math.max(getFollower().getMatchIndex(), getRaftLog().getLastCommittedIndex());
   }
 
   /** Whether a heartbeat has to carry the commit index, because no entry follows that could. */

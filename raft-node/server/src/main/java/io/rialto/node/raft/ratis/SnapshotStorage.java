@@ -59,6 +59,7 @@ public final class SnapshotStorage implements StateMachineStorage {
         if (isEmpty(root)) {
           Files.deleteIfExists(root);
           Files.move(sibling, root);
+          Directories.sync(root.getParent());
         } else {
           Directories.deleteFully(sibling);
         }
@@ -77,8 +78,11 @@ public final class SnapshotStorage implements StateMachineStorage {
 
   private static void deleteContents(Path directory) throws IOException {
     if (Files.isDirectory(directory)) {
-      Directories.deleteFully(directory);
-      Files.createDirectories(directory);
+      try (Stream<Path> entries = Files.list(directory)) {
+        for (Path entry : entries.filter(path -> !path.endsWith(LogEnd.FILE)).toList()) {
+          Directories.deleteFully(entry);
+        }
+      }
     }
   }
 
@@ -90,6 +94,11 @@ public final class SnapshotStorage implements StateMachineStorage {
   public StoredSnapshot rescan() throws IOException {
     List<StoredSnapshot> snapshots = directory.adoptReceived();
     StoredSnapshot newest = snapshots.isEmpty() ? null : snapshots.get(0);
+    if (newest != null) {
+      // Its writer may have been killed before these fsyncs, and the log is purged up to it.
+      Directories.sync(newest.directory());
+      Directories.sync(newest.directory().getParent());
+    }
     latest = newest == null ? null : describe(newest);
     return newest;
   }

@@ -1,0 +1,74 @@
+package io.rialto.ratis;
+
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.statemachine.StateMachine;
+import org.apache.ratis.util.function.CheckedRunnable;
+
+/**
+ * The patches' state for one Ratis server. They reach it through its state machine. Thread-safe.
+ */
+public final class PatchContext {
+  /** The sender of a pre-vote request that only asks where the log ends. No node has this ID. */
+  public static final RaftPeerId PROBE = RaftPeerId.valueOf("(log probe)");
+
+  private final PatchListener listener;
+  private final StoredConfiguration configuration = new StoredConfiguration();
+  private volatile CompletableFuture<Long> lastWrite = CompletableFuture.completedFuture(-1L);
+  private volatile String snapshotTransfer;
+
+  /** Every state machine of a patched server implements this. */
+  public interface Owner {
+    PatchContext patchContext();
+  }
+
+  public PatchContext(PatchListener listener) {
+    this.listener = listener;
+  }
+
+  public static PatchContext of(RaftServer.Division server) {
+    return of(server.getStateMachine());
+  }
+
+  public static PatchContext of(StateMachine stateMachine) {
+    return ((Owner) stateMachine).patchContext();
+  }
+
+  /** Reports a failure through {@code notifyLogFailed}, which Ratis does only for some writes. */
+  public static void reportingFailure(StateMachine stateMachine, CheckedRunnable<IOException> write)
+      throws IOException {
+    try {
+      write.run();
+    } catch (IOException e) {
+      stateMachine.event().notifyLogFailed(e, null);
+      throw e;
+    }
+  }
+
+  public PatchListener listener() {
+    return listener;
+  }
+
+  public StoredConfiguration configuration() {
+    return configuration;
+  }
+
+  /** Completes when every entry that the log has accepted so far is durable. */
+  public CompletableFuture<Long> lastWrite() {
+    return lastWrite;
+  }
+
+  public void queued(CompletableFuture<Long> write) {
+    lastWrite = write;
+  }
+
+  public void beginSnapshotTransfer(String requestId) {
+    snapshotTransfer = requestId;
+  }
+
+  public boolean isLatestSnapshotTransfer(String requestId) {
+    return requestId.equals(snapshotTransfer);
+  }
+}

@@ -1,0 +1,56 @@
+package org.apache.ratis.server.impl;
+
+import io.rialto.files.DurableFiles;
+import io.rialto.ratis.PatchContext;
+import io.rialto.ratis.Replaces;
+import io.rialto.ratis.Replaces.CallerField;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Properties;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
+
+/**
+ * Stores the term, the vote and the configuration durably, or reports the failure. Ratis does not
+ * fsync its rename, and renames the temporary file even if writing it has failed.
+ */
+final class MetadataPatches {
+  private MetadataPatches() {}
+
+  @Replaces(call = "persistMetadata", in = "ServerState.persistMetadata")
+  static void storeVote(
+      RaftLog log, RaftStorageMetadata metadata, @CallerField("server") RaftServerImpl server)
+      throws IOException {
+    Properties properties = new Properties();
+    properties.setProperty("term", Long.toString(metadata.getTerm()));
+    properties.setProperty("votedFor", metadata.getVotedFor().toString());
+    Path file =
+        server.getRaftStorage().getStorageDir().getCurrentDir().toPath().resolve("raft-meta");
+    PatchContext.reportingFailure(
+        server.getStateMachine(), () -> DurableFiles.write(file, properties, ""));
+  }
+
+  @Replaces(call = "writeRaftConfiguration", in = "RaftServerImpl.applyLogToStateMachine")
+  static void storeConfiguration(ServerState state, LogEntryProto applied, RaftServerImpl server)
+      throws IOException {
+    PatchContext.reportingFailure(
+        server.getStateMachine(), () -> PatchContext.of(server).configuration().applied(applied));
+  }
+
+  /**
+   * After a crash during a snapshot install, the stored configuration and a deposed leader's log
+   * entry can have the same index. Ratis would refuse to start; the log's entry counts until a
+   * leader replaces it.
+   */
+  @Replaces(call = "addConfiguration", in = "ServerState.setRaftConf")
+  static void putConfiguration(ConfigurationManager configurations, RaftConfiguration added) {
+    synchronized (configurations) {
+      if (configurations.getCurrent().getLogEntryIndex() == added.getLogEntryIndex()) {
+        configurations.removeConfigurations(added.getLogEntryIndex());
+      }
+      configurations.addConfiguration(added);
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package io.rialto.node.raft.ratis;
+
+import java.util.function.BooleanSupplier;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.server.GrpcServices;
+
+/**
+ * The interceptors of a node's Raft port.
+ *
+ * @param network wraps all others, so that a test can delay and drop messages
+ */
+public record RaftPort(GrpcServices.Customizer network) {
+  public static final RaftPort PLAIN = new RaftPort(GrpcServices.Customizer.getDefaultInstance());
+
+  public void configure(
+      Parameters parameters, RaftSafety safety, LeaderLines lines, BooleanSupplier isFollower) {
+    GrpcServices.Customizer inner =
+        new PeerServiceOnly(new EntriesAtOnce(new CommitIndexGuard(lines), isFollower));
+    GrpcConfigKeys.Server.setServicesCustomizer(
+        parameters,
+        (builder, types) ->
+            network.customize(inner.customize(builder, types).intercept(safety.replies()), types));
+  }
+}

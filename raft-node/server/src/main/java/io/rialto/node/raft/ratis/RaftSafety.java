@@ -1,0 +1,128 @@
+package io.rialto.node.raft.ratis;
+
+import io.rialto.node.ops.ExitCode;
+import io.rialto.node.ops.FailStop;
+import io.rialto.node.raft.LogDamagedException;
+import io.rialto.ratis.Patch;
+import io.rialto.ratis.PatchContext;
+import io.rialto.ratis.PatchListener;
+import io.rialto.ratis.StoredConfiguration;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.SnapshotInfo;
+
+/**
+ * Connects one node's safeguards to the patched Ratis: recovery of the log at startup, the vote
+ * floor, and the checks that are always on.
+ */
+public final class RaftSafety implements PatchListener, Closeable {
+  private final PatchContext context = new PatchContext(this);
+  private final LogEnd end;
+  private final Path group;
+  private final VoteFloor votes;
+  private final ReplyCheck replies;
+  private final FailStop failStop;
+  private volatile LogRecovery recovery;
+
+  /**
+   * Checks that Ratis is patched, and reads the log.
+   *
+   * @param group Ratis' directory within the data directory
+   * @throws Patch.MissingException if a safety patch is not in effect
+   * @throws LogDamagedException if the log is damaged before its tail
+   */
+  public RaftSafety(Path dataDirectory, Path group, FailStop failStop) throws IOException {
+    Patch.requireAll();
+    this.failStop = failStop;
+    this.group = group;
+    end = new LogEnd(group, () -> context.configuration().entry().isPresent());
+    recovery = new LogRecovery(group, end.read());
+    votes = new VoteFloor(dataDirectory, failStop);
+    replies = new ReplyCheck(end::index, failStop);
+  }
+
+  public PatchContext context() {
+    return context;
+  }
+
+  public VoteFloor votes() {
+    return votes;
+  }
+
+  ReplyCheck replies() {
+    return replies;
+  }
+
+  /** Makes what the previous run left durable. Comes first once Ratis has locked the directory. */
+  public void syncLog() throws IOException {
+    if (recovery.isOutdated()) {
+      recovery = new LogRecovery(group, end.read());
+    }
+    recovery.sync();
+    Path directory = group.resolve("current");
+    context.configuration().load(directory);
+    if (end.hadConfiguration() && context.configuration().entry().isEmpty()) {
+      // Ratis would count quorums by the members on the command line, which may be outdated.
+      throw new LogDamagedException(
+          directory.resolve(StoredConfiguration.FILE), 0, "it is missing or empty");
+    }
+  }
+
+  /** The index of the last whole entry that the log had at startup; -1 if it had none. */
+  public long lastIndexAtStartup() {
+    return recovery.lastIndex();
+  }
+
+  /**
+   * Comes after the state machine has opened its state, and before Ratis opens the log.
+   *
+   * @param newest the durable snapshot that Ratis starts from; null if there is none
+   */
+  public void recoverLog(RaftStorage storage, SnapshotInfo newest) throws IOException {
+    TermIndex snapshot = newest == null ? TermIndex.INITIAL_VALUE : newest.getTermIndex();
+    votes.open(recovery.loss(snapshot), storage.getMetadataFile().getMetadata().getTerm());
+    end.open(recovery.repair(snapshot));
+  }
+
+  public void start(RaftServer.Division server) {
+    votes.start(server);
+  }
+
+  /** Called regularly. */
+  public void checkConfiguration(RaftServer.Division server) {
+    ConfigurationCheck.violation(server)
+        .ifPresent(violation -> failStop.halt(ExitCode.ENGINE, violation, null));
+  }
+
+  @Override
+  public void synced(long index) throws IOException {
+    end.write(index);
+  }
+
+  @Override
+  public void fileStarted() {
+    end.syncNextWrite();
+  }
+
+  @Override
+  public void truncating(long fromIndex, long leaderTerm) throws IOException {
+    replies.truncating(leaderTerm);
+    end.write(Math.min(end.index(), fromIndex - 1));
+  }
+
+  @Override
+  public Optional<TermIndex> voteFloor() {
+    return votes.floor();
+  }
+
+  @Override
+  public void close() throws IOException {
+    votes.close();
+    end.close();
+  }
+}

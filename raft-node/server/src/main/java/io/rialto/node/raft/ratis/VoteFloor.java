@@ -1,0 +1,199 @@
+package io.rialto.node.raft.ratis;
+
+import io.rialto.node.ops.DirectoryMark;
+import io.rialto.node.ops.ExitCode;
+import io.rialto.node.ops.FailStop;
+import io.rialto.node.raft.RaftNode;
+import io.rialto.ratis.PatchContext;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
+import org.apache.ratis.util.ProtoUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a node that may have lost acknowledged entries from electing a leader that lacks them. The
+ * idea is that of Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage" (FAST
+ * 2018): a torn write and a corrupted entry look alike locally, so the other nodes decide.
+ *
+ * <p>The node follows leaders as usual, but votes as if its log ended at a floor, which bounds
+ * everything that it may have acknowledged. The floor starts above all entries of the node's term.
+ * It drops to the last entry of a current leader, or, if all voters answer, of the most complete
+ * log: what none of them holds cannot be recovered. The restriction ends when the node's own
+ * durable log reaches the floor. Thread-safe.
+ */
+public final class VoteFloor implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(VoteFloor.class);
+  private static final long PROBE_INTERVAL_MILLIS = 100;
+  private static final TermIndex EMPTY = TermIndex.INITIAL_VALUE;
+
+  private final DirectoryMark mark;
+  private final FailStop failStop;
+  private final ScheduledExecutorService thread = RaftNode.scheduler("raft-vote-floor");
+  private volatile Set<String> abandoned = Set.of();
+  private volatile List<String> silent = List.of();
+  private volatile TermIndex floor;
+  private volatile long damagedInTerm;
+
+  VoteFloor(Path dataDirectory, FailStop failStop) {
+    this.mark = DirectoryMark.logIncomplete(dataDirectory);
+    this.failStop = failStop;
+  }
+
+  /** The operator's override: what only these voters hold is given up if they do not answer. */
+  public void riskDataLossWithout(Set<String> voters) {
+    abandoned = Set.copyOf(voters);
+  }
+
+  /** Records a new loss durably, and restricts votes if this or an earlier start found one. */
+  void open(Optional<String> loss, long term) throws IOException {
+    loss.ifPresent(mark::set);
+    String reason = mark.reason();
+    if (reason != null) {
+      damagedInTerm = term;
+      floor = TermIndex.valueOf(term, Long.MAX_VALUE);
+      LOG.warn(
+          "this node may have lost entries that it acknowledged ({}). Until it has them again, it"
+              + " helps elect no node that might lack them",
+          reason);
+    }
+    if (!abandoned.isEmpty()) {
+      LOG.warn(
+          "--risk-data-loss-without can lose acknowledged commands whenever this node's log is"
+              + " damaged. Remove it before the next start");
+    }
+  }
+
+  void start(RaftServer.Division server) {
+    if (floor != null) {
+      thread.scheduleWithFixedDelay(
+          () -> look(server), 0, PROBE_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  Optional<TermIndex> floor() {
+    return Optional.ofNullable(floor);
+  }
+
+  /** Whom this node waits for, and what to do; empty if its log is complete. */
+  public Optional<String> waits(String nodeId) {
+    List<String> missing = silent;
+    String remedy =
+        missing.isEmpty()
+            ? "is waiting for a leader to send them"
+            : "is waiting for a leader, or for "
+                + String.join(" and ", missing)
+                + " to start with the same data directory as before. If that data is gone for good, restart "
+                + nodeId
+                + " with --risk-data-loss-without "
+                + String.join(",", missing)
+                + ", which can lose acknowledged commands";
+    return floor()
+        .map(any -> nodeId + " may have lost entries at the end of its log, and " + remedy);
+  }
+
+  private void look(RaftServer.Division server) {
+    try {
+      if (!isReached(server)) {
+        survey(server);
+      }
+      if (isReached(server)) {
+        mark.clear();
+        floor = null;
+        LOG.info(
+            "this node's log is as complete as the cluster can make it; it votes normally again");
+        thread.shutdown();
+      }
+    } catch (IOException | RuntimeException e) {
+      if (!thread.isShutdown() && server.getInfo().isAlive()) {
+        failStop.halt(ExitCode.LOG, "the recovery of the log's tail failed", e);
+      }
+    }
+  }
+
+  private boolean isReached(RaftServer.Division server) {
+    synchronized (server) {
+      RaftLog log = server.getRaftLog();
+      TermIndex durable = log.getTermIndex(log.getFlushIndex());
+      SnapshotInfo snapshot = server.getStateMachine().getLatestSnapshot();
+      if (durable == null) {
+        durable = snapshot == null ? EMPTY : snapshot.getTermIndex();
+      }
+      return durable.compareTo(floor) >= 0;
+    }
+  }
+
+  private void survey(RaftServer.Division server) {
+    Collection<RaftPeer> voters = server.getRaftConf().getCurrentPeers();
+    List<String> unanswered = new ArrayList<>();
+    List<TermIndex> ends = new ArrayList<>(List.of(EMPTY));
+    for (RaftPeer voter : voters) {
+      if (!voter.getId().equals(server.getId())) {
+        probe(server, voter)
+            .ifPresentOrElse(ends::add, () -> unanswered.add(voter.getId().toString()));
+      }
+    }
+    silent = unanswered.stream().sorted().toList();
+    // A node that joined and has lost its whole log knows no voter.
+    if (!voters.isEmpty() && abandoned.containsAll(unanswered)) {
+      lowerTo(Collections.max(ends));
+    }
+  }
+
+  /**
+   * Asks where a voter's log ends, with a pre-vote request from a non-member. Every build answers
+   * that without changing its state, and a leader adds that the sender should shut down.
+   */
+  private Optional<TermIndex> probe(RaftServer.Division server, RaftPeer voter) {
+    RequestVoteRequestProto.Builder request =
+        RequestVoteRequestProto.newBuilder()
+            .setPreVote(true)
+            .setCandidateLastEntry(EMPTY.toProto());
+    request
+        .getServerRequestBuilder()
+        .setRequestorId(PatchContext.PROBE.toByteString())
+        .setReplyId(voter.getId().toByteString())
+        .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(server.getMemberId().getGroupId()));
+    try {
+      RequestVoteReplyProto reply =
+          server.getRaftServer().getServerRpc().requestVote(request.build());
+      if (!reply.getServerReply().getReplyId().equals(voter.getId().toByteString())) {
+        throw new IOException("another node answers at " + voter.getAddress());
+      }
+      TermIndex end =
+          reply.getLastEntry().getTerm() == 0 ? EMPTY : TermIndex.valueOf(reply.getLastEntry());
+      if (reply.getShouldShutdown() && reply.getTerm() >= damagedInTerm) {
+        lowerTo(end);
+      }
+      return Optional.of(end);
+    } catch (IOException | StatusRuntimeException e) {
+      LOG.debug("{} does not say where its log ends", voter.getId(), e);
+      return Optional.empty();
+    }
+  }
+
+  private void lowerTo(TermIndex end) {
+    floor = Collections.min(List.of(floor, end));
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}

@@ -1,0 +1,105 @@
+package io.rialto.node.raft.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rialto.node.raft.LogDamagedException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Random;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("P1")
+class LogRecoveryTest {
+  private static final TermIndex NO_SNAPSHOT = TermIndex.INITIAL_VALUE;
+
+  @TempDir Path group;
+  private Path segment;
+  private final List<Integer> offsets = new ArrayList<>();
+
+  /** Entries 0 to 9, of term 1. */
+  @BeforeEach
+  void writeLog() throws IOException {
+    segment = Files.createDirectory(group.resolve("current")).resolve("log_inprogress_0");
+    try (var out =
+        new SegmentedRaftLogOutputStream(
+            segment.toFile(), false, 4096, 4096, ByteBuffer.allocate(4096))) {
+      for (int index = 0; index < 10; index++) {
+        out.write(LogEntryProto.newBuilder().setTerm(1).setIndex(index).build());
+      }
+    }
+    SegmentScan.read(Files.readAllBytes(segment), 0, (entry, begin, end) -> offsets.add(begin));
+  }
+
+  @Test
+  void aLogThatConflictsWithTheSnapshotIsDropped() throws IOException {
+    LogRecovery recovery = new LogRecovery(group, OptionalLong.empty());
+
+    assertThat(recovery.repair(TermIndex.valueOf(1, 5))).isEqualTo(9);
+    assertThat(recovery.repair(TermIndex.valueOf(2, 5))).isEqualTo(5);
+    assertThat(segment).doesNotExist();
+  }
+
+  @Test
+  void aHoleIsATornWriteOnlyAfterTheRecordedEnd() throws IOException {
+    byte[] bytes = Files.readAllBytes(segment);
+    Arrays.fill(bytes, offsets.get(6), offsets.get(7), (byte) 0);
+    Files.write(segment, bytes);
+
+    assertThatThrownBy(() -> new LogRecovery(group, OptionalLong.of(6)))
+        .isInstanceOf(LogDamagedException.class);
+    assertThatThrownBy(() -> new LogRecovery(group, OptionalLong.empty()))
+        .isInstanceOf(LogDamagedException.class);
+    LogRecovery recovery = new LogRecovery(group, OptionalLong.of(5));
+    assertThat(recovery.loss(NO_SNAPSHOT)).contains("its log is torn after entry 5");
+    assertThat(recovery.repair(NO_SNAPSHOT)).isEqualTo(5);
+    assertThat(segment).hasSize(offsets.get(6));
+  }
+
+  @Test
+  void aScanIsOutdatedOnceAnotherProcessHasChangedTheLog() throws IOException {
+    LogRecovery recovery = new LogRecovery(group, OptionalLong.empty());
+    assertThat(recovery.isOutdated()).isFalse();
+
+    Files.move(segment, segment.resolveSibling("log_0-9"));
+
+    assertThat(recovery.isOutdated()).isTrue();
+  }
+
+  @Test
+  void entriesThatASnapshotHoldsAreNotMissing() throws IOException {
+    LogRecovery recovery = new LogRecovery(group, OptionalLong.of(12));
+
+    assertThat(recovery.loss(NO_SNAPSHOT)).contains("entries 10 to 12 are damaged or missing");
+    assertThat(recovery.loss(TermIndex.valueOf(1, 12))).isEmpty();
+  }
+
+  @Test
+  void theRecordOfTheEndIsReadBackExactlyOrNotAtAll() throws IOException {
+    Path file = group.resolve("tmp").resolve(LogEnd.FILE);
+    for (int seed = 0; seed < 100; seed++) {
+      Random random = new Random(seed);
+      long index = random.nextLong(-1, 1L << random.nextInt(62));
+      try (LogEnd end = new LogEnd(group, random::nextBoolean)) {
+        end.open(index);
+        assertThat(end.read()).as("seed %d", seed).hasValue(index);
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[random.nextInt(bytes.length)] ^= (byte) random.nextInt(1, 256);
+        Files.write(file, random.nextBoolean() ? bytes : Arrays.copyOf(bytes, random.nextInt(20)));
+        assertThat(end.read()).as("seed %d", seed).hasValue(LogEnd.UNKNOWN);
+      }
+    }
+  }
+}
