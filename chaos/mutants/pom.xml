@@ -41,6 +41,11 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>net.bytebuddy</groupId>
+      <artifactId>byte-buddy-agent</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Runs the tests of a broken module in a process of their own. -->
     <dependency>
       <groupId>org.junit.platform</groupId>

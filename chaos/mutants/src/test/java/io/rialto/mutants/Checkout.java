@@ -25,6 +25,7 @@ final class Checkout {
           "common/metrics",
           "common/net",
           "raft-node/api",
+          "raft-node/ratis",
           "raft-node/server",
           "client/scripted-node",
           "client/sdk");

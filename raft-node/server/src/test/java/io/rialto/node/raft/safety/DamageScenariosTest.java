@@ -1,0 +1,107 @@
+package io.rialto.node.raft.safety;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rialto.files.DurableFiles;
+import io.rialto.node.ops.ExitCode;
+import io.rialto.node.store.Directories;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** One node loses the tail of its log, and no other voter says where its own log ends. */
+class DamageScenariosTest extends Scenario {
+
+  @ParameterizedTest
+  @EnumSource(TestNode.Damage.class)
+  void itElectsNobodyWhoMightLackWhatItAcknowledgedUntilALaterLeaderHasWrittenToIt(
+      TestNode.Damage damage) {
+    replicate(leader, 0, 20);
+    node.damage(damage);
+    peers.start();
+    node.cutPower();
+    peers.start();
+
+    assertThat(votesFor("n3", 2, leader.at(19))).isFalse();
+    trace.await(
+        "it names the silent voters",
+        () -> node.raft().voteFloor().waits("n1").orElseThrow().contains("n2 and n3"));
+    ScriptedLeader successor = leader.successor(3, 20);
+    assertThat(votesFor("n2", 4, successor.at(21))).isTrue();
+
+    peers.bringUpToDate(successor.successor(4, 21));
+    trace.await("its log is complete", () -> !node.hasIncompleteLog());
+    assertThat(node.disk.directory().resolve("LOG_INCOMPLETE")).doesNotExist();
+    assertReached(RareState.START_WITH_INCOMPLETE_LOG);
+  }
+
+  @Test
+  void itDoesNotElectItself() {
+    replicate(leader, 0, 5);
+    node.damage(TestNode.Damage.FLIPPED_BIT);
+    peers.start();
+
+    peers.succeeds(peers.send(leader.transferLeadership(4)));
+
+    assertThat(node.server().getInfo().isFollower()).isTrue();
+  }
+
+  /** The record of the log's end may lag after a power cut. */
+  @ParameterizedTest
+  @EnumSource(names = {"FLIPPED_BIT", "MISSING_SEGMENT"})
+  void damageIsNoticedAfterAPowerCutToo(TestNode.Damage damage) {
+    replicate(leader, 0, 5);
+    ScriptedLeader successor = leader.successor(2, 5).writeUpTo(7);
+    replicate(successor, 6, 6);
+    replicate(successor, 7, 7);
+    node.cutPower();
+
+    node.damage(damage);
+    peers.start();
+
+    assertThat(node.hasIncompleteLog()).isTrue();
+  }
+
+  @Test
+  void aPowerCutAfterATruncationIsNoDamage() {
+    replicate(leader, 0, 5);
+    stalledAt("write log_", () -> peers.send(leader.successor(2, 1).append(2, 2)));
+
+    node.cutPower();
+    peers.start();
+
+    assertThat(node.durable().last()).isEqualTo(leader.at(1));
+    assertThat(node.hasIncompleteLog()).isFalse();
+  }
+
+  @Test
+  void aDamagedRecordOfTheLogsEndCountsAsDamage() {
+    replicate(leader, 0, 5);
+    node.damage(
+        "a garbled record",
+        () -> DurableFiles.write(node.group().resolve("tmp/log-end"), "garbled bytes"));
+
+    peers.start();
+
+    assertThat(node.hasIncompleteLog()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"sm", "current/raft-meta.conf"})
+  void aNodeThatHasLostItsSnapshotOrItsMembersDoesNotStart(String lost) {
+    install(leader, 5);
+    replicate(leader, 6, 7);
+    node.damage(
+        "the loss of " + lost,
+        () -> {
+          Directories.deleteFully(node.group().resolve(lost));
+          DurableFiles.sync(node.group().resolve(lost).getParent());
+        });
+    node.expectHalt(ExitCode.LOG_DAMAGED);
+
+    peers.start();
+
+    assertThat(node.hasHalted()).isTrue();
+  }
+}

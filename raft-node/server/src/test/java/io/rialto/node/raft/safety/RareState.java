@@ -1,0 +1,17 @@
+package io.rialto.node.raft.safety;
+
+/** What a search counts, to show that it gets where the defects are. Each has a scenario too. */
+enum RareState {
+  TRUNCATION,
+  DUPLICATE_OF_UNSYNCED_ENTRY,
+  VOTE_WITH_UNSYNCED_ENTRY,
+  SNAPSHOT_INSTALLED,
+  SNAPSHOT_SKIPPED,
+  CHUNK_OF_DEPOSED_LEADER,
+  START_WITH_LOG_BEHIND_SNAPSHOT,
+  START_WITH_INCOMPLETE_LOG,
+  HALT_AFTER_FAILED_WRITE,
+  WIPED_DISK,
+  LEADERSHIP_TRANSFER,
+  JOINT_CONFIGURATION
+}
