@@ -84,6 +84,11 @@ class ProcessClusterIT {
     assertThat(cluster.running()).isEmpty();
 
     cluster = ProcessCluster.open(folder, BuiltPrograms.find(), line -> {});
+    // Two launchers at once, each with what it read before the other began.
+    ProcessCluster.open(folder, BuiltPrograms.find(), line -> {}).launch("n1");
+    cluster.launch("n2");
+    assertThat(ProcessCluster.open(folder, BuiltPrograms.find(), line -> {}).running())
+        .containsExactly("n1", "n2");
     cluster.start();
     assertThat(cluster.file().endpoints()).isEqualTo(before);
     try (RialtoClient client = connect()) {

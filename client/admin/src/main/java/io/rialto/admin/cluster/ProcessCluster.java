@@ -421,11 +421,31 @@ public final class ProcessCluster implements Cluster {
       ledger = ledger.afterBootstrap();
     }
     try {
-      ledger.save(directory);
-      file.save(directory);
+      ProcessLedger.whileLocked(
+          directory,
+          () -> {
+            adoptStartedByOthers();
+            ledger.save(directory);
+            file.save(directory);
+          });
     } catch (IOException e) {
       throw new ClusterException("could not write into " + directory + ": " + Reason.of(e), e);
     }
+  }
+
+  /** Without a quorum each {@code cluster restart} waits, so operators run several at once. */
+  private void adoptStartedByOthers() throws IOException {
+    ProcessLedger.load(directory, file)
+        .processes()
+        .forEach(
+            (member, process) -> {
+              if (ledger.processes().containsKey(member)
+                  && !ledger.isRunning(member)
+                  && process.isRunning()) {
+                ledger = ledger.with(member, process);
+                file = ClusterLayout.withProcess(file, member, process.processId());
+              }
+            });
   }
 
   @Override

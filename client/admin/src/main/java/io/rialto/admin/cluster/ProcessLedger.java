@@ -8,6 +8,7 @@ import io.rialto.client.cli.ClusterFile;
 import io.rialto.files.DurableFiles;
 import io.rialto.proto.quotes.SpeedPolicy;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * What the launcher remembers of a cluster beside {@code cluster.json}: the file {@code
@@ -129,6 +131,22 @@ record ProcessLedger(
         .ifPresent(mark -> processes.put(ProcessCluster.QUOTE_SIMULATOR, mark));
     boolean bootstrapped = StoredCluster.hasData(cluster);
     return new ProcessLedger(bootstrapped, 1, 1, SpeedPolicy.THRIFTY, processes, null);
+  }
+
+  interface Update {
+    void run() throws IOException;
+  }
+
+  /** Excludes other processes by a file lock, and other threads by this class's monitor. */
+  static synchronized void whileLocked(Path directory, Update update) throws IOException {
+    try (RandomAccessFile lock =
+        new RandomAccessFile(directory.resolve("processes.lock").toFile(), "rw")) {
+      // Unlike lock(), this works on a thread that was interrupted and is cleaning up.
+      while (lock.getChannel().tryLock() == null) {
+        LockSupport.parkNanos(ClusterLimits.LOOK_EVERY.toNanos());
+      }
+      update.run();
+    }
   }
 
   void save(Path directory) throws IOException {
