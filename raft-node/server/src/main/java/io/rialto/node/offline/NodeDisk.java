@@ -88,6 +88,13 @@ public record NodeDisk(
     List<String> members = members(group, damage);
     StoredLog log =
         StoredLog.in(List.of(group.resolve("backup"), group.resolve("current")), Long.MAX_VALUE);
+    long lastIndex =
+        checkpoints.stream().mapToLong(Checkpoint::index).reduce(log.lastIndex(), Math::max);
+    if (!log.endsInDamage()) {
+      damage.addAll(StoredReplica.losses(group, lastIndex, !members.isEmpty()));
+    }
+    Optional.ofNullable(DirectoryMark.logIncomplete(directory).reason())
+        .ifPresent(reason -> damage.add("not recovered since " + reason));
     History history = new History(checkpoints, log, damage, Takeovers.in(directory));
     if (history.lastIndex() < 0 && history.damage().isEmpty()) {
       return Optional.empty();

@@ -11,6 +11,11 @@ import java.nio.file.Path;
 public final class LogDamagedException extends IOException {
   private static final long serialVersionUID = 1L;
 
+  /** For something that is missing, and so has no offset. */
+  public LogDamagedException(Path directory, String what) {
+    super("the log is damaged in " + directory + ": " + what + ". " + Advice.REBUILD_OR_RECOVER);
+  }
+
   public LogDamagedException(Path file, long offset, String what) {
     super(
         "the log is damaged: "

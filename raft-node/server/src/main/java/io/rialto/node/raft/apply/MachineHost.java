@@ -156,7 +156,7 @@ public final class MachineHost extends BaseStateMachine implements PatchContext.
       keptLog = RetainedLog.in(storage.getStorageDir().getRoot().toPath());
       long start = System.nanoTime();
       load();
-      safety.recoverLog(storage, snapshots.getLatestSnapshot());
+      safety.recoverLog(membership.nodeId(), storage, snapshots.getLatestSnapshot());
       maker.opened(state.applied().index(), millisSince(start));
     } catch (LogDamagedException e) {
       failStop.halt(ExitCode.LOG_DAMAGED, e.getMessage(), null);

@@ -73,16 +73,30 @@ final class LogRecovery {
   /** Why acknowledged entries may be missing; empty if nothing suggests it. */
   Optional<String> loss(TermIndex snapshot) {
     long end = Math.max(lastIndex(), snapshot.getIndex());
+    boolean isTorn = found.tornBytes() > 0;
+    return missing(recordedEnd, end)
+        .or(() -> isTorn ? Optional.of("the log is torn after entry " + end) : Optional.empty());
+  }
+
+  /** Compares the record of the log's end with the last index that the node still has. */
+  static Optional<String> missing(OptionalLong recordedEnd, long end) {
     long recorded = recordedEnd.orElse(end);
     if (recorded == LogEnd.UNKNOWN) {
-      return Optional.of("the record of where its log ends is damaged");
+      return Optional.of("the record of where the log ends is damaged");
     }
-    if (recorded > end) {
-      return Optional.of("entries " + (end + 1) + " to " + recorded + " are damaged or missing");
-    }
-    return found.tornBytes() > 0
-        ? Optional.of("its log is torn after entry " + end)
+    return recorded > end
+        ? Optional.of("the log has lost fsynced entries: " + new StoredLog.Range(end + 1, recorded))
         : Optional.empty();
+  }
+
+  /** A sole voter can recover nothing, so it goes on only after what a torn write explains. */
+  void requireAtMostTorn(TermIndex snapshot) throws LogDamagedException {
+    long end = Math.max(lastIndex(), snapshot.getIndex());
+    long recorded = recordedEnd.orElse(end);
+    if (found.tornBytes() == 0 && recorded != LogEnd.UNKNOWN && recorded > end + 1) {
+      throw new LogDamagedException(
+          directory, missing(recordedEnd, end).orElseThrow() + ", and no other voter has a copy");
+    }
   }
 
   /**
@@ -94,9 +108,7 @@ final class LogRecovery {
     List<LogSegment> segments = LogSegment.in(directory);
     if (!segments.isEmpty() && segments.get(0).start() > snapshot.getIndex() + 1) {
       throw new LogDamagedException(
-          segments.get(0).file(),
-          0,
-          "neither a snapshot nor a segment holds entry " + (snapshot.getIndex() + 1));
+          group, "neither a snapshot nor a segment holds entry " + (snapshot.getIndex() + 1));
     }
     boolean continuesSnapshot =
         lastIndex() >= snapshot.getIndex() && !conflicts(segments, snapshot);

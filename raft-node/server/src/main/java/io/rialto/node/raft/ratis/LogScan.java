@@ -106,11 +106,10 @@ public final class LogScan {
     }
     if (torn) {
       LOG.warn(
-          "{} is torn at byte {}, after entry {}: the {} bytes from there on are truncated",
+          "{} is torn at byte {}, after entry {}, and is truncated there",
           segment.file(),
           scan.end(),
-          scan.lastIndex(),
-          scan.bytesBehind());
+          scan.lastIndex());
     }
     return new Found(
         scan.lastIndex(), torn ? scan.bytesBehind() : 0, scan.lastEntry(), scan.lastOfMachine());

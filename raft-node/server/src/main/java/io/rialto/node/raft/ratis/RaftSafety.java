@@ -10,6 +10,7 @@ import io.rialto.ratis.StoredConfiguration;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -21,6 +22,9 @@ import org.apache.ratis.statemachine.SnapshotInfo;
  * floor, and the checks that are always on.
  */
 public final class RaftSafety implements PatchListener, Closeable {
+  static final String MEMBERS_LOST =
+      StoredConfiguration.FILE + ", which lists the members, is missing or empty";
+
   private final PatchContext context = new PatchContext(this);
   private final LogEnd end;
   private final Path group;
@@ -68,8 +72,7 @@ public final class RaftSafety implements PatchListener, Closeable {
     context.configuration().load(directory);
     if (end.hadConfiguration() && context.configuration().entry().isEmpty()) {
       // Ratis would count quorums by the members on the command line, which may be outdated.
-      throw new LogDamagedException(
-          directory.resolve(StoredConfiguration.FILE), 0, "it is missing or empty");
+      throw new LogDamagedException(directory, MEMBERS_LOST);
     }
   }
 
@@ -83,8 +86,16 @@ public final class RaftSafety implements PatchListener, Closeable {
    *
    * @param newest the durable snapshot that Ratis starts from; null if there is none
    */
-  public void recoverLog(RaftStorage storage, SnapshotInfo newest) throws IOException {
+  public void recoverLog(String nodeId, RaftStorage storage, SnapshotInfo newest)
+      throws IOException {
     TermIndex snapshot = newest == null ? TermIndex.INITIAL_VALUE : newest.getTermIndex();
+    if (context
+        .configuration()
+        .entry()
+        .map(StoredReplica::voters)
+        .equals(Optional.of(List.of(nodeId)))) {
+      recovery.requireAtMostTorn(snapshot);
+    }
     votes.open(recovery.loss(snapshot), storage.getMetadataFile().getMetadata().getTerm());
     end.open(recovery.repair(snapshot));
   }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -69,6 +70,18 @@ public record StoredReplica(
     return Files.exists(configuration)
         ? voters(LogEntryProto.parseFrom(Files.readAllBytes(configuration)))
         : List.of();
+  }
+
+  /** What the node had stored and has lost since, given the last index of its log and state. */
+  public static List<String> losses(Path group, long lastIndex, boolean hasMembers)
+      throws IOException {
+    LogEnd end = new LogEnd(group, () -> hasMembers);
+    List<String> losses = new ArrayList<>();
+    LogRecovery.missing(end.read(), lastIndex).ifPresent(losses::add);
+    if (end.hadConfiguration() && !hasMembers) {
+      losses.add(RaftSafety.MEMBERS_LOST);
+    }
+    return losses;
   }
 
   static List<String> voters(LogEntryProto entry) {

@@ -50,6 +50,7 @@ public final class VoteFloor implements AutoCloseable {
   private volatile List<String> silent = List.of();
   private volatile TermIndex floor;
   private volatile long damagedInTerm;
+  private volatile String reason;
 
   VoteFloor(Path dataDirectory, FailStop failStop) {
     this.mark = DirectoryMark.logIncomplete(dataDirectory);
@@ -64,12 +65,12 @@ public final class VoteFloor implements AutoCloseable {
   /** Records a new loss durably, and restricts votes if this or an earlier start found one. */
   void open(Optional<String> loss, long term) throws IOException {
     loss.ifPresent(mark::set);
-    String reason = mark.reason();
+    reason = mark.reason();
     if (reason != null) {
       damagedInTerm = term;
       floor = TermIndex.valueOf(term, Long.MAX_VALUE);
       LOG.warn(
-          "this node may have lost entries that it acknowledged ({}). Until it has them again, it"
+          "this node may have lost entries that it acknowledged (found at {}). Until it has them again, it"
               + " helps elect no node that might lack them",
           reason);
     }
@@ -116,8 +117,7 @@ public final class VoteFloor implements AutoCloseable {
       if (isReached(server)) {
         mark.clear();
         floor = null;
-        LOG.info(
-            "this node's log is as complete as the cluster can make it; it votes normally again");
+        LOG.info("this node has caught up with the other voters' logs, and votes normally again");
         thread.shutdown();
       }
     } catch (IOException | RuntimeException e) {
@@ -128,6 +128,10 @@ public final class VoteFloor implements AutoCloseable {
   }
 
   private boolean isReached(RaftServer.Division server) {
+    return durableEnd(server).compareTo(floor) >= 0;
+  }
+
+  private static TermIndex durableEnd(RaftServer.Division server) {
     synchronized (server) {
       RaftLog log = server.getRaftLog();
       TermIndex durable = log.getTermIndex(log.getFlushIndex());
@@ -135,14 +139,14 @@ public final class VoteFloor implements AutoCloseable {
       if (durable == null) {
         durable = snapshot == null ? EMPTY : snapshot.getTermIndex();
       }
-      return durable.compareTo(floor) >= 0;
+      return durable;
     }
   }
 
   private void survey(RaftServer.Division server) {
     Collection<RaftPeer> voters = server.getRaftConf().getCurrentPeers();
     List<String> unanswered = new ArrayList<>();
-    List<TermIndex> ends = new ArrayList<>(List.of(EMPTY));
+    List<TermIndex> ends = new ArrayList<>(List.of(durableEnd(server)));
     for (RaftPeer voter : voters) {
       if (!voter.getId().equals(server.getId())) {
         probe(server, voter)
@@ -152,7 +156,15 @@ public final class VoteFloor implements AutoCloseable {
     silent = unanswered.stream().sorted().toList();
     // A node that joined and has lost its whole log knows no voter.
     if (!voters.isEmpty() && abandoned.containsAll(unanswered)) {
-      lowerTo(Collections.max(ends));
+      TermIndex best = Collections.max(ends);
+      if (floor.getIndex() == Long.MAX_VALUE && best.compareTo(floor) < 0) {
+        LOG.warn(
+            "the most complete log{} ends at entry {}. Any later entry that this node had is lost for good (found at {})",
+            unanswered.isEmpty() ? "" : " without " + silent,
+            best.getIndex(),
+            reason);
+      }
+      lowerTo(best);
     }
   }
 

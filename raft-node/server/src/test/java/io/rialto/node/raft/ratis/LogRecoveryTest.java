@@ -63,7 +63,7 @@ class LogRecoveryTest {
     assertThatThrownBy(() -> new LogRecovery(group, OptionalLong.empty()))
         .isInstanceOf(LogDamagedException.class);
     LogRecovery recovery = new LogRecovery(group, OptionalLong.of(5));
-    assertThat(recovery.loss(NO_SNAPSHOT)).contains("its log is torn after entry 5");
+    assertThat(recovery.loss(NO_SNAPSHOT)).contains("the log is torn after entry 5");
     assertThat(recovery.repair(NO_SNAPSHOT)).isEqualTo(5);
     assertThat(segment).hasSize(offsets.get(6));
   }
@@ -82,7 +82,7 @@ class LogRecoveryTest {
   void entriesThatASnapshotHoldsAreNotMissing() throws IOException {
     LogRecovery recovery = new LogRecovery(group, OptionalLong.of(12));
 
-    assertThat(recovery.loss(NO_SNAPSHOT)).contains("entries 10 to 12 are damaged or missing");
+    assertThat(recovery.loss(NO_SNAPSHOT)).contains("the log has lost fsynced entries: 10 to 12");
     assertThat(recovery.loss(TermIndex.valueOf(1, 12))).isEmpty();
   }
 

@@ -6,6 +6,7 @@ import io.rialto.node.ops.ExitCode;
 import io.rialto.ratis.PatchContext;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.Test;
 
@@ -58,7 +59,21 @@ class AppendScenariosTest extends Scenario {
     ScriptedLeader successor = leader.successor(2, 1);
     stalledAt("truncate log_", () -> peers.send(successor.append(2, 2)));
 
-    assertWaitsForTheDisk(peers.send(successor.transferLeadership(2)));
+    Thread election =
+        new Thread(
+            new FutureTask<>(
+                () ->
+                    node.server()
+                        .getRaftServer()
+                        .startLeaderElection(successor.transferLeadership(2))));
+    election.start();
+
+    trace.await(
+        "the call waits or ends",
+        () -> election.getState() == Thread.State.BLOCKED || !election.isAlive());
+    assertThat(node.server().getInfo().isFollower()).isTrue();
+    node.disk.resume();
+    peers.awaitVoteRequests();
   }
 
   @Test

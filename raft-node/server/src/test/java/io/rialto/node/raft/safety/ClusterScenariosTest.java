@@ -3,6 +3,8 @@ package io.rialto.node.raft.safety;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.files.DurableFiles;
+import io.rialto.node.offline.NodeDisk;
+import io.rialto.node.ops.ExitCode;
 import io.rialto.node.raft.ratis.LogSegment;
 import java.io.IOException;
 import java.time.Duration;
@@ -122,6 +124,26 @@ class ClusterScenariosTest {
     nodes.forEach(TestNode::start);
 
     cluster.checkDeposits();
+  }
+
+  @Test
+  void aSingleNodeWithoutItsSegmentDoesNotStartEmpty() throws IOException {
+    cluster = new TestCluster(1, 0);
+    TestNode node = cluster.awaitLeader();
+    node.damage(TestNode.Damage.MISSING_SEGMENT);
+    node.expectHalt(ExitCode.LOG_DAMAGED);
+
+    assertThat(
+            NodeDisk.read(node.disk.directory(), cluster.testbed.directory)
+                .orElseThrow()
+                .history()
+                .damage())
+        .singleElement()
+        .asString()
+        .contains("lost fsynced entries: 0 to ");
+    node.start();
+
+    assertThat(node.hasHalted()).isTrue();
   }
 
   @Test

@@ -19,7 +19,10 @@ final class FollowerSearch {
   private static final int STEPS = 150;
   private static final Duration REPLY_WAIT = Duration.ofMillis(15);
 
+  private static final Duration ELECTION_WAIT = Duration.ofMillis(150);
+
   private final Random random;
+  private final boolean hasElections;
   private final ScriptedPeers peers;
   private final TestNode node;
   private final List<ScriptedLeader> leaders = new ArrayList<>();
@@ -30,6 +33,7 @@ final class FollowerSearch {
 
   FollowerSearch(ScriptedPeers peers, long seed) {
     this.peers = peers;
+    hasElections = !electionTimeout(seed).equals(ScriptedPeers.NO_ELECTIONS);
     random = new Random(new SplittableRandom(seed).nextLong());
     node = peers.node;
     leader = peers.firstLeader();
@@ -38,7 +42,7 @@ final class FollowerSearch {
 
   /** Every other seed has real timeouts, so that requests meet the node in a pre-vote. */
   static Duration electionTimeout(long seed) {
-    return seed % 2 == 0 ? ScriptedPeers.NO_ELECTIONS : Duration.ofMillis(15);
+    return seed % 2 == 0 ? ScriptedPeers.NO_ELECTIONS : Duration.ofMillis(25);
   }
 
   void run() {
@@ -65,7 +69,7 @@ final class FollowerSearch {
     } else if (choice < 43) {
       int age = random.nextBoolean() ? 0 : random.nextInt(Math.min(sent.size(), 12));
       inFlight.add(sent.get(sent.size() - 1 - age).get());
-    } else if (choice < 53) {
+    } else if (choice < 50) {
       elect();
     } else if (choice < 60) {
       requestVote();
@@ -79,13 +83,14 @@ final class FollowerSearch {
       node.raft().takeSnapshot();
     } else if (choice < 85) {
       node.injectDiskFault(random);
-    } else if (choice < 97) {
+    } else if (choice < 96) {
       settle();
-    } else if (choice < 99) {
+    } else if (choice < 98) {
       node.stop();
     } else {
       node.damage(Testbed.any(List.of(TestNode.Damage.values()), random));
       peers.start();
+      requestVote();
     }
   }
 
@@ -122,8 +127,23 @@ final class FollowerSearch {
     leaders.retainAll(List.of(leader));
   }
 
+  /**
+   * The candidates' logs end near the node's, where a vote is decided, and often race an append.
+   */
   private void requestVote() {
-    TermIndex last = leader.at(Math.max(0, leader.lastIndex() - random.nextInt(4)));
+    boolean races = random.nextBoolean();
+    if (races) {
+      replicate();
+      settle();
+      peers.trace.awaitAtMost(
+          ELECTION_WAIT, () -> !hasElections || node.server().getInfo().isCandidate());
+    }
+    TermIndex last =
+        leader.at(Math.max(0, peers.firstMissing(leader) - 1 - (races ? 0 : random.nextInt(3))));
+    if (races) {
+      replicate();
+      peers.trace.awaitAtMost(REPLY_WAIT, () -> node.server().getInfo().isFollower());
+    }
     long candidateTerm = term + 1;
     for (String candidate : List.of("n2", "n3")) {
       send(() -> peers.requestVote(candidate, candidateTerm, last));

@@ -120,6 +120,17 @@ class SnapshotScenariosTest extends Scenario {
   }
 
   @Test
+  void anOwnSnapshotThatAKillLeftUnsyncedIsSyncedAtStartup() {
+    peers.bringUpToDate(leader);
+    stalledAt("force sm", () -> node.raft().takeSnapshot().thenApply(index -> true));
+    node.kill();
+
+    peers.start();
+
+    assertThat(node.durable().snapshot()).isEqualTo(leader.at(31));
+  }
+
+  @Test
   void twoTransfersAreNotMixed() {
     List<InstallSnapshotRequestProto> abandoned = leader.snapshot(5);
     assertThat(peers.succeeds(peers.send(leader.snapshot(5).subList(0, 1)))).isTrue();

@@ -19,6 +19,16 @@ class VoteScenariosTest extends Scenario {
   }
 
   @Test
+  void aTermThatAKillLeftUnsyncedIsSyncedAtStartup() {
+    stalledAt("force current", () -> peers.requestVote("n2", 5, leader.at(0)));
+    node.kill();
+
+    peers.start();
+
+    assertThat(node.durable().term()).isEqualTo(5);
+  }
+
+  @Test
   void aCandidatesOwnVoteIsDurableBeforeItAsks() {
     standForElection();
 
