@@ -37,8 +37,11 @@ import net.bytebuddy.pool.TypePool;
 /** The build step that unpacks ratis-server and applies each {@link Patch}. */
 public final class Instrumenter {
   private static final String NOTICE =
-      "\nRialto has modified classes in this archive. Each has fields named rialto$METHOD$CALL,\n"
-          + "which list the calls that were replaced.\n";
+      """
+
+      Rialto has modified classes in this archive. Each has fields named rialto$METHOD$CALL,
+      which list the calls that were replaced.
+      """;
 
   /** By default Byte Buddy overlooks what RaftLog inherits from a package-private interface. */
   private static final MethodGraph.Compiler ALL_METHODS =

@@ -1,5 +1,6 @@
 package io.rialto.ratis;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,21 +58,18 @@ public record Patch(String className, String methodName, String call, Method rep
         patch.require();
       }
     } catch (ClassNotFoundException | LinkageError e) {
-      throw new MissingException("the safety patches do not fit this version of Ratis", e);
+      throw new MissingException("the safety patches do not fit this version of Ratis: " + e);
     }
   }
 
   private void require() throws ClassNotFoundException {
     Class<?> type = load(className);
-    try {
-      type.getDeclaredField(marker());
-    } catch (NoSuchFieldException e) {
+    if (Stream.of(type.getDeclaredFields()).map(Field::getName).noneMatch(marker()::equals)) {
       throw new MissingException(
           className
               + " from "
               + type.getProtectionDomain().getCodeSource().getLocation()
-              + " lacks a safety patch, so this node could lose acknowledged commands",
-          e);
+              + " lacks a safety patch, so this node could lose acknowledged commands");
     }
   }
 
@@ -83,12 +81,11 @@ public record Patch(String className, String methodName, String call, Method rep
   public static final class MissingException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
-    MissingException(String problem, Throwable cause) {
+    MissingException(String problem) {
       super(
           problem
               + ". Remove org.apache.ratis:ratis-server from the class path;"
               + " io.rialto:patched-ratis-server replaces it");
-      addSuppressed(cause);
     }
   }
 }
