@@ -9,7 +9,7 @@
   <packaging>pom</packaging>
 
   <build>
-    <directory>${project.basedir}/../target/api-check</directory>
+    <directory>${project.basedir}/../target/api-check/${released}</directory>
     <plugins>
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
@@ -18,12 +18,12 @@
         <configuration>
           <oldVersion>
             <file>
-              <path>${project.build.directory}/${released}.jar</path>
+              <path>${project.basedir}/../target/releases/${released}-api.jar</path>
             </file>
           </oldVersion>
           <newVersion>
             <file>
-              <path>${project.build.directory}/current.jar</path>
+              <path>${project.basedir}/../target/api-check/current.jar</path>
             </file>
           </newVersion>
           <parameter>
