@@ -5,13 +5,17 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 
-/** The files that release 9b0dc7b wrote; a README beside them says how. */
+/** The files that a release wrote, by default 9b0dc7b; a README beside them says how. */
 public final class ReleasedData {
   private ReleasedData() {}
 
   public static Path file(String name) throws IOException {
+    return file("9b0dc7b", name);
+  }
+
+  static Path file(String release, String name) throws IOException {
     try {
-      return Path.of(ReleasedData.class.getResource("/released/9b0dc7b/" + name).toURI());
+      return Path.of(ReleasedData.class.getResource("/released/" + release + "/" + name).toURI());
     } catch (URISyntaxException e) {
       throw new IOException(e);
     }

@@ -9,31 +9,40 @@ import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+import io.rialto.client.sdk.AccessClient;
+import io.rialto.client.sdk.ClientOptions;
+import io.rialto.client.sdk.RialtoClient;
 import io.rialto.machine.Context;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.machine.plugin.MachineJar;
 import io.rialto.node.backup.BackupMain;
 import io.rialto.node.bootstrap.JoinRecord;
+import io.rialto.node.bootstrap.ReplicaRequester;
 import io.rialto.node.ingress.Ingress;
 import io.rialto.node.ingress.IngressOptions;
+import io.rialto.node.ingress.admin.MemberProtos;
 import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Role;
+import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.machine.chassis.User;
 import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Summary;
 import io.rialto.node.machine.trading.Trading;
+import io.rialto.node.offline.JarAdoption;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.NodeClock;
+import io.rialto.node.ops.Transport;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.plugged.PluggedReply;
 import io.rialto.node.quotes.QuoteKeys;
+import io.rialto.node.raft.Archive;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.RaftSettings;
 import io.rialto.node.raft.StateView;
@@ -41,12 +50,17 @@ import io.rialto.node.store.Directories;
 import io.rialto.node.store.StoreOptions;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.LogInRequest;
+import io.rialto.proto.archive.ArchiveGrpc;
+import io.rialto.proto.archive.ArchivePolicy;
 import io.rialto.proto.shape.MachineCalls;
+import io.rialto.proto.shape.SymbolRules;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.tls.NodeCertificates;
 import io.rialto.tls.TlsFolder;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,6 +69,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -65,11 +80,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What release 9b0dc7b stored opens whole, and its log gives the hashes that it gave there. */
+/** What 9b0dc7b and 7d54067 stored opens whole, and their logs give the same hashes as there. */
 @Tag("P3")
 class ReleasedDataTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Trading TRADING = new Trading(MachineLimits.standard());
+
+  private static final String HASH_AT_90 =
+      "dfd673edc49f868aa2f82bf6aac42e0e968722d8d59d9b7c4414b7e7a3becc12";
 
   @TempDir Path work;
 
@@ -163,6 +181,137 @@ class ReleasedDataTest {
     assertThat(client.ofClient()).isNotNull();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aStoredJarStaysInForceWhenAnotherIsConfigured(boolean isReplayed) throws Exception {
+    Path directory = unpackFormat6("bookstore");
+    if (isReplayed) {
+      forgetLatestState(directory);
+    }
+    Plugged other = Plugged.of(MachineJar.load(ReleasedData.file("bookstore.jar").toString()));
+    JarAdoption.require(directory, other);
+
+    try (RaftNode node = start(directory, alone(Identity.in(directory).orElseThrow()), other);
+        StateView view = node.view()) {
+      assertThat(hex(view.applied().hash())).startsWith("a5be83557bc98773");
+      assertThat(StoredCode.in(view).orElseThrow().digest())
+          .isEqualTo("3447fd144daec7a40af32099b9679dc9f258bfe3eeb02de2bcd3be8289716dff");
+      Plugged running = (Plugged) node.blueprint();
+      assertThat(running.inForce().service()).isNotSameAs(other.service());
+      assertThat(lookUp(1, running, view)).contains("stock: 9", "price_cents: 3000");
+      assertThat(lookUp(2, running, view)).contains("stock: 8", "price_cents: 4250");
+    }
+  }
+
+  @Test
+  void aReadReplicaKeepsItsRoleAdmissionAndAccounts() throws Exception {
+    Path directory = unpackFormat6("replica");
+    JoinRecord joined = JoinRecord.in(directory).orElseThrow();
+    assertThat(joined.isReadReplica()).isTrue();
+    Membership membership =
+        Membership.ofReadReplica(joined.clusterId(), onFreePort("n2"), List.of(onFreePort("n1")));
+
+    try (RaftNode node = open(directory, membership, TRADING);
+        ReplicaRequester requester =
+            new ReplicaRequester(
+                directory,
+                membership,
+                MemberProtos.of(joined.self()),
+                Transport.plainText(),
+                () -> true,
+                halts::add)) {
+      requester.start();
+      assertThat(requester.reason()).as("why it is not admitted").isNull();
+      assertThat(membership.ids()).containsExactly("n1");
+      assertThat(node.readReplicas()).extracting(Member::id).containsExactly("n2");
+      assertThat(hex(node.withMachine(Chassis::applied).hash())).startsWith("b31a2ac010fd9a8f");
+      assertHoldsFormat6Accounts(node);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aVoterReadsItsArchive(boolean isReplayed) throws Exception {
+    Path directory = unpackFormat6("voter");
+    if (isReplayed) {
+      forgetLatestState(directory);
+    }
+    Membership membership = alone(Identity.in(directory).orElseThrow());
+
+    try (RaftNode node = start(directory, membership, TRADING)) {
+      assertThat(hex(node.withMachine(Chassis::applied).hash())).startsWith("fd9e9d1f674a1bdb");
+      if (isReplayed) {
+        assertThat(hex(node.hashAt(90))).isEqualTo(HASH_AT_90);
+      }
+      assertHoldsFormat6Accounts(node);
+      assertReadsTheArchive(node, membership, 0);
+    }
+  }
+
+  @Test
+  void aFormat6BackupIsRestoredAndReadsItsArchive() throws Exception {
+    Path data = work.resolve("data");
+
+    assertThat(
+            BackupMain.commandLine()
+                .execute("restore", unpackFormat6("backup").toString(), "--data", data.toString()))
+        .isZero();
+
+    Path directory = data.resolve("n1");
+    Identity identity = Identity.in(directory).orElseThrow();
+    Membership membership = alone(identity);
+    try (RaftNode node = start(directory, membership, TRADING)) {
+      assertThat(hex(node.withMachine(Chassis::applied).hash())).isEqualTo(HASH_AT_90);
+      assertHoldsFormat6Accounts(node);
+      assertReadsTheArchive(node, membership, identity.life());
+    }
+  }
+
+  private Path unpackFormat6(String name) throws IOException {
+    Archive.unpack(ReleasedData.file("7d54067", name + ".zip"), work.resolve(name));
+    return work.resolve(name);
+  }
+
+  private static void assertHoldsFormat6Accounts(RaftNode node) {
+    assertThat(node.withMachine(Chassis::rowForm)).isEqualTo(6);
+    try (StateView view = node.view()) {
+      assertThat(AccountReader.summary(view, "alice").cashCents()).isEqualTo(100_000);
+      Summary bob = AccountReader.summary(view, "bob");
+      assertThat(bob.cashCents()).isEqualTo(151_500);
+      assertThat(bob.holdings()).containsExactly(new Summary.HoldingLine("ABC", 50, 50, 0, 99_200));
+    }
+  }
+
+  private void assertReadsTheArchive(RaftNode node, Membership membership, long life)
+      throws IOException {
+    ArchivePolicy moved =
+        ArchivePolicy.newBuilder()
+            .setTo(unpackFormat6("archive").toString())
+            .setAfterMillis(Duration.ofDays(365).toMillis())
+            .build();
+    try (Ingress ingress = ingress(node, membership, life)) {
+      assertThat(ingress.archive().state().watermark()).isEqualTo(78);
+      ClientOptions options =
+          ClientOptions.of(List.of("127.0.0.1:" + ingress.start())).withDeadline(PATIENCE);
+      try (AccessClient operator = AccessClient.connect(options);
+          RialtoClient client = RialtoClient.connect(options)) {
+        assertThat(operator.call(ArchiveGrpc.getSetArchiveMethod(), moved).getCode())
+            .isEqualTo(ResultCode.OK);
+
+        assertThat(dump(client, ""))
+            .isEqualTo(Files.readString(ReleasedData.file("7d54067", "dump.xml")));
+        // Only a user's dump reads the segments' indexes.
+        assertThat(dump(client, "alice")).contains(">100.00<", ">900.00<").doesNotContain("bob");
+      }
+    }
+  }
+
+  private static String dump(RialtoClient client, String user) throws IOException {
+    ByteArrayOutputStream dump = new ByteArrayOutputStream();
+    client.dumpLog(user, 90, dump);
+    return dump.toString(StandardCharsets.UTF_8);
+  }
+
   /**
    * Deletes the live state and the snapshot taken at the stop, so that the log is applied again.
    */
@@ -197,6 +346,12 @@ class ReleasedDataTest {
   /** A node that leads has applied its whole log, and without an ingress it adds no tick. */
   private RaftNode start(Path directory, Membership membership, Blueprint machine)
       throws Exception {
+    RaftNode node = open(directory, membership, machine);
+    await().atMost(PATIENCE).until(() -> node.leadership().leading());
+    return node;
+  }
+
+  private RaftNode open(Path directory, Membership membership, Blueprint machine) throws Exception {
     Identity.claim(directory, membership.clusterId(), membership.nodeId(), false);
     RaftNode node =
         new RaftNode(
@@ -208,7 +363,6 @@ class ReleasedDataTest {
             failStop,
             UnaryOperator.identity());
     node.start();
-    await().atMost(PATIENCE).until(() -> node.leadership().leading());
     return node;
   }
 
@@ -227,16 +381,7 @@ class ReleasedDataTest {
           .containsExactlyInAnyOrder(
               tuple("root", Role.ADMINISTRATOR, false), tuple("alice", Role.TRADER, false));
     }
-    IngressOptions options =
-        new IngressOptions(
-            membership.nodeId(),
-            new InetSocketAddress("127.0.0.1", 0),
-            membership.endpoints(),
-            List.of(),
-            QuoteKeys.none(),
-            NodeClock.SYSTEM,
-            life);
-    try (Ingress ingress = new Ingress(node, options, node::stepDown, failStop, List.of())) {
+    try (Ingress ingress = ingress(node, membership, life)) {
       ManagedChannel channel =
           NettyChannelBuilder.forAddress("127.0.0.1", ingress.start()).usePlaintext().build();
       try {
@@ -250,6 +395,23 @@ class ReleasedDataTest {
         channel.shutdownNow();
       }
     }
+  }
+
+  private Ingress ingress(RaftNode node, Membership membership, long life) {
+    IngressOptions options =
+        new IngressOptions(
+            membership.nodeId(),
+            new InetSocketAddress("127.0.0.1", 0),
+            membership.endpoints(),
+            List.of(),
+            QuoteKeys.none(),
+            NodeClock.SYSTEM,
+            life,
+            Transport.plainText(),
+            Optional.empty(),
+            SymbolRules.COURSE,
+            work.resolve("ingress"));
+    return new Ingress(node, options, node::stepDown, failStop, List.of());
   }
 
   private static ResultCode logIn(ManagedChannel channel, String user) {
