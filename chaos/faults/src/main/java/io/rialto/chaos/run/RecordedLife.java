@@ -143,7 +143,13 @@ final class RecordedLife {
                 cluster, history, runFaults, problems, leaderTerms, screen::event, start);
         Workload workload =
             new Workload(
-                LogInFile.options(cluster.file()), clients, sessions, history, recorder, plan);
+                LogInFile.options(cluster.file()),
+                clients,
+                sessions,
+                history,
+                recorder,
+                plan,
+                source);
         Health health = new Health(cluster, recorder, history, problems);
         FaultIntervals intervals =
             new FaultIntervals(source, runFaults, problems, screen::event, end.ending())) {

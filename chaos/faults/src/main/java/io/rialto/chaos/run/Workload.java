@@ -29,6 +29,7 @@ final class Workload implements AutoCloseable {
 
   private final LoadRecorder recorder;
   private final Wishes wishes;
+  private final FaultSource faults;
   private final RunSessions sessions;
   private final List<ClientSeat> seats = new ArrayList<>();
   private final Map<String, UserTasks> users = new HashMap<>();
@@ -42,7 +43,8 @@ final class Workload implements AutoCloseable {
       Executors.newCachedThreadPool(task -> new Thread(task, "chaos-dying-client"));
   private final AtomicReference<Throwable> failure = new AtomicReference<>();
   private final AtomicInteger deaths = new AtomicInteger();
-  private long startNanos;
+  private long lastTickNanos;
+  private long elapsedNanos;
   private long thoughtOf;
   private long nextDeathNanos;
   private boolean sending;
@@ -50,6 +52,7 @@ final class Workload implements AutoCloseable {
   /**
    * @param reached how the cluster is reached
    * @param survivors clients of another life of the cluster, who take their places again
+   * @param faults may slow the workload down, and leave commands out
    */
   Workload(
       ClientOptions reached,
@@ -57,7 +60,9 @@ final class Workload implements AutoCloseable {
       RunSessions sessions,
       HistoryWriter history,
       LoadRecorder recorder,
-      ChaosPlan plan) {
+      ChaosPlan plan,
+      FaultSource faults) {
+    this.faults = faults;
     this.recorder = recorder;
     this.sessions = sessions;
     this.commandsPerSecond = plan.commandsPerSecond();
@@ -78,7 +83,7 @@ final class Workload implements AutoCloseable {
     thread.execute(
         guarded(
             () -> {
-              startNanos = System.nanoTime();
+              lastTickNanos = System.nanoTime();
               sending = true;
               planDeath();
             }));
@@ -116,14 +121,16 @@ final class Workload implements AutoCloseable {
     if (!sending) {
       return;
     }
-    long elapsed = System.nanoTime() - startNanos;
-    long due = elapsed * commandsPerSecond / TimeUnit.SECONDS.toNanos(1);
+    long now = System.nanoTime();
+    elapsedNanos += (now - lastTickNanos) / faults.slowdown();
+    lastTickNanos = now;
+    long due = elapsedNanos * commandsPerSecond / TimeUnit.SECONDS.toNanos(1);
     while (thoughtOf < due) {
       thoughtOf++;
       thinkOfOne();
     }
-    reads.upTo(elapsed, userNames);
-    if (System.nanoTime() - nextDeathNanos >= 0) {
+    reads.upTo(elapsedNanos, userNames);
+    if (elapsedNanos >= nextDeathNanos) {
       killClient();
       planDeath();
     }
@@ -131,6 +138,9 @@ final class Workload implements AutoCloseable {
 
   private void thinkOfOne() {
     Command command = wishes.nextCommand();
+    if (!faults.supports(command)) {
+      return;
+    }
     String name = command.getUser();
     UserTasks user = users.get(name);
     if (user == null) {
@@ -148,7 +158,7 @@ final class Workload implements AutoCloseable {
 
   private void planDeath() {
     double lives = -Math.log(1 - random.nextDouble());
-    nextDeathNanos = System.nanoTime() + (long) (lives * RunLimits.CLIENT_LIFE.toNanos());
+    nextDeathNanos = elapsedNanos + (long) (lives * RunLimits.CLIENT_LIFE.toNanos());
   }
 
   private void killClient() {

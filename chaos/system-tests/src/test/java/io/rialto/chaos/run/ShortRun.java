@@ -31,6 +31,7 @@ class ShortRun implements ChaosScreen {
   private final List<String> events = new CopyOnWriteArrayList<>();
   private final ClusterKind kind;
   private final Quota quota;
+  private volatile long answers;
 
   ShortRun(ClusterKind kind, Quota quota) {
     this.kind = kind;
@@ -80,6 +81,11 @@ class ShortRun implements ChaosScreen {
     }
   }
 
+  /** How many commands have been answered so far. */
+  long answers() {
+    return answers;
+  }
+
   List<String> events() {
     return events;
   }
@@ -96,7 +102,9 @@ class ShortRun implements ChaosScreen {
   }
 
   @Override
-  public void now(Moment moment) {}
+  public void now(Moment moment) {
+    answers = moment.answers();
+  }
 
   @Override
   public void ends() {}

@@ -40,6 +40,7 @@ public final class ProcessCluster implements Cluster {
   private final MemberWait watch = new MemberWait(this);
   private final Map<String, Process> children = new HashMap<>();
   private final Map<String, Map<String, String>> environments = new HashMap<>();
+  private final Map<String, Programs> builds = new HashMap<>();
   private final Set<String> newcomers = new HashSet<>();
   private final Set<String> emptied = new HashSet<>();
   private final Map<String, List<String>> serviceOptions = new HashMap<>();
@@ -226,6 +227,12 @@ public final class ProcessCluster implements Cluster {
     environments.put(member, Map.copyOf(variables));
   }
 
+  /** Runs a member from another build, from its next start on. The choice is not saved. */
+  public synchronized void setPrograms(String member, Programs build) throws ClusterException {
+    requireMember(member);
+    builds.put(member, build);
+  }
+
   /** The members whose processes run. */
   public List<String> running() {
     return members().stream().filter(this::isRunning).toList();
@@ -398,15 +405,16 @@ public final class ProcessCluster implements Cluster {
   }
 
   private List<String> command(String member, boolean bootstrap) throws ClusterException {
+    Programs build = builds.getOrDefault(member, programs);
     List<String> program =
         switch (member) {
-          case QUOTE_SIMULATOR -> programs.simulator(file, ledger);
+          case QUOTE_SIMULATOR -> build.simulator(file, ledger);
           case QUOTE_PROXY ->
-              programs.proxy(file, ledger.quotePolicy(), PriceSettings.of(file).words());
+              build.proxy(file, ledger.quotePolicy(), PriceSettings.of(file).words());
           default ->
               newcomers.contains(member) || file.node(member).readReplica()
-                  ? programs.newcomer(file, file.node(member), nodeRuntime)
-                  : programs.node(file, file.node(member), nodeRuntime, bootstrap, site);
+                  ? build.newcomer(file, file.node(member), nodeRuntime)
+                  : build.node(file, file.node(member), nodeRuntime, bootstrap, site);
         };
     List<String> command = new ArrayList<>(site.commandPrefix(member));
     command.addAll(program);
