@@ -33,16 +33,25 @@ final class NodeClasses {
     return List.of("-Xlog:disable", sharing, "-jar", JAR.toString());
   }
 
-  /** The classes of the first release, with today's libraries. */
+  /** The classes of the first release, with today's libraries and the Ratis that it ran on. */
   static List<String> released() {
     Path released = Path.of("src", "test", "resources", "released").toAbsolutePath();
     return classPath(
         Stream.concat(
-            Stream.of("raft-node-0.1.0.jar", "proto-0.1.0.jar")
+            Stream.of("raft-node-0.1.0.jar", "proto-0.1.0.jar", unpatchedRatis())
                 .map(jar -> released.resolve(jar).toString()),
             PATH.stream()
                 .filter(
                     entry -> entry.endsWith(".jar") && !entry.contains("proto" + File.separator))));
+  }
+
+  /** Ratis' server as released. Maven keeps it beside the other Ratis artifacts. */
+  static String unpatchedRatis() {
+    return PATH.stream()
+        .filter(entry -> entry.contains("ratis-grpc"))
+        .findAny()
+        .orElseThrow()
+        .replace("ratis-grpc", "ratis-server");
   }
 
   private static List<String> classPath(Stream<String> entries) {

@@ -7,7 +7,6 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,10 +18,7 @@ class UnpatchedRatisTest {
   @Test
   void aNodeRefusesToStartIfTheReleasedServerComesFirstOnTheClassPath(@TempDir Path directory)
       throws Exception {
-    String transport =
-        Path.of(GrpcConfigKeys.class.getProtectionDomain().getCodeSource().getLocation().toURI())
-            .toString();
-    Path released = Path.of(transport.replace("ratis-grpc", "ratis-server"));
+    Path released = Path.of(NodeClasses.unpatchedRatis());
     assertThat(released).exists();
     String classPath = released + File.pathSeparator + System.getProperty("java.class.path");
 

@@ -233,6 +233,7 @@ final class UpgradeCycle implements Fault, FaultSource, AutoCloseable {
     assertThat(process.info().commandLine().orElseThrow())
         .contains(build.installation().jar("raft-node").toString());
     requireNoDamageReport();
+    assertThat(hasRecordOfLogEnd(node)).as("%s has log-end", node).isEqualTo(build.equals(current));
     awaitAnswers(ANSWERS_PER_STEP);
     long index = status(node).getAppliedLogIndex();
     patiently("equal hashes after entry " + index)
@@ -242,6 +243,13 @@ final class UpgradeCycle implements Fault, FaultSource, AutoCloseable {
                 all.logIndex() > index
                     && all.hashes().size() == cluster.nodes().size()
                     && all.agrees());
+  }
+
+  /** A release must delete the record: it may truncate the log to below it. */
+  private boolean hasRecordOfLogEnd(String node) throws IOException {
+    try (Stream<Path> groups = Files.list(cluster.dataDirectory(node).resolve("raft"))) {
+      return groups.anyMatch(group -> Files.exists(group.resolve("tmp/log-end")));
+    }
   }
 
   /** A transfer times out on a busy host, and is safe to repeat. */

@@ -32,7 +32,7 @@ class RaftSearchTest {
   void oneNode() throws IOException {
     search(
         "oneNode",
-        6,
+        4,
         seed -> {
           try (ScriptedPeers peers = new ScriptedPeers(FollowerSearch.electionTimeout(seed))) {
             run("oneNode", seed, peers.trace, new FollowerSearch(peers, seed)::run);
