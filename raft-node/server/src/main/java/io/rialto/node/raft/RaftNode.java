@@ -1,5 +1,7 @@
 package io.rialto.node.raft;
 
+import io.rialto.node.ops.Problems;
+
 import io.rialto.files.DurableFiles;
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Chassis;
@@ -95,6 +97,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
   private final CatchUp catchUp;
   private final FailStop failStop;
   private final EarlyElection earlyElection;
+  private final Problems problems = new Problems();
   private final List<Consumer<Leadership>> leadershipListeners = new CopyOnWriteArrayList<>();
   private final ScheduledExecutorService events = scheduler("raft-events");
   private volatile Consumer<Boolean> readinessListener = ready -> {};
@@ -268,6 +271,11 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
    */
   public CompletableFuture<Long> takeSnapshot() {
     return snapshotScheduler.takeSnapshot();
+  }
+
+  /** What is wrong with this node although it runs. */
+  public Problems problems() {
+    return problems;
   }
 
   /** What restricts this node's votes while its log may be incomplete. */

@@ -1,5 +1,7 @@
 package io.rialto.node.ingress.admin;
 
+import io.rialto.node.ops.Problem;
+
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -357,6 +359,9 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
             .setCommit(BUILD.commit())
             .setHost(host.read())
             .setWaits(reason == null ? "" : reason);
+    for (Problem problem : node.problems().current()) {
+      self.addProblemsBuilder().setCause(problem.cause().label()).setDetail(problem.detail());
+    }
     return self.addAllMembers(MemberProtos.of(membership.members()))
         .addAllListeners(MemberProtos.of(membership.listeners()))
         .addAllReadReplicas(MemberProtos.of(membership.readReplicas()))
