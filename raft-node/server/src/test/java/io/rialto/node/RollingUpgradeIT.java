@@ -93,7 +93,7 @@ class RollingUpgradeIT {
     nodes.awaitSameHash();
     for (String node : NodeProcesses.IDS) {
       NodeStatus status = nodes.status(node);
-      assertThat(status.getRowForm()).isEqualTo(6);
+      assertThat(status.getRowForm()).isEqualTo(7);
       assertThat(status.getClusterLife()).isPositive();
     }
     assertThat(nodes.awaitCashCents("n1")).isEqualTo((added.get() + 1L) * ADDED_CENTS);

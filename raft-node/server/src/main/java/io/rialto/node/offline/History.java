@@ -7,6 +7,7 @@ import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.OtherMachineException;
+import io.rialto.node.machine.chassis.OtherRevisionException;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.machine.chassis.StoredCode;
@@ -302,7 +303,9 @@ public final class History {
     } catch (RuleFailure failure) {
       mayClose = !failure.hangs();
       Throwable cause = failure.getCause();
-      if (cause instanceof StoreException || cause instanceof OtherMachineException) {
+      if (cause instanceof StoreException
+          || cause instanceof OtherMachineException
+          || cause instanceof OtherRevisionException) {
         throw new IOException(Reasons.of(cause), cause);
       }
       throw new HaltingEntryException(progress.get(), failure.getMessage());

@@ -9,7 +9,7 @@ public enum ExitCode {
   USAGE(2),
   /**
    * The data directory belongs to another node or cluster, is empty without {@code --bootstrap}, or
-   * has lost its identity or its votes.
+   * has lost its identity or its votes. Also data of another format revision.
    */
   IDENTITY(20),
   /** An address cannot be bound. */

@@ -26,6 +26,7 @@ final class EntryBuilder {
   private static final int FOURTH_FORM_VERSION = 1;
   private static final int FIFTH_FORM_VERSION = 2;
   private static final int SIXTH_FORM_VERSION = 3;
+  private static final int SEVENTH_FORM_VERSION = 4;
 
   /** More than any checked operation takes: a call, 64 + 255 + 64 characters, numbers and tags. */
   static final int OPERATION_BYTES_MAX = ShapeLimits.CALL_BYTES_MAX + 1_024;
@@ -67,8 +68,12 @@ final class EntryBuilder {
           case Rows.FOURTH_FORM -> FOURTH_FORM_VERSION;
           case Rows.FIFTH_FORM -> FIFTH_FORM_VERSION;
           case Rows.SIXTH_FORM -> SIXTH_FORM_VERSION;
+          case Rows.SEVENTH_FORM -> SEVENTH_FORM_VERSION;
           default -> throw new IllegalArgumentException("storage format " + rowForm);
         });
+    if (rowForm == Rows.SEVENTH_FORM) {
+      entry.setFormatRevision(Rows.REVISION);
+    }
   }
 
   /** The storage format is this one from the entry on. */

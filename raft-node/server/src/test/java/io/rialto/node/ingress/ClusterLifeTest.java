@@ -4,7 +4,9 @@ import static io.rialto.node.ingress.TestNode.PATIENCE;
 import static io.rialto.node.ingress.TestNode.add;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.rialto.node.ingress.peers.PeerClock;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.ops.NodeClock;
@@ -23,6 +25,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What clients are told of the life of the cluster, and how rows get the form that knows it. */
 @Tag("P2")
@@ -45,8 +49,8 @@ class ClusterLifeTest {
     assertThat(opened.getSession())
         .isBetween(ClusterLife.FIRST_SESSION_MIN, ClusterLife.FIRST_SESSION_MAX);
     assertThat(read(0).getClusterLife()).isEqualTo(opened.getClusterLife());
-    assertThat(node.machine.log()).allMatch(entry -> entry.getFormatVersion() == 3);
-    assertThat(rowForm()).isEqualTo(6);
+    assertThat(node.machine.log()).allMatch(entry -> entry.getFormatVersion() == 4);
+    assertThat(rowForm()).isEqualTo(7);
     assertThat(node.machine.log().stream().filter(LogEntry::hasLife)).hasSize(1);
   }
 
@@ -92,7 +96,7 @@ class ClusterLifeTest {
     node.machine.elect("n1", true);
     assertThat(read(0).getClusterLife()).isEqualTo(4711);
     assertThat(node.machine.log().stream().filter(LogEntry::hasLife)).hasSize(2);
-    assertThat(rowForm()).isEqualTo(6);
+    assertThat(rowForm()).isEqualTo(7);
   }
 
   @Test
@@ -109,7 +113,7 @@ class ClusterLifeTest {
     long index = node.ingress.upgradeRows().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
 
     assertThat(index).isPositive();
-    assertThat(rowForm()).isEqualTo(6);
+    assertThat(rowForm()).isEqualTo(7);
     assertThat(open().getSession()).isGreaterThanOrEqualTo(ClusterLife.FIRST_SESSION_MIN);
     assertThat(node.ingress.upgradeRows().get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isZero();
   }
@@ -129,14 +133,14 @@ class ClusterLifeTest {
     long index = node.ingress.upgradeRows().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
 
     assertThat(index).isPositive();
-    assertThat(rowForm()).isEqualTo(6);
+    assertThat(rowForm()).isEqualTo(7);
     stream.send(2, 0, add("alice", 5));
     assertThat(stream.reply(2).getCode()).isEqualTo(ResultCode.OK);
     assertThat(read(0).getClusterLife()).isEqualTo(life);
     assertThat(node.machine.log())
         .filteredOn(entry -> entry.getRowForm() > 0)
         .singleElement()
-        .matches(entry -> entry.getFormatVersion() == 3 && !entry.hasLife());
+        .matches(entry -> entry.getFormatVersion() == 4 && !entry.hasLife());
     assertThat(node.ingress.upgradeRows().get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isZero();
   }
 
@@ -158,6 +162,41 @@ class ClusterLifeTest {
 
     assertThatThrownBy(() -> node.ingress.upgradeRows().get(PATIENCE.toSeconds(), TimeUnit.SECONDS))
         .hasMessageContaining("n2 does not answer");
+  }
+
+  @Test
+  void formatSixSurvivesRecoveryAndStaysUntilTheUpgradeWhichKeepsSessions() {
+    node =
+        new TestNode(
+            "n1", new ConcurrentHashMap<>(), NodeClock.SYSTEM, TestNode.formatSixLog(), 4711);
+    TestStream stream = node.openStream();
+    assertThat(rowForm()).isEqualTo(6);
+    assertThat(node.machine.log())
+        .allMatch(entry -> entry.getFormatVersion() == 3 && entry.getFormatRevision() == 0);
+
+    assertThat(node.ingress.upgradeRows().join()).isPositive();
+
+    assertThat(rowForm()).isEqualTo(7);
+    stream.send(1, 0, add("alice", 5));
+    assertThat(stream.reply(1).getCode()).isEqualTo(ResultCode.OK);
+    assertThat(read(0).getClusterLife()).isEqualTo(4711);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, 0, does not know rows of form 7", "7, 9999, n2 has revision 9999"})
+  void anUpgradeIsRefusedBesideAnotherFormatOrRevision(int format, int revision, String reason) {
+    try (PeerClock peer = new PeerClock()) {
+      peer.supports(format, revision);
+      node = withEarlierLog(new ConcurrentHashMap<>(Map.of("n2", peer.endpoint())));
+
+      await()
+          .atMost(PATIENCE)
+          .untilAsserted(
+              () ->
+                  assertThatThrownBy(() -> node.ingress.upgradeRows().join())
+                      .hasMessageContaining(reason));
+      assertThat(rowForm()).isEqualTo(4);
+    }
   }
 
   /** With one entry, as a leader of an earlier version wrote it. */

@@ -191,4 +191,9 @@ public final class TestNode implements AutoCloseable {
             .setLife(ClusterLife.newBuilder().setId(77).setFirstSession(1L << 40))
             .build());
   }
+
+  /** The first entry of a cluster of 7d54067. */
+  public static List<LogEntry> formatSixLog() {
+    return List.of(formatFiveLog().get(0).toBuilder().setFormatVersion(3).setRowForm(6).build());
+  }
 }

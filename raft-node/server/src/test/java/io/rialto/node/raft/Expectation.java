@@ -18,7 +18,7 @@ import java.util.TreeMap;
 /** What a state must be like, as a file of figures by name. */
 public record Expectation(Map<String, String> figures) {
   /** Whose rows stay as they are; earlier forms did not say which they were. */
-  private static final Set<String> LASTING_FORMS = Set.of("4", "5", "6");
+  private static final Set<String> LASTING_FORMS = Set.of("4", "5", "6", "7");
 
   /** How much an entry settled. Earlier fixtures do not say it: none of theirs has as much. */
   private static final String SETTLED_PER_ENTRY_MAX = "settledPerEntryMax";

@@ -15,11 +15,13 @@ import io.rialto.node.ops.Membership;
 import io.rialto.node.raft.RaftSettings.UpkeepSettings;
 import io.rialto.node.raft.apply.EntryEncoder;
 import io.rialto.node.store.StoreOptions;
+import io.rialto.proto.log.LogEntry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
 import org.apache.ratis.server.RaftServer;
@@ -85,7 +87,11 @@ final class LoneNode implements AutoCloseable {
     try (StateView view = node.view()) {
       rowForm = Math.max(Rows.formOf(view), entry.rowForm());
     }
-    return node.submit(EntryEncoder.encode(entry, rowForm)).get(PATIENCE.toSeconds(), SECONDS);
+    return submit(EntryEncoder.encode(entry, rowForm)).get(PATIENCE.toSeconds(), SECONDS);
+  }
+
+  CompletableFuture<EntryResult> submit(LogEntry entry) {
+    return node.submit(entry);
   }
 
   /** What the node holds, once it has applied the entry. */

@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = {
       "Upgrades all nodes to the newest storage format, online and at one log index.",
-      "For a custom state machine, activates the jar that all nodes were started with.",
+      "For a custom state machine, also activates the jar that all nodes were started with.",
       "Run it as the last step of a rolling upgrade, when all nodes run the new"
           + " version. The nodes cannot be downgraded afterwards."
     },
@@ -80,6 +80,7 @@ final class ClusterUpgradeVerb implements Callable<Integer> {
             : String.format(Locale.ROOT, " and jar %.12s", upgraded.getMachineDigest()))
         + (upgraded.getLogIndex() == 0
             ? " already"
-            : " from log index " + upgraded.getLogIndex() + " on");
+            : " from log index " + upgraded.getLogIndex() + " on")
+        + (upgraded.getMachineVersion() == 0 ? "" : ", in storage format " + upgraded.getRowForm());
   }
 }

@@ -7,6 +7,7 @@ import io.rialto.node.access.Hashing;
 import io.rialto.node.ingress.Failures;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Code;
+import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.LeaderLoss;
@@ -107,6 +108,7 @@ public final class PeerService extends PeersGrpc.PeersImplBase {
             .setTimeMillis(clock.millis())
             .setAppliedLogIndex(appliedIndex)
             .setNewestRowForm(Chassis.NEWEST_FORM)
+            .setFormatRevision(Rows.REVISION)
             .setNewestMachineVersion(machine.blueprint().mark().version())
             .setConfiguredDigest(machine.blueprint().code().map(Code::digest).orElse(""))
             .build());

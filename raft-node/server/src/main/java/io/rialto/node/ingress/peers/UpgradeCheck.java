@@ -6,6 +6,7 @@ import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.MachineMark;
+import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.raft.ReplicatedMachine;
@@ -89,6 +90,13 @@ public final class UpgradeCheck {
     int version = Math.max(1, reading.getNewestMachineVersion());
     if (reading.getNewestRowForm() < Chassis.NEWEST_FORM) {
       return Optional.of("has a version that does not know rows of form " + Chassis.NEWEST_FORM);
+    }
+    if (reading.getFormatRevision() != Rows.REVISION) {
+      return Optional.of(
+          "has revision "
+              + reading.getFormatRevision()
+              + " of storage format 7, and the leader has revision "
+              + Rows.REVISION);
     }
     if (version < own.version()) {
       return Optional.of("has a jar from before " + own);

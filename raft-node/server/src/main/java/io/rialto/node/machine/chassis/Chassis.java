@@ -19,7 +19,7 @@ import java.util.function.Function;
 public final class Chassis {
 
   /** The newest form of rows that this version can write. */
-  public static final int NEWEST_FORM = Rows.SIXTH_FORM;
+  public static final int NEWEST_FORM = Rows.SEVENTH_FORM;
 
   private final Rows rows;
   private final Machine machine;
@@ -171,7 +171,7 @@ public final class Chassis {
     return sessions.count();
   }
 
-  /** The form of the rows: 4, 5 or 6. */
+  /** The form of the rows: 4 to 7. */
   public int rowForm() {
     return Math.max(Rows.FOURTH_FORM, rows.form());
   }

@@ -20,8 +20,17 @@ public final class Rows implements StateReader, RowSink {
   /** That of the second release. */
   public static final int FIFTH_FORM = 5;
 
-  /** The newest that this version can write. */
+  /** That of the third release. */
   public static final int SIXTH_FORM = 6;
+
+  /** The newest that this version can write. */
+  public static final int SEVENTH_FORM = 7;
+
+  /**
+   * Format 7 is unreleased and changes without migrations. Raise this with every change to its
+   * rows, entries or results, so that no build misreads the data of another.
+   */
+  public static final int REVISION = 1;
 
   private final StateReader reader;
   private final EnumMap<Table, TreeMap<byte[], byte[]>> changed = new EnumMap<>(Table.class);
@@ -35,10 +44,25 @@ public final class Rows implements StateReader, RowSink {
     }
   }
 
-  /** The form of all rows; 0 if there are none. */
+  /**
+   * The form of all rows; 0 if there are none.
+   *
+   * @throws OtherRevisionException if they are of format 7 in another revision
+   */
   public static long formOf(StateReader reader) {
     byte[] row = reader.get(Table.META, Keys.FORMAT);
-    return row == null ? 0 : new RowDecoder(row).number();
+    if (row == null) {
+      return 0;
+    }
+    RowDecoder stored = new RowDecoder(row);
+    long form = stored.number();
+    if (form == SEVENTH_FORM) {
+      long revision = stored.isAtEnd() ? 0 : stored.number();
+      if (revision != REVISION) {
+        throw new OtherRevisionException("the state", revision);
+      }
+    }
+    return form;
   }
 
   /**
@@ -62,7 +86,8 @@ public final class Rows implements StateReader, RowSink {
   /** From now on the rows have this form: on all replicas, since an entry says so. */
   void have(int newForm) {
     form = newForm;
-    put(Table.META, Keys.FORMAT, new RowEncoder().number(newForm).toBytes());
+    RowEncoder row = new RowEncoder().number(newForm);
+    put(Table.META, Keys.FORMAT, (newForm == SEVENTH_FORM ? row.number(REVISION) : row).toBytes());
   }
 
   @Override

@@ -7,6 +7,8 @@ import io.rialto.node.machine.chassis.Fact;
 import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.OtherRevisionException;
+import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.machine.trading.Detail;
@@ -29,8 +31,8 @@ import java.util.Map;
 
 /** Turns what is in the log into what the machine takes. One thread at a time. */
 public final class EntryDecoder {
-  /** Since storage format 6; entries of earlier versions mean the same in it. */
-  private static final int NEWEST_VERSION = 3;
+  /** Since storage format 7; entries of earlier versions mean the same in it. */
+  private static final int NEWEST_VERSION = 4;
 
   /** The first in which commands have {@link Terms}. */
   private static final int TERMS_VERSION = 3;
@@ -53,6 +55,10 @@ public final class EntryDecoder {
               + logged.getFormatVersion()
               + ", this version reads up to "
               + NEWEST_VERSION);
+    }
+    if (logged.getFormatVersion() == NEWEST_VERSION
+        && logged.getFormatRevision() != Rows.REVISION) {
+      throw new OtherRevisionException("entry " + index, logged.getFormatRevision());
     }
     List<Fact> facts = new ArrayList<>(logged.getQuotesCount());
     for (LoggedQuote quote : logged.getQuotesList()) {

@@ -6,6 +6,7 @@ import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.OtherMachineException;
+import io.rialto.node.machine.chassis.OtherRevisionException;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Advice;
 import io.rialto.node.ops.ExitCode;
@@ -164,7 +165,7 @@ public final class MachineHost extends BaseStateMachine implements PatchContext.
     } catch (SnapshotDamagedException e) {
       failStop.halt(ExitCode.SNAPSHOT, e.getMessage() + ". " + Advice.REBUILD_OR_RECOVER, e);
       throw e;
-    } catch (OtherMachineException e) {
+    } catch (OtherMachineException | OtherRevisionException e) {
       failStop.halt(ExitCode.IDENTITY, e.getMessage(), null);
       throw e;
     } catch (IOException | UncheckedIOException | StoreException | IllegalStateException e) {
@@ -203,6 +204,9 @@ public final class MachineHost extends BaseStateMachine implements PatchContext.
           .entry()
           .ifPresent(stored -> Configuration.read(stored.getConfigurationEntry(), membership));
       maker.installed(millisSince(pausedNanos));
+    } catch (OtherRevisionException e) {
+      failStop.halt(ExitCode.IDENTITY, "the leader's snapshot is refused: " + e.getMessage(), null);
+      throw e;
     } catch (IOException | RuntimeException e) {
       failStop.halt(ExitCode.SNAPSHOT, "an installed snapshot cannot be loaded", e);
       throw e;
@@ -294,6 +298,10 @@ public final class MachineHost extends BaseStateMachine implements PatchContext.
     LogEntryProto logged = transaction.getLogEntry();
     try {
       apply(logged, transaction.getStateMachineContext());
+    } catch (OtherRevisionException e) {
+      hasGap = true;
+      failStop.halt(ExitCode.IDENTITY, e.getMessage(), null);
+      throw e;
     } catch (StoreException e) {
       hasGap = true;
       failStop.halt(ExitCode.STORE, "entry " + logged.getIndex() + " could not be stored", e);

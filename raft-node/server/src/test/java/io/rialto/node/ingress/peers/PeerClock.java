@@ -14,6 +14,7 @@ import java.net.InetSocketAddress;
 public final class PeerClock extends PeersGrpc.PeersImplBase implements AutoCloseable {
   private final Server server;
   private volatile long errorMillis;
+  private volatile ClockReading build = ClockReading.getDefaultInstance();
 
   public PeerClock() {
     try {
@@ -31,6 +32,10 @@ public final class PeerClock extends PeersGrpc.PeersImplBase implements AutoClos
     return "127.0.0.1:" + server.getPort();
   }
 
+  public void supports(int format, int revision) {
+    build = ClockReading.newBuilder().setNewestRowForm(format).setFormatRevision(revision).build();
+  }
+
   void wrongBy(long millis) {
     errorMillis = millis;
   }
@@ -38,7 +43,7 @@ public final class PeerClock extends PeersGrpc.PeersImplBase implements AutoClos
   @Override
   public void readClock(ClockRequest request, StreamObserver<ClockReading> replies) {
     replies.onNext(
-        ClockReading.newBuilder().setTimeMillis(System.currentTimeMillis() + errorMillis).build());
+        build.toBuilder().setTimeMillis(System.currentTimeMillis() + errorMillis).build());
     replies.onCompleted();
   }
 

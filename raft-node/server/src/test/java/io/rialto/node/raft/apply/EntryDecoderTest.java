@@ -120,11 +120,11 @@ class EntryDecoderTest {
 
   @Test
   void anEntryOfAnotherFormatIsNeverGuessedAt() {
-    LogEntry future = entry().setFormatVersion(4).build();
+    LogEntry future = entry().setFormatVersion(5).build();
     LogEntry unknown = entry().addOperations(LoggedOperation.getDefaultInstance()).build();
 
     assertThatThrownBy(() -> new EntryDecoder().decode(1, 1, future))
-        .hasMessageContaining("version 4");
+        .hasMessageContaining("version 5");
     assertThatThrownBy(() -> new EntryDecoder().decode(1, 1, unknown).operations().get(0))
         .hasMessageContaining("unknown kind");
   }

@@ -33,6 +33,9 @@ public final class EntryEncoder {
             .setRowForm(entry.rowForm())
             .setServer(entry.server())
             .setStampMillis(entry.stampMillis());
+    if (rowForm >= Rows.SEVENTH_FORM) {
+      logged.setFormatVersion(4).setFormatRevision(Rows.REVISION);
+    }
     if (entry.life() != null) {
       logged.setLife(
           ClusterLife.newBuilder()
