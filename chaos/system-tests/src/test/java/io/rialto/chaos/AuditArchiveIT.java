@@ -102,6 +102,8 @@ class AuditArchiveIT {
             checkout.ok(
                 "rialto", "backup", prefix + "/backups", "--s3-endpoint", SEAWEED, "--verify"))
         .contains("1 backup verified");
+    assertThat(checkout.ok("rialto", "inspect", prefix + "/backups", "--s3-endpoint", SEAWEED))
+        .contains("the latest up to log index");
     String data = checkout.path("restored").toString();
     assertThat(
             checkout.ok(

@@ -34,6 +34,12 @@ public final class Bookstore implements Service {
     }
   }
 
+  /** No row holds a time. */
+  @Override
+  public boolean rewindTime(Context context, long fromMillis, RowWriter rows) {
+    return true;
+  }
+
   /** The file is part of version 1: every node's jar has the same. */
   static List<Book> firstBooks() {
     List<Book> books = new ArrayList<>();

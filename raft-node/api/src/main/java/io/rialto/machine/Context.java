@@ -3,7 +3,8 @@ package io.rialto.machine;
 /**
  * All that rules may know beside their rows.
  *
- * @param timeMillis log time, since 1970: the same on every node, and it never runs back
+ * @param timeMillis log time, since 1970: the same on every node. It runs back only if {@link
+ *     Service#rewindTime} agrees
  * @param user for whom a command is, or who is logged in and asks a query; else empty
  * @param isAdministrator whether the caller is one; on an open cluster everybody is
  * @param version of the rows, and so of the rules that count: the log's earlier entries are applied

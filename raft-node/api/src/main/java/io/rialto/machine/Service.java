@@ -47,6 +47,16 @@ public interface Service {
   default void timePassed(Context context, RowWriter rows) {}
 
   /**
+   * An operator wants to set log time back from {@code fromMillis} to the context's time, because
+   * clocks were wrong. Adjust any stored deadlines and return true. If it throws, the node halts.
+   *
+   * @return false to refuse, which discards the changes
+   */
+  default boolean rewindTime(Context context, long fromMillis, RowWriter rows) {
+    return false;
+  }
+
+  /**
    * The newest version of rows and rules that it knows, from 1; {@link Context#version} says which
    * one counts.
    */

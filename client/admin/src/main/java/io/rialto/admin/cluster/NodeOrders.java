@@ -5,6 +5,7 @@ import io.rialto.client.cli.LogInFile;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.RewindTimeReply;
 import io.rialto.proto.cluster.UpgradeRowsReply;
 import io.rialto.proto.shape.SymbolRules;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.concurrent.TimeoutException;
 /** What an operator may order nodes to do at any time. Thread-safe. */
 public final class NodeOrders implements AutoCloseable {
   private static final int READ_REPLICA_FORMAT = 6;
+  private static final int REWIND_FORMAT = 7;
 
   /** A leader of an earlier release does not know the call that switches symbols. */
   private static final int SYMBOLS_FORMAT = 6;
@@ -102,6 +104,20 @@ public final class NodeOrders implements AutoCloseable {
       String endpoint = cluster.node(leader).endpoint();
       return await(
           client.upgradeRows(endpoint), "the upgrade is not confirmed, and is safe to repeat");
+    }
+  }
+
+  /** Has whoever leads set log time back to the clocks. */
+  public RewindTimeReply rewindTime() throws ClusterException, InterruptedException {
+    try (NodeStatuses statuses = new NodeStatuses(cluster)) {
+      String endpoint = cluster.node(awaitLeader(statuses)).endpoint();
+      if (await(client.status(endpoint, 0), "the leader did not answer").getNewestRowForm()
+          < REWIND_FORMAT) {
+        throw new ClusterException(
+            "a rewind needs storage format 7: upgrade all nodes, then run ./rialto cluster upgrade");
+      }
+      return await(
+          client.rewindTime(endpoint), "the rewind is not confirmed, and is safe to repeat");
     }
   }
 

@@ -5,6 +5,8 @@ import io.grpc.MethodDescriptor;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.RemoveMemberRequest;
+import io.rialto.proto.cluster.RewindTimeReply;
+import io.rialto.proto.cluster.RewindTimeRequest;
 import io.rialto.proto.cluster.SetSymbolsReply;
 import io.rialto.proto.cluster.SetSymbolsRequest;
 import io.rialto.proto.cluster.StatusRequest;
@@ -466,6 +468,19 @@ public final class RialtoClient implements Trader, AutoCloseable {
         leaderEndpoint,
         ClusterGrpc.getSetSymbolsMethod(),
         SetSymbolsRequest.newBuilder().setSymbols(Symbols.EXCHANGE).build(),
+        options.deadline().toMillis());
+  }
+
+  /**
+   * Has the leader set log time back to the nodes' clocks, if it is ahead of them. Safe to repeat.
+   *
+   * @return fails with {@link IOException} if the cluster refuses, or if no answer came
+   */
+  public CompletableFuture<RewindTimeReply> rewindTime(String leaderEndpoint) {
+    return nodeCalls.send(
+        leaderEndpoint,
+        ClusterGrpc.getRewindTimeMethod(),
+        RewindTimeRequest.getDefaultInstance(),
         options.deadline().toMillis());
   }
 

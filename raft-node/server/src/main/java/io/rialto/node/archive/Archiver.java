@@ -154,7 +154,9 @@ final class Archiver {
     if (plannedAfterMillis != state.afterMillis()) {
       plannedAfterMillis = state.afterMillis();
       plan = nextPlan(state);
-    } else if (plan == null || plan.firstIndex() != state.watermark() + 1) {
+    } else if (plan == null
+        || plan.firstIndex() != state.watermark() + 1
+        || plan.lastMillis() > nowMillis) {
       plan = planning.isOver() ? nextPlan(state) : null;
     }
     return plan != null && plan.lastMillis() <= nowMillis - state.afterMillis();

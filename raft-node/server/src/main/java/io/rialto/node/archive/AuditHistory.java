@@ -7,6 +7,7 @@ import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.chassis.AuditReader;
 import io.rialto.node.machine.chassis.KnownUsers;
+import io.rialto.node.machine.chassis.LogClock;
 import io.rialto.node.machine.chassis.Segment;
 import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.machine.chassis.StateReader;
@@ -108,14 +109,24 @@ public final class AuditHistory {
 
   /** A log index with the audit events from a log time on at or after it, and no earlier ones. */
   public long startOf(long millis, long appliedIndex) {
+    LogClock clock = LogClock.in(view);
     long start =
-        firstWhere(state.watermark() + 1, appliedIndex + 1, index -> nextMillis(index) >= millis);
+        firstWhere(
+            state.watermark() + 1,
+            appliedIndex + 1,
+            index -> clock.corrected(index, nextMillis(index)) >= millis);
     if (start > state.watermark() + 1) {
       return start;
     }
     List<Long> ends = Segments.ends(view, 0, state.watermark());
     int place =
-        (int) firstWhere(0, ends.size(), at -> content(ends.get((int) at)).lastMillis() >= millis);
+        (int)
+            firstWhere(
+                0,
+                ends.size(),
+                at ->
+                    clock.corrected(ends.get((int) at), content(ends.get((int) at)).lastMillis())
+                        >= millis);
     if (place == ends.size()) {
       return start;
     }
@@ -126,7 +137,7 @@ public final class AuditHistory {
           segment,
           Table.AUDIT,
           (index, row) -> {
-            boolean isOlder = AuditBlock.open(row).logTimeMillis() < millis;
+            boolean isOlder = clock.corrected(index, AuditBlock.logTimeOf(row)) < millis;
             first[0] = isOlder ? index + 1 : first[0];
             return isOlder;
           });

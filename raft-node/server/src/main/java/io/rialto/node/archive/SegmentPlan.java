@@ -6,6 +6,7 @@ import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.chassis.AuditIndex;
 import io.rialto.node.machine.chassis.Keys;
+import io.rialto.node.machine.chassis.LogClock;
 import io.rialto.node.machine.chassis.RowDecoder;
 import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.machine.chassis.Table;
@@ -25,6 +26,7 @@ record SegmentPlan(long firstIndex, long lastIndex, long lastMillis) {
   static Optional<SegmentPlan> next(StateReader rows, ArchiveState state, long bytesMin) {
     long first = state.watermark() + 1;
     long closed = AuditIndex.indexedUpTo(rows);
+    LogClock clock = LogClock.in(rows);
     long[] oldest = {Long.MAX_VALUE};
     for (Table table : TABLES) {
       scan(
@@ -33,7 +35,7 @@ record SegmentPlan(long firstIndex, long lastIndex, long lastMillis) {
           first,
           closed,
           (index, row) -> {
-            oldest[0] = Math.min(oldest[0], millis(table, row));
+            oldest[0] = Math.min(oldest[0], millis(clock, table, index, row));
             return false;
           });
     }
@@ -53,7 +55,7 @@ record SegmentPlan(long firstIndex, long lastIndex, long lastMillis) {
           first,
           last,
           (index, row) -> {
-            newest[0] = Math.max(newest[0], millis(table, row));
+            newest[0] = Math.max(newest[0], millis(clock, table, index, row));
             return true;
           });
     }
@@ -63,6 +65,7 @@ record SegmentPlan(long firstIndex, long lastIndex, long lastMillis) {
   /** The log index before a table's first row that is too late, or comes after enough bytes. */
   private static long bound(
       StateReader rows, Table table, long first, long last, long endMillis, long bytesMin) {
+    LogClock clock = LogClock.in(rows);
     long[] bound = {last};
     long[] bytes = {0};
     scan(
@@ -71,7 +74,7 @@ record SegmentPlan(long firstIndex, long lastIndex, long lastMillis) {
         first,
         last,
         (index, row) -> {
-          boolean fits = bytes[0] < bytesMin && millis(table, row) < endMillis;
+          boolean fits = bytes[0] < bytesMin && millis(clock, table, index, row) < endMillis;
           bytes[0] += row.length;
           bound[0] = fits ? bound[0] : index - 1;
           return fits;
@@ -101,8 +104,9 @@ record SegmentPlan(long firstIndex, long lastIndex, long lastMillis) {
         .orElse(bound);
   }
 
-  private static long millis(Table table, byte[] row) {
-    return table == Table.AUDIT ? AuditBlock.logTimeOf(row) : AccessEvent.logTimeOf(row);
+  private static long millis(LogClock clock, Table table, long index, byte[] row) {
+    return clock.corrected(
+        index, table == Table.AUDIT ? AuditBlock.logTimeOf(row) : AccessEvent.logTimeOf(row));
   }
 
   private static void scan(

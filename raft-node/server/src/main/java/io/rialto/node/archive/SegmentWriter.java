@@ -5,6 +5,7 @@ import com.google.common.hash.HashingOutputStream;
 import io.rialto.node.machine.chassis.AccessEvent;
 import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.chassis.Keys;
+import io.rialto.node.machine.chassis.LogClock;
 import io.rialto.node.machine.chassis.RowDecoder;
 import io.rialto.node.machine.chassis.RowEncoder;
 import io.rialto.node.machine.chassis.Segment;
@@ -33,6 +34,7 @@ final class SegmentWriter {
   private final Map<String, UserEntries> users = new HashMap<>();
   private final HashingOutputStream hashed;
   private final DataOutputStream events;
+  private final LogClock clock;
   private long firstMillis = Long.MAX_VALUE;
   private long lastMillis;
   private long accessEntries;
@@ -47,7 +49,8 @@ final class SegmentWriter {
     }
   }
 
-  private SegmentWriter(OutputStream out) {
+  private SegmentWriter(OutputStream out, LogClock clock) {
+    this.clock = clock;
     hashed = new HashingOutputStream(Hashing.sha256(), out);
     events = new DataOutputStream(new BufferedOutputStream(hashed, BUFFER_BYTES));
   }
@@ -56,7 +59,7 @@ final class SegmentWriter {
   static Segment.Content write(
       StateReader rows, long firstIndex, long lastIndex, OutputStream events, OutputStream users)
       throws IOException {
-    SegmentWriter writer = new SegmentWriter(events);
+    SegmentWriter writer = new SegmentWriter(events, LogClock.in(rows));
     try {
       writer.events.write(EVENTS_HEADER);
       for (Table table : List.of(Table.ACCESS_LOG, Table.AUDIT)) {
@@ -101,6 +104,7 @@ final class SegmentWriter {
       accessEntries++;
       millis = AccessEvent.logTimeOf(row);
     }
+    millis = clock.corrected(index, millis);
     firstMillis = Math.min(firstMillis, millis);
     lastMillis = Math.max(lastMillis, millis);
     try {

@@ -97,25 +97,37 @@ final class Backup {
       }
       if (keep != null) {
         // Before anything needs space or a login, so that a full disk can recover.
-        pruning.forgetBefore(clock.millis() - keep.toMillis(), checks);
+        forgetOld(
+            pruning,
+            keep,
+            members.stream().map(Node::status).map(Pruning::steadyMillis).reduce(0L, Math::max));
       }
       folder.publish();
       List<Node> ready = ready(members, last.map(BackupContents::getNodeId).orElse(""));
       sources.logIn();
       Taken taken = add(Inventory.of(folder, checks), ready);
       folder.publish();
-      prune(pruning, keep);
+      prune(pruning, keep, taken.record().getContents());
       return taken;
     } finally {
       lock.close();
     }
   }
 
-  private void prune(Pruning pruning, Duration keep) {
+  private int forgetOld(Pruning pruning, Duration keep, long steadyMillis) throws IOException {
+    return pruning.forgetBefore(
+        clock.millis() - keep.toMillis(), steadyMillis - keep.toMillis(), checks);
+  }
+
+  private void prune(Pruning pruning, Duration keep, BackupContents newest) {
     try {
       pruning.tidy();
-      if (keep != null) {
-        pruning.forgetBefore(clock.millis() - keep.toMillis(), checks);
+      int spared = keep == null ? 0 : forgetOld(pruning, keep, Pruning.steadyMillis(newest));
+      if (spared > 0) {
+        remarks.accept(
+            "backups kept although this host's clock calls them too old: "
+                + spared
+                + ". Less time has passed in the cluster: it was down, or a clock is wrong");
       }
       folder.publish();
     } catch (IOException e) {

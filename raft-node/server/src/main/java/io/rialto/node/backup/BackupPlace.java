@@ -10,14 +10,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
 /** Where a subcommand's backups are: in a folder, or in a bucket with a temporary local copy. */
-final class BackupPlace implements Closeable {
+public final class BackupPlace implements Closeable {
   private final String name;
 
   /** Null for a folder. */
   private final Mirror mirror;
 
   /** The options that say which store an {@code s3://} address is in. */
-  static final class Options {
+  public static final class Options {
     @Option(names = "--s3-endpoint", paramLabel = "URL")
     private String endpoint = "";
 
@@ -25,7 +25,7 @@ final class BackupPlace implements Closeable {
     private String region = "";
 
     /** Asks no store yet. Throws {@link ParameterException} if the address is malformed. */
-    BackupPlace open(CommandSpec spec, String place) throws IOException {
+    public BackupPlace open(CommandSpec spec, String place) throws IOException {
       if (!StoreAddress.isUrl(place) && endpoint.isEmpty() && region.isEmpty()) {
         return new BackupPlace(place, null);
       }
@@ -57,13 +57,18 @@ final class BackupPlace implements Closeable {
     return toWrite();
   }
 
+  /** The local directory to read; of a bucket, blocks until all is fetched. */
+  public Path fetch() throws IOException {
+    return toRead().root();
+  }
+
   /** As nodes know it. */
   BackupTakenRequest.Builder mark() throws IOException {
     return mirror == null ? FolderName.of(Path.of(name)) : FolderName.ofBucket(name);
   }
 
   /** A message with the bucket's names in place of the copy's paths. */
-  String named(String message) {
+  public String named(String message) {
     return mirror == null ? message : mirror.named(message);
   }
 

@@ -3,8 +3,10 @@ package io.rialto.node.backup;
 import io.rialto.node.raft.backup.LogFiles;
 import io.rialto.node.raft.ratis.LogSegment;
 import io.rialto.node.store.Directories;
+import io.rialto.proto.cluster.BackupContents;
 import io.rialto.proto.cluster.BackupFile;
 import io.rialto.proto.cluster.BackupRecord;
+import io.rialto.proto.cluster.NodeStatus;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -13,6 +15,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Deletes from a backup folder. A name proves nothing, since other programs name files by dates and
@@ -41,12 +45,16 @@ final class Pruning {
    * Deletes the backups before the last intact one that is older than a time. Later points are
    * restored from that one, so a damaged backup never displaces a good one.
    *
-   * @param sinceMillis milliseconds since 1970
+   * @param hostMillis that time by the backup host's clock
+   * @param steadyMillis that time in the cluster's steady time; a backup must be older by both
+   * @return how many more backups the host's clock alone would have deleted
    */
-  void forgetBefore(long sinceMillis, FileChecks checks) throws IOException {
+  int forgetBefore(long hostMillis, long steadyMillis, FileChecks checks) throws IOException {
     Inventory inventory = Inventory.of(folder, checks);
     List<BackupRecord> all = inventory.records().good();
-    int base = (int) all.stream().takeWhile(old -> old.getTakenMillis() < sinceMillis).count() - 1;
+    int byHost = last(all, old -> old.getTakenMillis() < hostMillis);
+    int base = Math.min(byHost, last(all, old -> steadyMillis(old.getContents()) < steadyMillis));
+    int spared = byHost - base;
     while (base > 0 && !isRestorable(inventory, all.get(base))) {
       base--;
     }
@@ -55,6 +63,23 @@ final class Pruning {
     }
     Directories.sync(folder.recordDirectory());
     tidy();
+    return spared;
+  }
+
+  /** Records are in log order, so all before an old one are older, whatever times they carry. */
+  private static int last(List<BackupRecord> all, Predicate<BackupRecord> isOld) {
+    return IntStream.range(0, all.size()).filter(i -> isOld.test(all.get(i))).max().orElse(0);
+  }
+
+  /** Earlier releases report no steady time; in their formats it equals log time. */
+  static long steadyMillis(BackupContents backup) {
+    return backup.getSteadyTimeMillis() == 0
+        ? backup.getLogTimeMillis()
+        : backup.getSteadyTimeMillis();
+  }
+
+  static long steadyMillis(NodeStatus node) {
+    return node.getSteadyTimeMillis() == 0 ? node.getLogTimeMillis() : node.getSteadyTimeMillis();
   }
 
   private static boolean isRestorable(Inventory inventory, BackupRecord backup) throws IOException {

@@ -4,6 +4,8 @@ import com.google.common.collect.Lists;
 import io.rialto.node.backup.Inventory.Chain;
 import io.rialto.node.backup.Verification.Use;
 import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.machine.chassis.LogClock;
+import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.backup.ReplayedState;
 import io.rialto.node.raft.ratis.LogSegment;
 import io.rialto.proto.cluster.BackupCheckpoint;
@@ -18,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -31,6 +34,7 @@ final class Restoration {
 
   private final Inventory inventory;
   private final Blueprint machine;
+  private final LogClock clock;
   private final Consumer<String> remarks;
 
   /**
@@ -47,6 +51,13 @@ final class Restoration {
       reasons.addAll(new Damage(inventory.records().damaged(), new Ranges()).sentences());
       throw new IOException(String.join("; ", reasons));
     }
+    clock =
+        new LogClock(
+            0,
+            new TreeMap<>(latest().getRewindsMap())
+                .entrySet().stream()
+                    .map(rewind -> new LogClock.Rewind(rewind.getKey(), rewind.getValue()))
+                    .toList());
   }
 
   /** The latest backup. */
@@ -77,10 +88,10 @@ final class Restoration {
         .open(
             checkpoint,
             state -> {
-              state.replay(chain.files(), chain.end(), moment::includes);
+              replayTo(moment, state, chain);
               boolean isCutShort =
                   state.index() == chain.end()
-                      && moment.includes(chain.end() + 1, state.applied().logTimeMillis());
+                      && includes(moment, chain.end() + 1, state.applied().logTimeMillis());
               if (isCutShort && chain.end() < bound) {
                 throw missing(moment, chain, bound);
               }
@@ -110,6 +121,44 @@ final class Restoration {
     unrecorded.ifPresent(remarks);
   }
 
+  private boolean includes(Moment moment, long index, long logTimeMillis) {
+    return moment.includes(index, clock.corrected(index, logTimeMillis));
+  }
+
+  /** Refuses to stop at an entry whose time is wrong: it may really be older than the moment. */
+  private void replayTo(Moment moment, ReplayedState state, Chain chain) throws IOException {
+    long[] excludedMillis = {0};
+    state.replay(
+        chain.files(),
+        chain.end(),
+        (index, millis) -> {
+          boolean isIncluded = includes(moment, index, millis);
+          excludedMillis[0] = isIncluded || index > moment.logIndex() ? 0 : millis;
+          return isIncluded;
+        });
+    if (wasAhead(state.index() + 1, excludedMillis[0], state.applied().logTimeMillis())) {
+      throw new IOException(
+          moment
+              + " cannot be located: log time was ahead of the clocks from "
+              + describe(state.index() + 1, excludedMillis[0])
+              + " on. Name a log index instead; --at "
+              + state.index()
+              + " omits all commands since then"
+              + available());
+    }
+  }
+
+  /** Whether an entry's time was rewound later, or jumped past the time of its own backup. */
+  private boolean wasAhead(long index, long millis, long previousMillis) {
+    long backedUpMillis =
+        inventory.records().good().stream()
+            .filter(backup -> backup.getContents().getLastLogIndex() >= index)
+            .mapToLong(BackupRecord::getTakenMillis)
+            .reduce(System.currentTimeMillis(), Math::min);
+    return clock.corrected(index, millis) < millis
+        || millis - Math.max(previousMillis, backedUpMillis) > Limits.LOG_TIME_AHEAD_MILLIS_MAX;
+  }
+
   private long lastRecorded() {
     return inventory.lastRecorded();
   }
@@ -120,16 +169,17 @@ final class Restoration {
     if (moment.equals(Moment.LATEST)) {
       return isLast;
     }
+    long endMillis = clock.corrected(backup.getLastLogIndex(), backup.getLogTimeMillis());
     return backup.getLastLogIndex() >= moment.logIndex()
-        || backup.getLogTimeMillis() > moment.logTimeMillis()
-        || (isLast && backup.getLogTimeMillis() == moment.logTimeMillis());
+        || endMillis > moment.logTimeMillis()
+        || (isLast && endMillis == moment.logTimeMillis());
   }
 
   /** The newest intact one that is not later. */
   private BackupCheckpoint checkpoint(Moment moment) throws IOException {
     Map<Path, String> faults = new LinkedHashMap<>();
     for (BackupCheckpoint checkpoint : Lists.reverse(inventory.checkpoints())) {
-      if (moment.includes(checkpoint.getLogIndex(), checkpoint.getLogTimeMillis())) {
+      if (includes(moment, checkpoint.getLogIndex(), checkpoint.getLogTimeMillis())) {
         Map<Path, String> own = inventory.faults(checkpoint);
         if (own.isEmpty()) {
           faults.forEach(

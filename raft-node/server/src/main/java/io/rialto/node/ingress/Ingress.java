@@ -25,6 +25,7 @@ import io.rialto.node.ingress.auth.LoginActivityRecorder;
 import io.rialto.node.ingress.auth.RemotePasswordHashing;
 import io.rialto.node.ingress.forwarding.Forwarding;
 import io.rialto.node.ingress.peers.ArchiveReporter;
+import io.rialto.node.ingress.peers.ClockProblems;
 import io.rialto.node.ingress.peers.ClockWatch;
 import io.rialto.node.ingress.peers.HashReporter;
 import io.rialto.node.ingress.peers.JarCalls;
@@ -59,6 +60,7 @@ import io.rialto.node.sequencer.Responder;
 import io.rialto.node.sequencer.Sequencer;
 import io.rialto.node.sequencer.SequencerThread;
 import io.rialto.node.sequencer.Stamps;
+import io.rialto.proto.cluster.RewindTimeReply;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -92,6 +94,7 @@ public final class Ingress implements AutoCloseable {
   private final Transport transport;
   private final NodeConnections connections;
   private final ClockWatch clocks;
+  private final ClockProblems clockProblems;
   private final UpgradeCheck upgradeCheck;
   private final QuoteDesk desk;
   private final Responder responder = new Responder();
@@ -140,6 +143,7 @@ public final class Ingress implements AutoCloseable {
             options.symbolsAtBootstrap(),
             options.clock(),
             new SequencerThread(failStop));
+    clockProblems = new ClockProblems(machine, sequencer, stamps, clocks, options.clock());
     machine.onApplied(new HashReporter(sequencer, leaders, connections)::applied);
     machine.onLeaderLost(new LossTeller(leaders, connections)::tell);
     MachineAdapter adapter = MachineAdapter.of(machine);
@@ -271,6 +275,15 @@ public final class Ingress implements AutoCloseable {
         ? sequencer.upgradeRows()
         : CompletableFuture.failedFuture(
             new RefusedException(Refusal.unavailable(String.join(", ", lacking))));
+  }
+
+  /** Sets log time back to the clocks; fails with {@link RefusedException}. Any thread. */
+  public CompletableFuture<RewindTimeReply> rewindTime() {
+    return sequencer.rewindTime();
+  }
+
+  public ClockProblems clockProblems() {
+    return clockProblems;
   }
 
   /** Switches the cluster to exchange symbols; fails with {@link RefusedException}. Any thread. */

@@ -1,5 +1,8 @@
 package io.rialto.node.inspect;
 
+import com.google.common.io.Closer;
+import io.rialto.node.backup.BackupPlace;
+import io.rialto.node.objects.StoreAddress;
 import io.rialto.node.offline.Scratch;
 import io.rialto.node.ops.Reasons;
 import io.rialto.node.plugged.MachineOption;
@@ -9,6 +12,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
@@ -17,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -33,7 +38,9 @@ public final class InspectMain implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
   @Parameters(arity = "1..2")
-  private List<Path> directories;
+  private List<String> directories;
+
+  @Mixin private BackupPlace.Options store;
 
   @Option(names = "--diff")
   private boolean isDiff;
@@ -56,6 +63,8 @@ public final class InspectMain implements Callable<Integer> {
   @Option(names = "--machine")
   private String machine;
 
+  private final List<BackupPlace> buckets = new ArrayList<>();
+
   public static void main(String[] arguments) {
     MachineOption.replayQuietly();
     System.exit(new CommandLine(new InspectMain()).setExpandAtFiles(false).execute(arguments));
@@ -68,8 +77,13 @@ public final class InspectMain implements Callable<Integer> {
       return fail(USAGE, misuse);
     }
     try (Scratch work =
-        Scratch.in(Path.of(System.getProperty("java.io.tmpdir")), "rialto-inspect-")) {
-      return inspect(work.path(), spec.commandLine().getOut()) ? DONE : FAILED;
+            Scratch.in(Path.of(System.getProperty("java.io.tmpdir")), "rialto-inspect-");
+        Closer copies = Closer.create()) {
+      List<Path> local = new ArrayList<>();
+      for (String directory : directories) {
+        local.add(StoreAddress.isUrl(directory) ? fetch(directory, copies) : Path.of(directory));
+      }
+      return inspect(local, work.path(), output()) ? DONE : FAILED;
     } catch (AccessDeniedException denied) {
       return fail(FAILED, "permission denied: " + denied.getFile());
     } catch (IOException | StoreException | IllegalStateException | IllegalArgumentException e) {
@@ -79,9 +93,33 @@ public final class InspectMain implements Callable<Integer> {
     }
   }
 
+  private Path fetch(String url, Closer copies) throws IOException {
+    BackupPlace bucket = copies.register(store.open(spec, url));
+    buckets.add(bucket);
+    return bucket.fetch();
+  }
+
+  /** The text with each bucket's name in place of its temporary copy. */
+  private String named(String text) {
+    String named = text;
+    for (BackupPlace bucket : buckets) {
+      named = bucket.named(named);
+    }
+    return named;
+  }
+
+  private PrintWriter output() {
+    return new PrintWriter(spec.commandLine().getOut()) {
+      @Override
+      public void write(String text) {
+        super.write(named(text));
+      }
+    };
+  }
+
   private int fail(int exitCode, String why) {
     spec.commandLine().getOut().flush();
-    spec.commandLine().getErr().println("inspect: " + why);
+    spec.commandLine().getErr().println("inspect: " + named(why));
     spec.commandLine().getErr().flush();
     return exitCode;
   }
@@ -120,11 +158,11 @@ public final class InspectMain implements Callable<Integer> {
   }
 
   /** Returns whether all is well: no damage, no difference. */
-  private boolean inspect(Path work, PrintWriter out) throws IOException {
-    Replica replica = Replica.read(directories.get(0), machine, work);
+  private boolean inspect(List<Path> local, Path work, PrintWriter out) throws IOException {
+    Replica replica = Replica.read(local.get(0), machine, work);
     ReplicaReport report = new ReplicaReport(replica, out);
     if (isDiff) {
-      Replica other = Replica.read(directories.get(1), machine, work);
+      Replica other = Replica.read(local.get(1), machine, work);
       boolean areEqual =
           new Comparison(replica, other, out)
               .print(at == null ? OptionalLong.empty() : OptionalLong.of(at));

@@ -74,6 +74,9 @@ public record EntryText(Optional<Contract> contract) {
               + Code.abbreviated(entry.getJarPart().getDigest())
               + (entry.getJarPart().getLast() ? " is in force" : " is arriving"));
     }
+    if (entry.getRewindTime()) {
+      parts.add("request to rewind log time");
+    }
     if (entry.getExchangeSymbols()) {
       parts.add("exchange symbols are accepted");
     }

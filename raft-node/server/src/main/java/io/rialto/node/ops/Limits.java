@@ -157,6 +157,9 @@ public final class Limits {
   /** A leader stamps entries only while its clock is this close to those of a majority. */
   public static final long CLOCK_SKEW_MILLIS_MAX = 2_000;
 
+  /** Log time that is further ahead of the clocks is a problem: every new quote is too old. */
+  public static final long LOG_TIME_AHEAD_MILLIS_MAX = 60_000;
+
   /** Nodes read each other's clocks this often. */
   public static final long CLOCK_READ_MILLIS = 2_000;
 

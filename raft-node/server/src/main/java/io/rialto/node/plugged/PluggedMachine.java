@@ -56,6 +56,21 @@ final class PluggedMachine implements Machine {
   }
 
   @Override
+  public boolean rewind(Step earlier, long fromMillis) {
+    step = earlier;
+    boolean agrees =
+        watch.inEntry(
+            step.moment().index(),
+            "rewindTime",
+            () -> rules.service().rewindTime(ownContext(step.version()), fromMillis, rows));
+    List<Rows.Row> changed = rows.take();
+    if (agrees) {
+      keep(changed);
+    }
+    return agrees;
+  }
+
+  @Override
   public void timePassed(Step now) {
     step = now;
     room = new EntryBudget();

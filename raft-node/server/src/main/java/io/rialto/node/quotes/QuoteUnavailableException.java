@@ -1,5 +1,6 @@
 package io.rialto.node.quotes;
 
+import io.rialto.node.ops.Limits;
 import io.rialto.proto.quotes.QuoteFailure;
 import io.rialto.proto.trading.RejectionDetail;
 
@@ -33,6 +34,14 @@ public final class QuoteUnavailableException extends Exception {
     super(message);
     this.failure = failure;
     this.reason = reason;
+  }
+
+  /** No proxy was asked, because any quote would be too old for log time. */
+  public static QuoteUnavailableException logTimeAhead(String message) {
+    return new QuoteUnavailableException(
+        message,
+        Reason.PAUSED,
+        QuoteFailure.newBuilder().setRetryAfterMillis(Limits.RETRY_QUOTE_MILLIS_MAX).build());
   }
 
   /** For how long the same request would fail again; 0 if that is not known. */

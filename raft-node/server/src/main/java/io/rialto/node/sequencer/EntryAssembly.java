@@ -87,6 +87,10 @@ final class EntryAssembly {
     prices.know(quoteTimes);
   }
 
+  PriceBoard prices() {
+    return prices;
+  }
+
   /** Log time, were an entry with this stamp applied next. */
   long logTimeAt(long stampMillis) {
     return prices.logTimeAt(stampMillis);

@@ -56,6 +56,7 @@ final class EntryBuilder {
         && entry.getQuotesCount() == 0
         && entry.getHashReportsCount() == 0
         && !entry.hasLife()
+        && !entry.getRewindTime()
         && !entry.getExchangeSymbols()
         && entry.getRowForm() == 0
         && entry.getMachineVersion() == 0;
@@ -79,6 +80,11 @@ final class EntryBuilder {
   /** The storage format is this one from the entry on. */
   void raiseFormat(int rowForm) {
     entry.setRowForm(rowForm);
+  }
+
+  /** The entry sets log time back to its stamp, and must get no operations. */
+  void rewindTime() {
+    entry.setRewindTime(true);
   }
 
   /** The cluster accepts exchange symbols from the entry on. */

@@ -35,11 +35,13 @@ final class PriceBoard {
 
   /** Sees each applied entry. */
   void applied(EntryResult result) {
-    logTimeMillis.accumulateAndGet(result.logTimeMillis(), Math::max);
+    if (logTimeMillis.getAndSet(result.logTimeMillis()) > result.logTimeMillis()) {
+      appliedTimes.values().removeIf(time -> time > result.logTimeMillis());
+    }
     for (AcceptedQuote quote : AcceptedQuote.in(result)) {
       appliedTimes.merge(quote.symbol(), quote.timeMillis(), Math::max);
     }
-    if (result.logTimeMillis() - sweptAtMillis > Limits.QUOTE_AGE_MILLIS_MAX) {
+    if (Math.abs(result.logTimeMillis() - sweptAtMillis) > Limits.QUOTE_AGE_MILLIS_MAX) {
       sweptAtMillis = result.logTimeMillis();
       appliedTimes
           .values()
@@ -50,6 +52,17 @@ final class PriceBoard {
   /** Learns the times of the quotes that the state holds, by symbol. */
   void know(Map<String, Long> quoteTimes) {
     quoteTimes.forEach((symbol, time) -> appliedTimes.merge(symbol, time, Math::max));
+  }
+
+  /** Forgets all applied quotes: a snapshot may have skipped a rewind of log time. */
+  void resetTo(long appliedMillis) {
+    logTimeMillis.set(appliedMillis);
+    appliedTimes.clear();
+  }
+
+  /** The time of the newest applied quote; 0 if none is known. */
+  long newestMillis() {
+    return appliedTimes.values().stream().reduce(0L, Math::max);
   }
 
   /** The log time that an entry with this stamp will have. */

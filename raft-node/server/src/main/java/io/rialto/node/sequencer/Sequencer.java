@@ -8,10 +8,12 @@ import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.quotes.QuoteAsk;
 import io.rialto.node.quotes.QuoteSource;
+import io.rialto.node.quotes.QuoteUnavailableException;
 import io.rialto.node.raft.Leadership;
 import io.rialto.node.raft.NotReplicatedException;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.proto.cluster.ClockReading;
+import io.rialto.proto.cluster.RewindTimeReply;
 import io.rialto.proto.log.HashReport;
 import io.rialto.proto.quotes.SignedQuote;
 import io.rialto.proto.shape.SymbolRules;
@@ -57,6 +59,7 @@ public final class Sequencer implements AutoCloseable {
   private final Pace pace = new Pace();
   private final Lives lives;
   private final SymbolGate symbols;
+  private final TimeRewind rewind;
   private final Map<Long, EntryInFlight> inFlight = new LinkedHashMap<>();
   private List<CompletableFuture<Void>> barriers = new ArrayList<>();
 
@@ -101,6 +104,7 @@ public final class Sequencer implements AutoCloseable {
     this.lives = lives;
     this.symbols = new SymbolGate(machine, symbolsAtBootstrap);
     this.assembly = new EntryAssembly(machine, new AroundAssembly());
+    this.rewind = new TimeRewind(machine, stamps, assembly.prices());
   }
 
   public void start() {
@@ -171,6 +175,20 @@ public final class Sequencer implements AutoCloseable {
           }
         });
     return upgraded;
+  }
+
+  /** Sets log time back to the clocks; fails with {@link RefusedException}. Any thread. */
+  public CompletableFuture<RewindTimeReply> rewindTime() {
+    CompletableFuture<RewindTimeReply> reply = new CompletableFuture<>();
+    loop.execute(
+        () -> {
+          if (takesCommands()) {
+            rewind.request(reply);
+          } else {
+            reply.completeExceptionally(new RefusedException(refusalNow()));
+          }
+        });
+    return reply;
   }
 
   /** Switches the cluster to exchange symbols; fails with {@link RefusedException}. Any thread. */
@@ -347,6 +365,7 @@ public final class Sequencer implements AutoCloseable {
       term = now.term();
       stamps.elected();
       pace.elected();
+      assembly.prices().resetTo(machine.standing().applied().logTimeMillis());
       assembly.know(machine.withMachine(Trading::quoteTimes));
       lookAtLife();
       leading = true;
@@ -368,6 +387,7 @@ public final class Sequencer implements AutoCloseable {
     answers.sendBack(assembly.takeAll(), refusal, refusal);
     fail(takeBarriers(), refusal);
     lives.lost(new RefusedException(refusal));
+    rewind.fail(refusal);
   }
 
   // Entries.
@@ -383,7 +403,9 @@ public final class Sequencer implements AutoCloseable {
   }
 
   private boolean mayFill() {
-    return lives.isSendingJar() ? inFlight.isEmpty() : assembly.mayFill(inFlight.size());
+    return lives.isSendingJar() || rewind.isRequested()
+        ? inFlight.isEmpty()
+        : assembly.mayFill(inFlight.size());
   }
 
   private boolean mayStamp() {
@@ -398,18 +420,24 @@ public final class Sequencer implements AutoCloseable {
   }
 
   private boolean tickDue() {
-    return inFlight.isEmpty() && (moreIsDue || clock.nanos() - lastSubmitNanos >= TICK_NANOS);
+    return inFlight.isEmpty()
+        && (moreIsDue || rewind.isRequested() || clock.nanos() - lastSubmitNanos >= TICK_NANOS);
   }
 
   private EntryBuilder assemble() {
-    long stamp = stamps.millis();
+    long stamp = rewind.stamp();
     EntryBuilder entry = new EntryBuilder(leaders.nodeId(), stamp);
     lives.mark(entry);
     symbols.mark(entry);
     hashReports.forEach(entry::add);
     hashReports.clear();
-    if (!entry.carriesJar()) {
+    if (entry.carriesJar()) {
+      return entry;
+    }
+    if (!rewind.isRequested()) {
       assembly.fill(entry, entriesSubmitted + 1, assembly.logTimeAt(stamp));
+    } else if (!moreIsDue) {
+      rewind.mark(entry, stamp);
     }
     return entry;
   }
@@ -436,6 +464,7 @@ public final class Sequencer implements AutoCloseable {
       assembly.settled(entry.number());
       answers.settle(entry.operations(), result);
       lives.applied(result);
+      rewind.applied(result);
       entry.barriers().forEach(barrier -> barrier.complete(null));
     } else {
       assembly.forgetSubmitted();
@@ -466,6 +495,7 @@ public final class Sequencer implements AutoCloseable {
     }
     fail(entry.barriers(), retry);
     lives.lost(new RefusedException(retry));
+    rewind.fail(retry);
   }
 
   private List<CompletableFuture<Void>> takeBarriers() {
@@ -492,7 +522,10 @@ public final class Sequencer implements AutoCloseable {
 
     @Override
     public CompletableFuture<SignedQuote> fetch(QuoteAsk ask) {
-      return quotes.fetch(ask);
+      Optional<String> ahead = TimeRewind.diagnosis(ask.logTimeMillis(), stamps.millis());
+      return ahead.isEmpty()
+          ? quotes.fetch(ask)
+          : CompletableFuture.failedFuture(QuoteUnavailableException.logTimeAhead(ahead.get()));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.rialto.node.sequencer;
 
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.NodeClock;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import org.slf4j.Logger;
@@ -38,7 +39,7 @@ public final class Stamps {
   }
 
   /** A term of this node begins. */
-  void elected() {
+  synchronized void elected() {
     electedMillis = clock.millis();
     electedNanos = clock.nanos();
     doubted = false;
@@ -48,10 +49,18 @@ public final class Stamps {
 
   /**
    * The wall clock at the election plus monotonic time since, so that a wall clock that is set
-   * during a term moves nothing.
+   * during a term moves nothing. Any thread.
    */
-  long millis() {
+  public synchronized long millis() {
     return electedMillis + TimeUnit.NANOSECONDS.toMillis(clock.nanos() - electedNanos);
+  }
+
+  /** The wall clock, if a majority confirms it. */
+  OptionalLong confirmedWallMillis() {
+    long millis = clock.millis();
+    return clocks.apply(millis) == ClockVerdict.WITHIN
+        ? OptionalLong.of(millis)
+        : OptionalLong.empty();
   }
 
   /** Why nothing is taken now; null while commands may wait for their stamp. */

@@ -281,7 +281,7 @@ class BackupFaultMatrixTest {
         whole,
         (folder, disk) ->
             new Pruning(new BackupFolder(disk.path(folder.root)))
-                .forgetBefore(Long.MAX_VALUE, new FileChecks()),
+                .forgetBefore(Long.MAX_VALUE, Long.MAX_VALUE, new FileChecks()),
         (folder, hasSucceeded) -> {
           assertThat(hasSucceeded || fault == StepFault.CRASH).as("needs no space").isTrue();
           requireState(folder.restore(Moment.LATEST), END);

@@ -84,6 +84,30 @@ class BackupFolderTest {
   }
 
   @Test
+  void aHostClockThatIsAheadPrunesNothingAndItsRecordBlocksNothing() throws IOException {
+    backUpAt(100, 110);
+
+    folder.backUp(cluster.at(120), Duration.ofDays(30), TestFolder.dayOf(1_000));
+    assertThat(ends()).containsExactly(100L, 110L, 120L);
+    assertThat(folder.remarks).singleElement().asString().contains("a clock is wrong");
+
+    backUpAt(230);
+    folder.backUp(cluster.at(240), Duration.ofDays(1));
+    assertThat(ends()).containsExactly(230L, 240L);
+  }
+
+  @Test
+  void neitherTheClustersTimeNorARecordFromThePastPrunesAlone() throws IOException {
+    backUpAt(100, 110);
+
+    folder.backUp(cluster.at(230), Duration.ofDays(30), TestFolder.dayOf(111));
+    assertThat(ends()).containsExactly(100L, 110L, 230L);
+
+    folder.backUp(cluster.at(240), Duration.ofDays(30));
+    assertThat(ends()).containsExactly(110L, 230L, 240L);
+  }
+
+  @Test
   void logThatOutlivedItsRecordGoesWithTheLastBackupThatNeededIt() throws IOException {
     backUpAt(100, 110);
 

@@ -80,6 +80,7 @@ final class RecordedCluster {
             .setRole(Role.LEADER)
             .setReady(true)
             .setAppliedLogIndex(applied)
+            .setSteadyTimeMillis(TestFolder.dayOf(applied).toEpochMilli())
             .build();
     return new Served(status, firstKept);
   }
@@ -125,6 +126,7 @@ final class RecordedCluster {
               .setFirstLogIndex(first)
               .setLastLogIndex(end.index())
               .setLastTerm(end.term())
+              .setSteadyTimeMillis(status.getSteadyTimeMillis())
               .setLogTimeMillis(end.logTimeMillis())
               .setHash(ByteString.copyFrom(end.hash()))
               .build();

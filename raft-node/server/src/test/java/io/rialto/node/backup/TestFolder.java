@@ -127,7 +127,14 @@ final class TestFolder {
   }
 
   Backup.Taken backUp(Sources node, Duration keep) throws IOException {
-    Instant now = EPOCH.plus(Duration.ofDays(node.members().get(0).status().getAppliedLogIndex()));
+    return backUp(node, keep, dayOf(node.members().get(0).status().getAppliedLogIndex()));
+  }
+
+  static Instant dayOf(long index) {
+    return EPOCH.plus(Duration.ofDays(index));
+  }
+
+  Backup.Taken backUp(Sources node, Duration keep, Instant now) throws IOException {
     Clock clock = Clock.fixed(now, ZoneOffset.UTC);
     return new Backup(toWrite(), TRADING, node, new FileChecks(), clock, remarks::add).take(keep);
   }

@@ -45,6 +45,12 @@ public record Board(String name, int version, List<PublicKey> forecasters) imple
   }
 
   @Override
+  public boolean rewindTime(Context context, long fromMillis, RowWriter rows) {
+    rows.put("rewound", note("rewound"));
+    return context.version() > 1;
+  }
+
+  @Override
   public Message execute(Message command, Context context, RowWriter rows) throws Rejection {
     if (command instanceof Sponge) {
       notes("", rows).getTextsList().forEach(rows::delete);

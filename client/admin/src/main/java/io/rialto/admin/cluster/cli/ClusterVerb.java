@@ -23,6 +23,7 @@ import picocli.CommandLine.Spec;
       ClusterSnapshotVerb.class,
       ClusterUpgradeVerb.class,
       ClusterSymbolsVerb.class,
+      ClusterRewindTimeVerb.class,
       ClusterAddVerb.class,
       ClusterRemoveVerb.class,
       ClusterReplaceVerb.class,

@@ -7,6 +7,7 @@ import io.rialto.admin.cluster.StoredCluster;
 import io.rialto.client.cli.Checkout;
 import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.cli.Reason;
+import io.rialto.client.cli.S3Options;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,8 +44,9 @@ public final class InspectVerb implements Callable<Integer> {
   @Parameters(
       arity = "1..2",
       paramLabel = "DIR",
-      description = "A node's data directory or a backup directory; two directories with --diff.")
-  private List<Path> directories;
+      description =
+          "A node's data directory, a backup directory or s3://BUCKET/PREFIX; two with --diff.")
+  private List<String> directories;
 
   @Option(
       names = "--log",
@@ -83,6 +85,8 @@ public final class InspectVerb implements Callable<Integer> {
 
   @Mixin private MachineChoice machine;
 
+  @Mixin private S3Options s3;
+
   @Override
   public Integer call() throws InterruptedException {
     try {
@@ -97,7 +101,7 @@ public final class InspectVerb implements Callable<Integer> {
   }
 
   private List<String> words() throws IOException {
-    List<String> words = new ArrayList<>();
+    List<String> words = new ArrayList<>(s3.words());
     Optional.ofNullable(log).ifPresent(range -> words.add("--log=" + range));
     Optional.ofNullable(account).ifPresent(user -> words.add("--account=" + user));
     Optional.ofNullable(prefix).ifPresent(keys -> words.addAll(List.of("--rows", keys)));
@@ -111,10 +115,10 @@ public final class InspectVerb implements Callable<Integer> {
     Optional<Path> jar =
         machine.path().isPresent()
             ? machine.path()
-            : StoredCluster.fileOf(directories.get(0)).flatMap(StoredCluster::jarOf);
+            : StoredCluster.fileOf(Path.of(directories.get(0))).flatMap(StoredCluster::jarOf);
     jar.ifPresent(path -> words.add("--machine=" + path));
     words.add("--");
-    directories.forEach(directory -> words.add(directory.toString()));
+    words.addAll(directories);
     return words;
   }
 }

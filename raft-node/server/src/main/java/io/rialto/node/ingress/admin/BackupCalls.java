@@ -7,6 +7,8 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.ingress.reads.Readiness;
 import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.LogClock;
+import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
@@ -29,6 +31,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,11 +44,13 @@ final class BackupCalls {
   private static final Logger LOG = LoggerFactory.getLogger(BackupCalls.class);
 
   private final NodeBackups backups;
+  private final Supplier<Standing> standing;
   private final Membership membership;
   private final AtomicBoolean busy = new AtomicBoolean();
 
-  BackupCalls(NodeBackups backups, Membership membership) {
+  BackupCalls(NodeBackups backups, Supplier<Standing> standing, Membership membership) {
     this.backups = backups;
+    this.standing = standing;
     this.membership = membership;
   }
 
@@ -109,6 +114,7 @@ final class BackupCalls {
             .setTerm(checkpoint.term())
             .setLogTimeMillis(checkpoint.mark().logTimeMillis());
     checkpoint.files().forEach(file -> described.addFiles(described(file)));
+    Standing now = standing.get();
     return BackupContents.newBuilder()
         .setClusterId(membership.clusterId())
         .setNodeId(membership.nodeId())
@@ -121,6 +127,10 @@ final class BackupCalls {
         .setLogTimeMillis(end.logTimeMillis())
         .setHash(ByteString.copyFrom(end.hash()))
         .setClusterLife(source.clusterLife())
+        .setSteadyTimeMillis(now.steadyMillis())
+        .putAllRewinds(
+            now.clock().rewinds().stream()
+                .collect(Collectors.toMap(LogClock.Rewind::index, LogClock.Rewind::toMillis)))
         .build();
   }
 

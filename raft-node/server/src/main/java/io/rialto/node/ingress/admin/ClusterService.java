@@ -1,7 +1,5 @@
 package io.rialto.node.ingress.admin;
 
-import io.rialto.node.ops.Problem;
-
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -16,6 +14,7 @@ import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.Problem;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.quotes.QuoteDesk;
 import io.rialto.node.raft.Leadership;
@@ -36,6 +35,8 @@ import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.QuoteFigures;
 import io.rialto.proto.cluster.RemoveMemberReply;
 import io.rialto.proto.cluster.RemoveMemberRequest;
+import io.rialto.proto.cluster.RewindTimeReply;
+import io.rialto.proto.cluster.RewindTimeRequest;
 import io.rialto.proto.cluster.Role;
 import io.rialto.proto.cluster.ServiceFigures;
 import io.rialto.proto.cluster.SetSymbolsReply;
@@ -76,6 +77,8 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
   private volatile Supplier<List<String>> unheard = List::of;
   private volatile Supplier<CompletableFuture<Long>> upgrade =
       () -> CompletableFuture.failedFuture(new IllegalStateException("the node is starting"));
+  private volatile Supplier<CompletableFuture<RewindTimeReply>> rewind =
+      () -> CompletableFuture.failedFuture(new IllegalStateException("the node is starting"));
   private volatile Supplier<CompletableFuture<Void>> symbolSwitch =
       () -> CompletableFuture.failedFuture(new IllegalStateException("the node is starting"));
 
@@ -93,7 +96,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
     this.bootstrap = bootstrap;
     this.waits = waits;
     this.host = host;
-    this.backups = new BackupCalls(node.backups(), membership);
+    this.backups = new BackupCalls(node.backups(), node::standing, membership);
   }
 
   /** What this node answers with, and what upgrades rows; neither is there before. */
@@ -102,6 +105,8 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
     quotes = ingress::quotes;
     unheard = ingress::unheardMembers;
     upgrade = ingress::upgradeRows;
+    rewind = ingress::rewindTime;
+    node.problems().add(ingress.clockProblems()::current);
     symbolSwitch = ingress::switchToExchangeSymbols;
   }
 
@@ -194,14 +199,22 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
     symbolSwitch
         .get()
         .whenComplete(
-            (done, failure) -> {
-              Refusal refusal = failure == null ? null : Failures.refusal(failure);
-              if (refusal != null && refusal.code() == ResultCode.INVALID_ARGUMENT) {
-                fail(replies, Status.FAILED_PRECONDITION, refusal.message(), null);
-              } else {
-                answer(replies, SetSymbolsReply.getDefaultInstance(), failure);
-              }
-            });
+            (done, failure) ->
+                answerOrRefuse(replies, SetSymbolsReply.getDefaultInstance(), failure));
+  }
+
+  @Override
+  public void rewindTime(RewindTimeRequest request, StreamObserver<RewindTimeReply> replies) {
+    rewind.get().whenComplete((reply, failure) -> answerOrRefuse(replies, reply, failure));
+  }
+
+  private static <T> void answerOrRefuse(StreamObserver<T> replies, T reply, Throwable failure) {
+    Refusal refusal = failure == null ? null : Failures.refusal(failure);
+    if (refusal != null && refusal.code() == ResultCode.INVALID_ARGUMENT) {
+      fail(replies, Status.FAILED_PRECONDITION, refusal.message(), null);
+    } else {
+      answer(replies, reply, failure);
+    }
   }
 
   /** The leader itself goes as soon as another one leads. */
@@ -313,6 +326,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
             .setLeaderId(leadership.leaderId() == null ? "" : leadership.leaderId())
             .setAppliedLogIndex(applied.index())
             .setLogTimeMillis(applied.logTimeMillis())
+            .setSteadyTimeMillis(standing.steadyMillis())
             .setHash(ByteString.copyFrom(applied.hash()))
             .setCommitLogIndex(Math.max(0, raft.commitIndex()))
             .setSnapshotLogIndex(raft.snapshotIndex())

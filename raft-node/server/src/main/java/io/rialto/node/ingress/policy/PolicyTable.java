@@ -83,6 +83,7 @@ final class PolicyTable {
     row(ClusterGrpc.getTakeSnapshotMethod(), OPERATOR, LOCAL, SMALL, 64, 16);
     row(ClusterGrpc.getUpgradeRowsMethod(), OPERATOR, LOCAL, SMALL, 64, 16);
     row(ClusterGrpc.getSetSymbolsMethod(), OPERATOR, LOCAL, SMALL, 64, 16);
+    row(ClusterGrpc.getRewindTimeMethod(), OPERATOR, LOCAL, SMALL, 64, 16);
     row(ClusterGrpc.getRemoveMemberMethod(), OPERATOR, LOCAL, SMALL, 64, 16);
     row(ClusterGrpc.getBackupMethod(), ADMINISTRATOR, LOCAL, FILE_LIST, 64);
     row(ClusterGrpc.getBackupTakenMethod(), ADMINISTRATOR, LOCAL, SMALL, 64);

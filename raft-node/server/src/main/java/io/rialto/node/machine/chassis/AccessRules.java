@@ -116,6 +116,55 @@ final class AccessRules {
         new AccessEvent(moment.index(), moment.logTimeMillis(), kind, actor, user, count, detail));
   }
 
+  /** Whether {@link #rewind} fits into one entry. If not, this entry does a part of its work. */
+  boolean prepareRewind(Moment moment) {
+    List<Runnable> changes = rewindChanges(moment.logTimeMillis());
+    if (changes.size() < ChassisLimits.EXPIRY_ROWS_MAX) {
+      return true;
+    }
+    changes.forEach(Runnable::run);
+    changedIndex = moment.index();
+    return false;
+  }
+
+  /** Ends the logins and codes that the earlier log time would prolong. */
+  void rewind(Moment moment, long fromMillis) {
+    rewindChanges(moment.logTimeMillis()).forEach(Runnable::run);
+    changedIndex = moment.index();
+    long seconds = (fromMillis - moment.logTimeMillis()) / 1_000;
+    note(moment, AccessEvent.Kind.ACCESS, "", "", 0, "log time rewound by " + seconds + " s");
+  }
+
+  private List<Runnable> rewindChanges(long toMillis) {
+    List<Runnable> changes = new ArrayList<>();
+    rows.scan(
+        Table.LOG_INS,
+        new byte[0],
+        null,
+        (scanned, row) -> {
+          byte[] key = scanned.clone();
+          LogIn logIn = LogIn.decode("", row);
+          if (logIn.madeMillis() > toMillis) {
+            changes.add(() -> rows.delete(Table.LOG_INS, key));
+          } else if (logIn.usedMillis() > toMillis) {
+            changes.add(() -> rows.put(Table.LOG_INS, key, logIn.usedAt(toMillis).encode()));
+          }
+          return changes.size() < ChassisLimits.EXPIRY_ROWS_MAX;
+        });
+    rows.scan(
+        Table.USERS,
+        User.KEYS_START,
+        User.KEYS_END,
+        (key, row) -> {
+          User user = User.decode(row);
+          if (user.codeEndMillis() > toMillis) {
+            changes.add(() -> store(user, user.withCode("", 0)));
+          }
+          return changes.size() < ChassisLimits.EXPIRY_ROWS_MAX;
+        });
+    return changes;
+  }
+
   /** Writes what the entry has brought. */
   void endEntry(Moment moment) {
     if (!events.isEmpty()) {

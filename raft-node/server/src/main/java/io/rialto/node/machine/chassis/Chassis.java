@@ -34,6 +34,7 @@ public final class Chassis {
   private final AuditIndex auditIndex;
   private final HashChain hashes = new HashChain();
   private AppliedMark applied;
+  private LogClock clock;
   private MachineMark mark;
   private String codeDigest;
   private long clusterLife;
@@ -56,10 +57,11 @@ public final class Chassis {
     }
     ChassisLimits limits = blueprint.chassisLimits();
     rows = new Rows(reader);
+    clock = LogClock.in(rows);
     clusterLife = ClusterLife.idIn(rows);
     numbering = new Numbering(rows);
     sessions = new SessionTable(rows, limits.sessionsMax());
-    requests = new RequestTable(rows, limits.requestsMax());
+    requests = new RequestTable(rows, limits.requestsMax(), () -> clock);
     machine = blueprint.build(rows, numbering);
     archive = new ArchiveRules(rows);
     access = new AccessRules(rows, machine, archive, applied.index());
@@ -94,6 +96,19 @@ public final class Chassis {
     if (runsRules) {
       become(next, step);
     }
+    boolean isRewindUnfinished = false;
+    if (runsRules && asksForRewind(entry)) {
+      Moment earlier = new Moment(entry.index(), entry.term(), entry.stampMillis(), entry.server());
+      Step rewound = new Step(earlier, step.version(), step.audit());
+      isRewindUnfinished = !access.prepareRewind(earlier);
+      if (!isRewindUnfinished && rewind(rewound)) {
+        step = rewound;
+        moment = earlier;
+      }
+    }
+    if (rows.form() >= Rows.SEVENTH_FORM && applied.index() > 0) {
+      clock = clock.moved(applied.logTimeMillis(), moment, rows);
+    }
     numbering.beginEntry(entry);
     if (runsRules) {
       machine.timePassed(step);
@@ -120,6 +135,7 @@ public final class Chassis {
         rowForm(),
         mark.version(),
         machine.isMoreDue()
+            || isRewindUnfinished
             || requests.isDue(moment)
             || sessions.isMoreDue(moment)
             || archive.isMoreDue(),
@@ -150,7 +166,8 @@ public final class Chassis {
         codeDigest,
         access.changedIndex(),
         machine.hasExchangeSymbols(),
-        machine.newestCryptokey());
+        machine.newestCryptokey(),
+        clock);
   }
 
   /** Where the machine stands. */
@@ -176,7 +193,24 @@ public final class Chassis {
     return Math.max(Rows.FOURTH_FORM, rows.form());
   }
 
-  /** Log time never runs back; the very first entry takes its stamp as it is. */
+  private boolean asksForRewind(Entry entry) {
+    return rows.form() >= Rows.SEVENTH_FORM
+        && entry.stampMillis() < applied.logTimeMillis()
+        && entry.facts().contains(new LogClock.RewindRequest());
+  }
+
+  /** False, with nothing changed, if the state machine refuses. */
+  private boolean rewind(Step step) {
+    if (!machine.rewind(step, applied.logTimeMillis())) {
+      return false;
+    }
+    sessions.rewind(step.moment());
+    access.rewind(step.moment(), applied.logTimeMillis());
+    archive.forgetReports();
+    return true;
+  }
+
+  /** A stamp alone never sets log time back; the very first entry takes its stamp as it is. */
   private Moment momentOf(Entry entry) {
     if (entry.index() <= applied.index() || entry.term() < applied.term()) {
       throw new IllegalStateException(

@@ -24,6 +24,12 @@ public record ChassisLimits(int sessionsMax, int sequenceWindow, int requestsMax
   /** A request id is kept this long (docs/concepts/sessions.md). */
   public static final long REQUEST_LIFE_MILLIS = 600_000;
 
+  /** A longer step of log time adds only this to steady time ({@link LogClock}). */
+  public static final long STEADY_STEP_MILLIS_MAX = 10_000;
+
+  /** So many rewinds of log time are remembered. */
+  public static final int REWINDS_KEPT = 100;
+
   /** Open sessions of one user who is no administrator, from storage format 6 on. */
   public static final int USER_SESSIONS_MAX = 1_000;
 

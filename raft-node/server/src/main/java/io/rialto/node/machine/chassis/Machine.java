@@ -17,6 +17,9 @@ public interface Machine {
    */
   void upgrade(Step step, int from);
 
+  /** Adapts the state to the step's earlier log time, or changes nothing and returns false. */
+  boolean rewind(Step step, long fromMillis);
+
   /** An entry begins: ends what is due by its log time. */
   void timePassed(Step step);
 

@@ -4,20 +4,23 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
- * Replies to commands outside sessions, kept 10 minutes of log time by request id. Two rows each:
- * by id for duplicates, by time for the end. In memory there are only their counts and the time of
- * the oldest.
+ * Replies to commands outside sessions, kept 10 minutes of steady time by request id. Two rows
+ * each: by id for duplicates, by time for the end. In memory there are only their counts and the
+ * time of the oldest.
  */
 final class RequestTable {
   private final Rows rows;
   private final int requestsMax;
+  private final Supplier<LogClock> clock;
   private final Map<String, Integer> countByOwner = new LinkedHashMap<>();
   private int count;
   private long oldestMillis = Long.MAX_VALUE;
 
-  RequestTable(Rows rows, int requestsMax) {
+  RequestTable(Rows rows, int requestsMax, Supplier<LogClock> clock) {
+    this.clock = clock;
     this.rows = rows;
     this.requestsMax = requestsMax;
     rows.scan(
@@ -64,15 +67,15 @@ final class RequestTable {
     rows.put(Table.REQUESTS, Keys.request(requestId), reply.toBytes());
     rows.put(
         Table.REQUESTS,
-        Keys.requestTime(moment.logTimeMillis(), moment.index(), place),
+        Keys.requestTime(steadyMillis(moment), moment.index(), place),
         named.toBytes());
     count(requestId, 1);
-    oldestMillis = Math.min(oldestMillis, moment.logTimeMillis());
+    oldestMillis = Math.min(oldestMillis, steadyMillis(moment));
   }
 
   /** Whether there are requests whose time is over. */
   boolean isDue(Moment moment) {
-    return count > 0 && moment.isPast(oldestMillis, ChassisLimits.REQUEST_LIFE_MILLIS);
+    return count > 0 && isOver(oldestMillis, moment);
   }
 
   /** Forgets the requests whose time is over, as many as one entry may. */
@@ -91,7 +94,7 @@ final class RequestTable {
         null,
         (key, value) -> {
           long time = Keys.requestTimeOf(key);
-          if (over.size() == overMax || !moment.isPast(time, ChassisLimits.REQUEST_LIFE_MILLIS)) {
+          if (over.size() == overMax || !isOver(time, moment)) {
             oldestMillis = time;
             return false;
           }
@@ -106,5 +109,13 @@ final class RequestTable {
     rows.delete(Table.REQUESTS, timeKey);
     rows.delete(Table.REQUESTS, Keys.request(requestId));
     count(requestId, -1);
+  }
+
+  private boolean isOver(long recordedMillis, Moment moment) {
+    return steadyMillis(moment) - recordedMillis > ChassisLimits.REQUEST_LIFE_MILLIS;
+  }
+
+  private long steadyMillis(Moment moment) {
+    return clock.get().steadyMillis(moment.logTimeMillis());
   }
 }

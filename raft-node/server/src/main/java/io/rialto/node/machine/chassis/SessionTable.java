@@ -214,6 +214,15 @@ final class SessionTable {
     return latestRead.replies();
   }
 
+  /** Sessions that were used after the new log time count as used now. */
+  void rewind(Moment moment) {
+    for (Session session : List.copyOf(byLastUse)) {
+      if (session.lastUseMillis() > moment.logTimeMillis()) {
+        use(session.id(), session.owner(), moment);
+      }
+    }
+  }
+
   /** Ends the sessions that nobody has used for 24 hours. */
   void endUnused(Moment moment) {
     endWhile(session -> isExpired(session, moment));

@@ -16,4 +16,11 @@ public record Standing(
     String codeDigest,
     long accessIndex,
     boolean hasExchangeSymbols,
-    String newestCryptokey) {}
+    String newestCryptokey,
+    LogClock clock) {
+
+  /** See {@link LogClock}. */
+  public long steadyMillis() {
+    return clock.steadyMillis(applied.logTimeMillis());
+  }
+}

@@ -9,7 +9,8 @@ import java.util.List;
 
 /**
  * All pending orders, in the order in which they end; in memory only, made out of their rows. That
- * is the order in which they begin: all live equally long, and log time never runs back.
+ * is the order in which they begin: all live equally long, and log time is never rewound while one
+ * is pending.
  */
 final class ExpiryQueue {
   private final LinkedHashSet<Expiry> queue = new LinkedHashSet<>();

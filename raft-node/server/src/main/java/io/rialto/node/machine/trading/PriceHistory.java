@@ -1,5 +1,6 @@
 package io.rialto.node.machine.trading;
 
+import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.RowDecoder;
 import io.rialto.node.machine.chassis.RowEncoder;
 import io.rialto.node.machine.chassis.Rows;
@@ -49,6 +50,9 @@ public final class PriceHistory {
           RowDecoder row = new RowDecoder(value);
           return quotes.add(new WatchedQuote(symbol, row.number(), row.number(), row.number()));
         });
+    // A rewind of log time leaves later prices behind until their rows are overwritten.
+    long nowMillis = AppliedMark.read(reader).logTimeMillis();
+    quotes.removeIf(quote -> quote.timeMillis() > nowMillis);
     quotes.sort(Comparator.comparingLong(WatchedQuote::timeMillis));
     return quotes;
   }

@@ -6,6 +6,7 @@ import io.rialto.node.machine.chassis.RowEncoder;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.machine.chassis.Table;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -83,6 +84,27 @@ final class QuoteBoard {
     return offered;
   }
 
+  /** Backdates the quotes from after the new log time, so that they have just expired. */
+  void rewind(Moment moment) {
+    long expiredMillis = moment.logTimeMillis() - MachineLimits.QUOTE_LIFE_MILLIS - 1;
+    while (!oldestFirst.isEmpty() && oldestFirst.last().timeMillis() > moment.logTimeMillis()) {
+      HeldQuote held = oldestFirst.pollLast();
+      HeldQuote expired =
+          new HeldQuote(
+              held.symbol(),
+              held.priceCents(),
+              expiredMillis,
+              held.cryptokey(),
+              held.sourceTimeMillis());
+      oldestFirst.add(expired);
+      newest.put(held.symbol(), expired);
+      byte[] key = TradingKeys.quote(held.symbol());
+      byte[] row = rows.get(Table.QUOTES, key);
+      byte[] proof = Arrays.copyOfRange(row, priceAndTime(held).toBytes().length, row.length);
+      rows.put(Table.QUOTES, key, priceAndTime(expired).raw(proof).toBytes());
+    }
+  }
+
   String newestCryptokey() {
     return oldestFirst.isEmpty() ? "" : oldestFirst.last().cryptokey();
   }
@@ -108,9 +130,7 @@ final class QuoteBoard {
 
   /** The row also keeps what proves the quote, to be checked by whoever asks. */
   private static byte[] encode(HeldQuote held, Quote quote) {
-    return new RowEncoder()
-        .number(held.priceCents())
-        .number(held.timeMillis())
+    return priceAndTime(held)
         .text(held.cryptokey())
         .text(quote.user())
         .number(quote.timeMillis())
@@ -119,6 +139,10 @@ final class QuoteBoard {
         .text(quote.keyId())
         .block(quote.signature())
         .toBytes();
+  }
+
+  private static RowEncoder priceAndTime(HeldQuote held) {
+    return new RowEncoder().number(held.priceCents()).number(held.timeMillis());
   }
 
   private static HeldQuote decode(byte[] key, byte[] row) {

@@ -26,6 +26,7 @@ public final class TradingMachine implements Machine {
   private final TriggerBook triggers;
   private final QuoteBoard quotes;
   private final SymbolSetting symbols;
+  private final ExpiryQueue expiries;
   private final Settlement settlement;
   private final QuoteIntake quoteIntake;
   private final TradingRules rules;
@@ -39,7 +40,8 @@ public final class TradingMachine implements Machine {
     triggers = new TriggerBook(rows);
     quotes = new QuoteBoard(rows);
     symbols = new SymbolSetting(rows);
-    PendingRules pending = new PendingRules(accounts, quotes, new ExpiryQueue(rows));
+    expiries = new ExpiryQueue(rows);
+    PendingRules pending = new PendingRules(accounts, quotes, expiries);
     StandingRules standing = new StandingRules(accounts, quotes, triggers, symbols);
     settlement =
         new Settlement(accounts, pending, standing, new Rounds(rows), limits.settledPerEntryMax());
@@ -51,6 +53,16 @@ public final class TradingMachine implements Machine {
   @Override
   public void upgrade(Step step, int from) {
     slots.begin();
+  }
+
+  /** Orders must expire in the order of their creation, so the leader lets all expire first. */
+  @Override
+  public boolean rewind(Step step, long fromMillis) {
+    if (expiries.nextDue(Long.MAX_VALUE) != null) {
+      return false;
+    }
+    quotes.rewind(step.moment());
+    return true;
   }
 
   @Override

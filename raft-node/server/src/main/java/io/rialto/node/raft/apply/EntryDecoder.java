@@ -4,6 +4,7 @@ import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.CodePart;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.Fact;
+import io.rialto.node.machine.chassis.LogClock;
 import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Operation;
@@ -66,6 +67,9 @@ public final class EntryDecoder {
     }
     for (var missing : logged.getMissingQuotesList()) {
       facts.add(new MissingQuote(missing.getSymbol(), Detail.of(missing.getReasonValue())));
+    }
+    if (logged.getRewindTime()) {
+      facts.add(new LogClock.RewindRequest());
     }
     if (logged.getExchangeSymbols()) {
       facts.add(new SymbolSetting.SwitchToExchange());

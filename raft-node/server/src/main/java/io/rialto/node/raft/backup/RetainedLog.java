@@ -223,7 +223,10 @@ public final class RetainedLog {
               + mark.logIndex()
               + " and the next backup can be restored");
     }
-    if (mark.isScheduled() && now - mark.timeMillis() > 2 * mark.everyMillis()) {
+    // A time in the future would silence the alarm until then.
+    boolean isFuture =
+        mark.timeMillis() - now > 2 * mark.everyMillis() + Limits.LOG_TIME_AHEAD_MILLIS_MAX;
+    if (mark.isScheduled() && (isFuture || now - mark.timeMillis() > 2 * mark.everyMillis())) {
       return Optional.of(
           "the last good one is of "
               + Instant.ofEpochMilli(mark.timeMillis()).truncatedTo(ChronoUnit.SECONDS)

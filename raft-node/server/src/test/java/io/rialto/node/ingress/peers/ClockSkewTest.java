@@ -3,11 +3,14 @@ package io.rialto.node.ingress.peers;
 import static io.rialto.node.ingress.TestNode.PATIENCE;
 import static io.rialto.node.ingress.TestNode.add;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.rialto.node.ingress.TestClock;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.NodeClock;
+import io.rialto.node.ops.Problem;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
@@ -16,6 +19,7 @@ import io.rialto.proto.trading.SummaryRequest;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -88,6 +92,52 @@ class ClockSkewTest {
     start();
     assertThat(added().getCode()).isEqualTo(ResultCode.OK);
     assertThat(node.stepDowns).hasValue(0);
+  }
+
+  @Test
+  void onlyTheNodeWithTheWrongClockReportsItAndItCannotRewind() {
+    third.wrongBy(HOUR_MILLIS);
+    start();
+    assertThat(added().getCode()).isEqualTo(ResultCode.OK);
+    assertThat(node.ingress.clockProblems().current()).isEmpty();
+
+    clock.wrongBy(-HOUR_MILLIS);
+
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () ->
+                assertThat(node.ingress.clockProblems().current().map(Problem::cause))
+                    .contains(Problem.Cause.CLOCK_SKEW));
+    assertThatThrownBy(() -> node.ingress.rewindTime().join()).hasMessageContaining("majority");
+  }
+
+  @Test
+  void aPauseBetweenTwoClockReadingsIsNoSkew() {
+    Thread test = Thread.currentThread();
+    AtomicLong pauseMillis = new AtomicLong();
+    endpoints.put("n1", "127.0.0.1:1");
+    node =
+        new TestNode(
+            "n1",
+            endpoints,
+            new NodeClock() {
+              @Override
+              public long millis() {
+                return clock.millis()
+                    - (test.equals(Thread.currentThread()) ? pauseMillis.getAndSet(0) : 0);
+              }
+
+              @Override
+              public long nanos() {
+                return clock.nanos();
+              }
+            });
+    await().atMost(PATIENCE).until(() -> node.ingress.unheardMembers().isEmpty());
+
+    pauseMillis.set(10_000);
+
+    assertThat(node.ingress.clockProblems().current()).isEmpty();
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.LogClock;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Limits;
@@ -168,7 +169,8 @@ class TakeoverGateTest {
             FIRST.digest(),
             0,
             false,
-            "");
+            "",
+            LogClock.UNBROKEN);
     TakeoverGate gate = gates.get(id);
     Optional<Entry> admitted =
         gate.admit(new Entry(HALTING, 1, "n1", 0, List.of(), List.of()), before, () -> false);

@@ -1,0 +1,75 @@
+package io.rialto.admin.cluster.cli;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.rialto.admin.ExitCodes;
+import io.rialto.admin.cluster.NodeOrders;
+import io.rialto.proto.cluster.RewindTimeReply;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code cluster rewind-time}. */
+@Command(
+    name = "rewind-time",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Sets log time back to the nodes' clocks, after wrong clocks have moved it ahead.",
+      "Correct the clocks first. All acknowledged commands are kept. Needs storage format 7."
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:log time was rewound, or is at most 60 s ahead",
+      "1:there is no cluster or no leader, or the rewind was refused or not confirmed",
+      "2:invalid options"
+    })
+final class ClusterRewindTimeVerb implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
+  @Mixin private ClusterChoice choice;
+
+  @Mixin private NodesByHand byHand;
+
+  @Option(names = "--json", description = "Print one JSON object.")
+  private boolean json;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    PrintWriter error = spec.commandLine().getErr();
+    try (NodeOrders orders =
+        byHand.areMeant() ? byHand.orders() : new NodeOrders(choice.openRunning(error).file())) {
+      RewindTimeReply reply = orders.rewindTime();
+      ClusterChoice.say(spec.commandLine().getOut(), json ? json(reply) : text(reply));
+      return ExitCodes.DONE;
+    } catch (IOException e) {
+      error.println("cluster rewind-time: " + e.getMessage());
+      return ExitCodes.FAILED;
+    }
+  }
+
+  private static String json(RewindTimeReply reply) {
+    return JsonNodeFactory.instance
+        .objectNode()
+        .put("logIndex", reply.getLogIndex())
+        .put("fromMillis", reply.getFromMillis())
+        .put("toMillis", reply.getToMillis())
+        .toString();
+  }
+
+  private static String text(RewindTimeReply reply) {
+    Instant to = Instant.ofEpochMilli(reply.getToMillis());
+    return reply.getLogIndex() == 0
+        ? "log time is " + to + " and needs no rewind"
+        : "log time was rewound from "
+            + Instant.ofEpochMilli(reply.getFromMillis())
+            + " to "
+            + to
+            + " at log index "
+            + reply.getLogIndex();
+  }
+}

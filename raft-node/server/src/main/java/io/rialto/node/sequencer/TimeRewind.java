@@ -1,0 +1,152 @@
+package io.rialto.node.sequencer;
+
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Rows;
+import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.raft.ReplicatedMachine;
+import io.rialto.proto.cluster.RewindTimeReply;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a leader does while log time is ahead of the clocks, and how it sets log time back. Only an
+ * operator knows which of the two is wrong, so a rewind is never automatic. Used by the sequencer's
+ * thread.
+ */
+public final class TimeRewind {
+  private static final Logger LOG = LoggerFactory.getLogger(TimeRewind.class);
+
+  private final ReplicatedMachine machine;
+  private final Stamps stamps;
+  private final PriceBoard prices;
+
+  /** Null unless a rewind is requested. */
+  private CompletableFuture<RewindTimeReply> request;
+
+  /** Log time before the entry that asks for the rewind; 0 unless that entry is in flight. */
+  private long fromMillis;
+
+  TimeRewind(ReplicatedMachine machine, Stamps stamps, PriceBoard prices) {
+    this.machine = machine;
+    this.stamps = stamps;
+    this.prices = prices;
+  }
+
+  /** The diagnosis for an operator; empty unless log time is too far ahead of the clock. */
+  public static Optional<String> diagnosis(long logTimeMillis, long clockMillis) {
+    return isAhead(logTimeMillis, clockMillis)
+        ? Optional.of(
+            "log time ("
+                + Instant.ofEpochMilli(logTimeMillis)
+                + ") is ahead of the nodes' clocks. If the clocks are right, run"
+                + " `rialto cluster rewind-time` (docs/operating/clocks.md)")
+        : Optional.empty();
+  }
+
+  private static boolean isAhead(long logTimeMillis, long clockMillis) {
+    return logTimeMillis - clockMillis > Limits.LOG_TIME_AHEAD_MILLIS_MAX;
+  }
+
+  /**
+   * The next entry's stamp. Stalled log time would keep the last prices valid indefinitely, so it
+   * is first moved past the expiry of every quote and of any order at such a quote. Before format 7
+   * that step would expire request ids early.
+   */
+  long stamp() {
+    long stamp = stamps.millis();
+    long logTime = prices.logTimeAt(stamp);
+    if (!(isRequested() || isAhead(logTime, stamp)) || !hasFormatSeven()) {
+      return stamp;
+    }
+    long expired =
+        prices.newestMillis()
+            + MachineLimits.QUOTE_LIFE_MILLIS
+            + MachineLimits.ORDER_LIFE_MILLIS
+            + 1;
+    return expired > logTime ? expired : stamp;
+  }
+
+  private boolean hasFormatSeven() {
+    return machine.standing().rowForm() >= Rows.SEVENTH_FORM;
+  }
+
+  void request(CompletableFuture<RewindTimeReply> reply) {
+    long logTime = machine.standing().applied().logTimeMillis();
+    OptionalLong now = stamps.confirmedWallMillis();
+    if (isRequested()) {
+      refuse(reply, Refusal.unavailable("another rewind is in progress"));
+    } else if (now.isEmpty()) {
+      refuse(reply, Refusal.unavailable("no majority confirms the leader's clock"));
+    } else if (!isAhead(logTime, now.getAsLong())) {
+      reply.complete(
+          RewindTimeReply.newBuilder().setFromMillis(logTime).setToMillis(logTime).build());
+    } else if (!hasFormatSeven()) {
+      refuse(
+          reply,
+          Refusal.invalid("a rewind needs storage format 7: run `rialto cluster upgrade` first"));
+    } else {
+      // The clock may have been corrected during this term.
+      stamps.elected();
+      request = reply;
+    }
+  }
+
+  /** Entries then go one at a time and without commands, so none is built for the wrong time. */
+  boolean isRequested() {
+    return request != null;
+  }
+
+  /** Has the entry ask for the requested rewind, unless its stamp moves log time forward. */
+  void mark(EntryBuilder entry, long stamp) {
+    if (prices.logTimeAt(stamp) > stamp) {
+      fromMillis = prices.logTimeAt(stamp);
+      entry.rewindTime();
+    } else if (stamp <= stamps.millis()) {
+      fail(Refusal.unavailable("the clocks have caught up with log time"));
+    }
+  }
+
+  /** An entry of this node has been applied. While work is due, the next entry asks again. */
+  void applied(EntryResult result) {
+    if (fromMillis == 0) {
+      return;
+    }
+    if (result.logTimeMillis() < fromMillis) {
+      LOG.warn(
+          "log time was rewound from {} at log index {}",
+          Instant.ofEpochMilli(fromMillis),
+          result.index());
+      request.complete(
+          RewindTimeReply.newBuilder()
+              .setLogIndex(result.index())
+              .setFromMillis(fromMillis)
+              .setToMillis(result.logTimeMillis())
+              .build());
+      request = null;
+    } else if (!result.moreIsDue()) {
+      fail(
+          Refusal.invalid(
+              "the state machine refuses: its Service.rewindTime must return true"
+                  + " (docs/operating/clocks.md)"));
+    }
+    fromMillis = 0;
+  }
+
+  /** Ends the request, if there is one. */
+  void fail(Refusal refusal) {
+    if (isRequested()) {
+      refuse(request, refusal);
+    }
+    request = null;
+    fromMillis = 0;
+  }
+
+  private static void refuse(CompletableFuture<RewindTimeReply> reply, Refusal refusal) {
+    reply.completeExceptionally(new RefusedException(refusal));
+  }
+}
