@@ -222,6 +222,33 @@ tests:
               summary: rialto has never been backed up
               runbook: docs/operating/metrics.md#alerts
 
+  - name: damage is reported at once, another problem after a minute, each with its node
+    interval: 1m
+    input_series:
+      - series: rialto_problem{job="rialto", instance="n1", cause="damaged"}
+        values: 0 1 1 0
+      - series: rialto_problem{job="rialto", instance="n2", cause="slow-disk"}
+        values: 0 1 1 0
+      - series: rialto_problem{job="rialto", instance="n3", cause="slow-cpu"}
+        values: 0 0 1 0
+    alert_rule_test:
+      - alertname: RialtoNodeDamaged
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: rialto, instance: n1, cause: damaged}
+            exp_annotations:
+              summary: n1 has damaged files
+              runbook: docs/operating/metrics.md#alerts
+      - alertname: RialtoNodeSick
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rialto, instance: n2, cause: slow-disk}
+            exp_annotations:
+              summary: n2 reports the problem slow-disk
+              runbook: docs/operating/metrics.md#alerts
+      - alertname: RialtoNodeSick
+        eval_time: 3m
+
   - name: a rejected API key is reported at once, a used-up budget after five minutes
     interval: 1m
     input_series:

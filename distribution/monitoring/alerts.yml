@@ -33,6 +33,23 @@ groups:
           summary: "{{ $labels.instance }} is running but not ready"
           runbook: docs/operating/metrics.md#alerts
 
+      - alert: RialtoNodeDamaged
+        expr: rialto_problem{cause="damaged"} == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} has damaged files"
+          runbook: docs/operating/metrics.md#alerts
+
+      - alert: RialtoNodeSick
+        expr: rialto_problem{cause!="damaged"} == 1
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} reports the problem {{ $labels.cause }}"
+          runbook: docs/operating/metrics.md#alerts
+
       - alert: RialtoFollowerLags
         expr: rialto_follower_lag_entries > 1000
         for: 2m

@@ -5,6 +5,7 @@ import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.Problem;
 import io.rialto.proto.cluster.Role;
 import io.rialto.proto.cluster.Symbols;
 import io.rialto.proto.quotes.QuoteProxyStatus;
@@ -86,6 +87,11 @@ public record ClusterReport(
       return status.map(NodeStatus::getWaits).orElse("");
     }
 
+    /** What is wrong with it although it answers. */
+    public List<Problem> problems() {
+      return status.map(NodeStatus::getProblemsList).orElse(List.of());
+    }
+
     public boolean ready() {
       return status.map(NodeStatus::getReady).orElse(false);
     }
@@ -101,9 +107,11 @@ public record ClusterReport(
   public record Service(
       String endpoint, long processId, boolean alive, boolean paused, String log) {}
 
-  /** Whether one node leads, every node takes part, and all hold the same. */
+  /** Whether one node leads, every node takes part without a problem, and all hold the same. */
   public boolean isHealthy() {
-    return leader.isPresent() && nodes.stream().allMatch(Node::ready) && hashes.agrees();
+    return leader.isPresent()
+        && nodes.stream().allMatch(node -> node.ready() && node.problems().isEmpty())
+        && hashes.agrees();
   }
 
   /** Which symbols the leader accepts; empty without one, and for a custom state machine. */

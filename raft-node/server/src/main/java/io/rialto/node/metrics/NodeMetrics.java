@@ -34,6 +34,7 @@ public final class NodeMetrics {
                         .register(registry))
             .with(new CommandMetrics(ingress.answered()))
             .with(new AnswerSeconds(ingress.answered()))
+            .with(new ProblemMetrics(node.problems()))
             .with(new LogMetrics(node))
             .with(new FollowerLag(node))
             .with(new SnapshotMetrics(node))

@@ -7,6 +7,7 @@ import io.rialto.admin.cluster.ClusterReport;
 import io.rialto.proto.cluster.MachineStatus;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.Problem;
 import io.rialto.proto.quotes.BreakerState;
 import io.rialto.proto.quotes.HttpSourceStatus;
 import io.rialto.proto.quotes.QuoteProxyStatus;
@@ -60,6 +61,10 @@ final class ClusterReportText {
         .distinct()
         .forEach(sentence -> text.append(sentence).append('.').append(System.lineSeparator()));
     for (ClusterReport.Node node : report.nodes()) {
+      for (Problem problem : node.problems()) {
+        text.append(String.join(": ", node.id(), problem.getCause(), problem.getDetail()))
+            .append(System.lineSeparator());
+      }
       for (String rule : machine(node).getHungRulesList()) {
         text.append(node.id()).append(": ").append(rule).append(System.lineSeparator());
       }
@@ -186,8 +191,14 @@ final class ClusterReportText {
                 + " that answer hold the same at log index "
                 + at
             : "what the nodes hold could not be shown to be the same at log index " + at;
+    String sick =
+        report.nodes().stream()
+            .filter(node -> !node.problems().isEmpty())
+            .map(ClusterReport.Node::id)
+            .collect(Collectors.joining(", "));
     return report.leader().map(leader -> leader + " leads; ").orElse("no leader is ready; ")
         + hashes
+        + (sick.isEmpty() ? "" : "; not healthy: " + sick)
         + ".";
   }
 
@@ -231,6 +242,10 @@ final class ClusterReportText {
     json.put("endpoint", node.endpoint());
     json.put("log", node.log());
     json.put("waits", node.waits());
+    ArrayNode problems = json.putArray("problems");
+    for (Problem problem : node.problems()) {
+      problems.addObject().put("cause", problem.getCause()).put("detail", problem.getDetail());
+    }
     node.status().ifPresent(status -> addStatus(json, status, node.hash()));
     return json;
   }

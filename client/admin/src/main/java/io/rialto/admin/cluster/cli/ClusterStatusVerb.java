@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
             + " index.",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:there is a leader, all nodes are participating, and the replicas are identical",
+      "0:there is a leader, all nodes participate without a problem, and the replicas are identical",
       "1:there is no cluster, or it is not healthy",
       "2:invalid options"
     })

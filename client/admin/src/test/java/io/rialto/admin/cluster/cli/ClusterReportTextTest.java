@@ -2,6 +2,7 @@ package io.rialto.admin.cluster.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.rialto.admin.cluster.ClusterReport;
 import io.rialto.admin.cluster.HashComparison;
 import io.rialto.proto.cluster.NodeStatus;
@@ -54,12 +55,27 @@ class ClusterReportTextTest {
         .doesNotContain("builds");
   }
 
+  @Test
+  void aReadyNodeWithAProblemIsNamedAndNotHealthy() {
+    NodeStatus.Builder status = NodeStatus.newBuilder().setRole(Role.LEADER).setReady(true);
+    assertThat(report(Optional.of("n1"), node("n1", status.build())).isHealthy()).isTrue();
+
+    status.addProblemsBuilder().setCause("a-later-cause").setDetail("100% broken");
+    ClusterReport sick = report(Optional.of("n1"), node("n1", status.build()));
+
+    assertThat(sick.isHealthy()).isFalse();
+    assertThat(ClusterReportText.table(sick))
+        .contains("n1: a-later-cause: 100% broken", "not healthy: n1.");
+    assertThat(ClusterReportText.json(sick).at("/nodes/0/problems").toString())
+        .isEqualTo("[{\"cause\":\"a-later-cause\",\"detail\":\"100% broken\"}]");
+  }
+
   private static ClusterReport report(Optional<String> leader, ClusterReport.Node... nodes) {
     return new ClusterReport(
         "c1",
         leader,
         0,
-        new HashComparison(0, Map.of()),
+        new HashComparison(1, Map.of("n1", ByteString.copyFrom(new byte[32]))),
         List.of(nodes),
         null,
         null,

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.proto.cluster.BackupFigures;
 import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.Problem;
 import io.rialto.proto.cluster.Symbols;
 import java.util.Collection;
 import java.util.Comparator;
@@ -154,6 +155,10 @@ public final class Frames {
     json.put("lag", cluster.logIndex() - node.latest().getAppliedLogIndex());
     json.put("hash", lower(cluster.hash(node)));
     json.put("waits", node.latest().getWaits());
+    ArrayNode problems = json.putArray("problems");
+    for (Problem problem : node.problems()) {
+      problems.addObject().put("cause", problem.getCause()).put("detail", problem.getDetail());
+    }
     putLoad(json.putObject("host"), node.load(), over.getOrDefault(node.id(), Set.of()));
   }
 

@@ -1,7 +1,9 @@
 package io.rialto.client.console.view;
 
 import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.Problem;
 import io.rialto.proto.cluster.Role;
+import java.util.List;
 
 /**
  * What is known of one node.
@@ -43,6 +45,11 @@ public record NodeView(
   /** Whether it does its part now. */
   boolean serves() {
     return answers && latest.getReady();
+  }
+
+  /** None while it is silent, because its last answer may be outdated. */
+  List<Problem> problems() {
+    return answers ? latest.getProblemsList() : List.of();
   }
 
   boolean leads() {

@@ -117,6 +117,20 @@ record Verdict(Level level, String text, String help) {
 
   /** What had better be looked at while all nodes do their part. */
   private static Optional<Verdict> trouble(ClusterView cluster, Map<String, Set<String>> over) {
+    String sick =
+        cluster.nodes().stream()
+            .flatMap(
+                node ->
+                    node.problems().stream()
+                        .map(problem -> node.id() + " (" + problem.getCause() + ")"))
+            .collect(Collectors.joining(", "));
+    if (!sick.isEmpty()) {
+      return Optional.of(
+          new Verdict(
+              Level.WARNING,
+              "Not healthy: " + sick + ".",
+              "Runbook: docs/operating/sick-nodes.md"));
+    }
     if (!cluster.hasPrices()) {
       return Optional.of(
           new Verdict(

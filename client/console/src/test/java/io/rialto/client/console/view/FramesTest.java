@@ -40,6 +40,21 @@ class FramesTest {
   }
 
   @Test
+  void aProblemIsShownOnItsNodeAndInTheVerdictWhileTheNodeAnswers() {
+    NodeStatus.Builder status = status("n2", Role.FOLLOWER, 1);
+    status.addProblemsBuilder().setCause("slow-disk").setDetail("200 ms");
+    NodeView sick = NodeView.unheard("n2", "n2:7000").answered(status.build(), 1_000, 3);
+
+    JsonNode frame = frame(Nodes.leading("n1", 11), sick);
+
+    assertThat(frame.at("/nodes/0/problems")).isEmpty();
+    assertThat(frame.at("/nodes/1/problems/0/detail").asText()).isEqualTo("200 ms");
+    assertThat(frame.at("/verdict/level").asText()).isEqualTo("warning");
+    assertThat(frame.at("/verdict/text").asText()).endsWith("Not healthy: n2 (slow-disk).");
+    assertThat(frame(sick.silent()).at("/nodes/0/problems")).isEmpty();
+  }
+
+  @Test
   void whatLiesBetweenTwoAnswersIsShownAsARate() {
     ServiceFigures.Builder service = ServiceFigures.newBuilder().setAnswered(200);
     for (int i = 0; i < AnswerTimes.of(3_000); i++) {

@@ -98,7 +98,12 @@ function row(node, now) {
   const minute = state.frames.map((frame) => frame.nodes.find(({ id }) => id === node.id));
   return html`<tr class=${node.serves ? "" : "missing"}>
     <th scope="row">${node.id}<span class="faint">${node.endpoint === node.id ? "" : node.endpoint}</span></th>
-    <td data-heading="Does"><span class=${standing(node)}>${does(node, now)}</span></td>
+    <td data-heading="Does">
+      <span class=${standing(node)}>${does(node, now)}</span>
+      ${node.problems.map(
+        ({ cause, detail }) => html`<p class="node-problem"><strong>▲ ${cause}</strong> <span class="faint">${detail}</span></p>`,
+      )}
+    </td>
     <td data-heading="Log index" class="number">
       ${whole(node.logIndex)}<span class="faint">${node.lag > LAG_SHOWN ? `${whole(node.lag)} behind` : ""}</span>
     </td>
