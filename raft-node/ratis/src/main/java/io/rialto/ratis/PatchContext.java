@@ -18,6 +18,10 @@ public final class PatchContext {
   private final StoredConfiguration configuration = new StoredConfiguration();
   private volatile CompletableFuture<Long> lastWrite = CompletableFuture.completedFuture(-1L);
   private volatile String snapshotTransfer;
+  private volatile Flushes flushes = new Flushes(0, 0);
+
+  /** How often the log was written and fsynced, and how long that took in total. */
+  public record Flushes(long count, long nanos) {}
 
   /** Every state machine of a patched server implements this. */
   public interface Owner {
@@ -53,6 +57,16 @@ public final class PatchContext {
 
   public StoredConfiguration configuration() {
     return configuration;
+  }
+
+  public Flushes flushes() {
+    return flushes;
+  }
+
+  /** Only the log writer calls this. */
+  public void flushed(long nanos) {
+    Flushes before = flushes;
+    flushes = new Flushes(before.count() + 1, before.nanos() + nanos);
   }
 
   /** Completes when every entry that the log has accepted so far is durable. */

@@ -252,7 +252,7 @@ public final class NodeMain implements Callable<Integer> {
         new DiskGuard(
             options.diskThresholds(),
             disk,
-            new GiveWay(node, membership::otherIds),
+            node::giveWay,
             reason -> FailStop.process().halt(ExitCode.DISK_FULL, reason, null));
     Supplier<Health> health =
         () -> node.health().andNotReady(waits.get()).andNotReady(guard.refusal());

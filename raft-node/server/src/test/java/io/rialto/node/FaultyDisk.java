@@ -55,6 +55,8 @@ final class FaultyDisk {
         library.toString(),
         "RIALTO_DISK_FAULT",
         faultOf(node).toString(),
+        "RIALTO_DISK",
+        directory.resolve(node) + "/",
         "RIALTO_DISK_PATH",
         pathPart);
   }
@@ -71,6 +73,11 @@ final class FaultyDisk {
   /** From now on each sync of these files takes a second longer. */
   void slow(String node) throws IOException {
     set(node, "slow 1000");
+  }
+
+  /** From now on no write or sync in the node's data directory returns. */
+  void hang(String node) throws IOException {
+    set(node, "hang");
   }
 
   private void set(String node, String fault) throws IOException {

@@ -6,9 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Trading;
+import io.rialto.node.ops.Problem;
+import io.rialto.node.ops.Problem.Cause;
 import io.rialto.node.raft.ServingCluster;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +39,30 @@ class LeadershipTransferTest {
       LeadershipTransfer.beforeStop(cluster.node(second), cluster.ingress(second), others(second));
       assertThat(cluster.node(second).leadership().leading()).isTrue();
     }
+  }
+
+  @Test
+  void aDamagedLeaderHandsOverToTheVoterWithoutAProblemOfItsOwn(@TempDir Path work)
+      throws Exception {
+    try (ServingCluster cluster = new ServingCluster(work, NODES.toArray(String[]::new))) {
+      for (String id : NODES) {
+        cluster.start(id, new Trading(MachineLimits.standard()));
+      }
+      String damaged = cluster.leader();
+      String healthy = others(damaged).get(1);
+      report(cluster, healthy, Cause.ARCHIVE);
+      report(cluster, others(damaged).get(0), Cause.DAMAGED);
+      report(cluster, damaged, Cause.DAMAGED);
+
+      await().atMost(TestNode.PATIENCE).until(cluster::leader, healthy::equals);
+
+      assertThat(cluster.node(damaged).fitness().getUnfitToLead()).isTrue();
+      await().atMost(TestNode.PATIENCE).until(() -> cluster.status(damaged).getReady());
+    }
+  }
+
+  private static void report(ServingCluster cluster, String id, Cause cause) {
+    cluster.node(id).problems().add(() -> Optional.of(new Problem(cause, "in a test")));
   }
 
   private static List<String> others(String id) {

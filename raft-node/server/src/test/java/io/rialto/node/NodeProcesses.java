@@ -191,8 +191,7 @@ final class NodeProcesses implements AutoCloseable {
     }
   }
 
-  private HttpResponse<String> get(String node, String path)
-      throws IOException, InterruptedException {
+  HttpResponse<String> get(String node, String path) throws IOException, InterruptedException {
     URI uri = URI.create("http://127.0.0.1:" + ports.get(node).health() + "/" + path);
     HttpRequest request = HttpRequest.newBuilder(uri).timeout(CALL_MAX).build();
     return http.send(request, HttpResponse.BodyHandlers.ofString());

@@ -33,9 +33,12 @@ final class FaultLimits {
   static final Duration DISKS_LOST_MIN = Duration.ofSeconds(12);
 
   /** By how much each sync of a slow disk takes longer; more would look like a dead leader. */
-  static final int SLOW_SYNC_MILLIS_MIN = 50;
+  static final int SLOW_SYNC_MILLIS_MIN = 150;
 
   static final int SLOW_SYNC_MILLIS_MAX = 250;
+
+  /** How long a node may take to report a slow disk and hand over, also on a busy host. */
+  static final Duration SLOW_REPORT_MAX = Duration.ofSeconds(60);
 
   /** How far a clock jumps: all beyond the 2 s that a leader's clock may be off. */
   static final int CLOCK_JUMP_SECONDS_MIN = 5;

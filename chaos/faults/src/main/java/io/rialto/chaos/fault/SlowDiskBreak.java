@@ -1,10 +1,16 @@
 package io.rialto.chaos.fault;
 
 import io.rialto.admin.cluster.Cluster;
+import io.rialto.admin.cluster.NodeStatuses;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.Role;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 
-/** Each sync of the log takes longer; mended by a quick disk. */
+/**
+ * Each sync of the log takes longer. A single slow node must report it, and must not go on leading.
+ */
 final class SlowDiskBreak implements Break {
 
   private final Cluster cluster;
@@ -18,10 +24,31 @@ final class SlowDiskBreak implements Break {
   }
 
   @Override
-  public void inject(List<String> members) throws IOException {
+  public void inject(List<String> members) throws IOException, InterruptedException {
     for (String node : members) {
       switches.setDisk(node, "slow " + millis);
     }
+    if (members.size() == 1 && cluster.nodes().size() > 1) {
+      String node = members.get(0);
+      try (NodeStatuses statuses = new NodeStatuses(cluster.file())) {
+        Members.await(
+            FaultLimits.SLOW_REPORT_MAX,
+            node + " must report its slow disk and not lead",
+            () -> isSettled(node, statuses.all()));
+      }
+    }
+  }
+
+  /** Nothing is expected while another fault leaves the node no healthy peers to compare with. */
+  private boolean isSettled(String node, Map<String, NodeStatus> answers) {
+    if (!cluster.nodes().stream().allMatch(answers::containsKey)) {
+      return true;
+    }
+    NodeStatus own = answers.get(node);
+    return !own.getUnheardMembersList().isEmpty()
+        || (own.getRole() != Role.LEADER
+            && own.getProblemsList().stream()
+                .anyMatch(problem -> problem.getCause().equals("slow-disk")));
   }
 
   @Override

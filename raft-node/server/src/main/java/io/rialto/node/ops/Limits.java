@@ -198,6 +198,35 @@ public final class Limits {
   /** What a follower said of itself counts for this long. */
   public static final long PACE_READING_MILLIS_MAX = 1_000;
 
+  /** How long the leader waits for a follower that lags while a quorum keeps up. */
+  public static final long PACE_STRAGGLER_MILLIS_MAX = 5_000;
+
+  // Slow nodes.
+
+  /** A node is slow if its fsyncs or its waits for a CPU take this many times its peers'. */
+  public static final int SLOW_FACTOR = 5;
+
+  /** Shorter ones never make it slow. */
+  public static final long SLOW_MILLIS_MIN = 20;
+
+  /** A node is judged by this many samples of a second each. */
+  public static final int SLOW_WINDOW_SECONDS = 10;
+
+  /**
+   * Its CPU is not judged for this long after its start, while the JIT compilers compete for it.
+   */
+  public static final int SLOW_WARM_UP_SECONDS = 30;
+
+  /** A disk that completes no pending log write for this long hangs. */
+  public static final int DISK_HUNG_SECONDS = 5;
+
+  /**
+   * The pause between a sick leader's attempts to hand over doubles from the first to the second.
+   */
+  public static final long HAND_OVER_BACKOFF_MILLIS_MIN = 5_000;
+
+  public static final long HAND_OVER_BACKOFF_MILLIS_MAX = 60_000;
+
   // Elections.
 
   /**

@@ -1,8 +1,8 @@
 package io.rialto.node.ops;
 
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 /** Collects a node's current problems from the parts that detect them. Any thread. */

@@ -1,7 +1,5 @@
 package io.rialto.node.raft;
 
-import io.rialto.node.ops.Problems;
-
 import io.rialto.files.DurableFiles;
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Chassis;
@@ -16,14 +14,15 @@ import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.NodeClock;
+import io.rialto.node.ops.Problems;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.plugged.Takeovers;
 import io.rialto.node.raft.apply.ApplyFigures;
 import io.rialto.node.raft.apply.MachineHost;
 import io.rialto.node.raft.backup.NodeBackups;
 import io.rialto.node.raft.election.EarlyElection;
-import io.rialto.node.raft.election.LeaderStallDetector;
 import io.rialto.node.raft.election.Succession;
+import io.rialto.node.raft.fitness.FitnessMonitor;
 import io.rialto.node.raft.jars.TakeoverGate;
 import io.rialto.node.raft.membership.Configuration;
 import io.rialto.node.raft.membership.MemberChanges;
@@ -45,6 +44,8 @@ import io.rialto.node.raft.snapshot.Upkeep;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.StoreFigures;
 import io.rialto.node.store.StoreOptions;
+import io.rialto.proto.cluster.ClockReading;
+import io.rialto.proto.cluster.Fitness;
 import io.rialto.proto.log.LogEntry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -88,7 +89,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
   private final ReplicaChanges replicas;
   private final Submissions submissions;
   private final SilentPeers silentPeers;
-  private final LeaderStallDetector stallDetector;
+  private final FitnessMonitor fitness;
   private final MachineHost host;
   private final RaftSafety safety;
   private final Optional<TakeoverGate> gate;
@@ -215,7 +216,9 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
         new NodeBackups(host, snapshotScheduler, () -> division().getRaftLog().getFlushIndex());
     catchUp = new CatchUp(host, hasData);
     silentPeers = new SilentPeers(server, membership::otherIds);
-    stallDetector = new LeaderStallDetector(membership::otherIds, orders::handOver);
+    fitness =
+        new FitnessMonitor(
+            problems, membership::otherIds, orders::handOver, scheduler("raft-sampler"));
   }
 
   /**
@@ -246,6 +249,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
     safety.start(division());
     started = true;
     earlyElection.start(server);
+    fitness.start(division());
     events.scheduleAtFixedRate(this::watch, WATCH_MILLIS, WATCH_MILLIS, TimeUnit.MILLISECONDS);
     snapshotScheduler.start();
   }
@@ -299,8 +303,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
       safety.checkConfiguration(division());
       silentPeers.look(info);
       members.look(System.nanoTime());
-      stallDetector.look(
-          info.isLeader(), lastLogIndex(), info.getLastAppliedIndex(), System.nanoTime());
+      fitness.look(info.isLeader(), ready(), lastLogIndex(), info.getLastAppliedIndex());
       announceLeadership();
       backups.look();
       readinessListener.accept(ready());
@@ -365,6 +368,24 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
    */
   public CompletableFuture<Void> transferLeadership(String nodeId) {
     return orders.handOver(nodeId);
+  }
+
+  /**
+   * Hands leadership over soon, for lack of disk space; says whether this node leads. Any thread.
+   */
+  public boolean giveWay() {
+    fitness.diskIsNearlyFull();
+    return leadership().leading();
+  }
+
+  @Override
+  public Fitness fitness() {
+    return fitness.fitness();
+  }
+
+  @Override
+  public void peerRead(String id, ClockReading reading) {
+    fitness.read(id, reading);
   }
 
   /** What changes the members while this node leads. */
@@ -619,6 +640,7 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
     snapshotScheduler.close();
     host.closing();
     events.shutdown();
+    fitness.close();
     silentPeers.close();
     server.close();
     host.close();

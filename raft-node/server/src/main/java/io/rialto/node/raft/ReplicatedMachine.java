@@ -6,6 +6,8 @@ import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Member;
 import io.rialto.node.raft.jars.TakeoverGate;
+import io.rialto.proto.cluster.ClockReading;
+import io.rialto.proto.cluster.Fitness;
 import io.rialto.proto.log.LogEntry;
 import java.util.List;
 import java.util.Optional;
@@ -96,6 +98,14 @@ public interface ReplicatedMachine {
 
   /** Runs between two entries, with the machine to itself; must be quick. */
   <T> T withMachine(Function<Chassis, T> reader);
+
+  /** How fast this node is and whether it could lead, for its peers. Never blocks. */
+  default Fitness fitness() {
+    return Fitness.getDefaultInstance();
+  }
+
+  /** Another voter has reported its progress and fitness. Never blocks. */
+  default void peerRead(String id, ClockReading reading) {}
 
   /** Whether this node replicates the log without ever voting. */
   default boolean isReadReplica() {

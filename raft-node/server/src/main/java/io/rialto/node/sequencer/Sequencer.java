@@ -241,7 +241,8 @@ public final class Sequencer implements AutoCloseable {
 
   /** Another node has told the time and how far it is. Any thread. */
   public void clockRead(String node, ClockReading reading) {
-    pace.read(node, reading.getAppliedLogIndex(), clock.nanos());
+    machine.peerRead(node, reading);
+    pace.read(node, reading.getAppliedLogIndex(), reading.getFitness().getSlow(), clock.nanos());
     loop.execute(this::submitEntries);
   }
 

@@ -18,10 +18,10 @@ class PaceTest {
 
   @Test
   void nobodyIsWaitedForWhoIsClose() {
-    pace.read("n2", index, NOW);
+    pace.read("n2", index, false, NOW);
     apply(2);
     assertThat(pace.holdNanos(NOW)).isZero();
-    pace.read("n2", index, NOW);
+    pace.read("n2", index, false, NOW);
     assertThat(pace.holdNanos(NOW)).isZero();
   }
 
@@ -30,15 +30,15 @@ class PaceTest {
     apply(1);
     long first = index;
     apply(3);
-    pace.read("n2", first, NOW);
+    pace.read("n2", first, false, NOW);
     long little = pace.holdNanos(NOW);
     apply(3);
-    pace.read("n3", first, NOW);
+    pace.read("n3", first, false, NOW);
     long more = pace.holdNanos(NOW);
     assertThat(little).isPositive().isLessThan(more);
-    pace.read("n2", index, NOW);
+    pace.read("n2", index, false, NOW);
     assertThat(pace.holdNanos(NOW)).isEqualTo(more);
-    pace.read("n3", index, NOW);
+    pace.read("n3", index, false, NOW);
     assertThat(pace.holdNanos(NOW)).isZero();
   }
 
@@ -61,8 +61,8 @@ class PaceTest {
     apply(1);
     long first = index;
     apply(5_000);
-    pace.read("n2", first, NOW);
-    pace.read("n3", 0, NOW);
+    pace.read("n2", first, false, NOW);
+    pace.read("n3", 0, false, NOW);
     assertThat(pace.holdNanos(NOW)).isZero();
   }
 
@@ -70,7 +70,7 @@ class PaceTest {
   void whoHasTheWholeTermBeforeItIsWaitedFor() {
     long beforeTheTerm = index - 50;
     apply(100);
-    pace.read("n2", beforeTheTerm, NOW);
+    pace.read("n2", beforeTheTerm, false, NOW);
     assertThat(pace.holdNanos(NOW)).isEqualTo(HOLD_NANOS_MAX);
   }
 
@@ -90,11 +90,40 @@ class PaceTest {
     assertThat(pace.holdNanos(NOW)).isZero();
   }
 
+  @Test
+  void aFollowerThatReportsItselfSlowIsNotWaitedForUntilItHasCaughtUp() {
+    long behind = index;
+    apply(100);
+    pace.read("n2", behind, true, NOW);
+    assertThat(pace.holdNanos(NOW)).isZero();
+    pace.read("n2", behind, false, NOW);
+    assertThat(pace.holdNanos(NOW)).isZero();
+
+    readBehindBy(0);
+    assertThat(pace.holdNanos(NOW)).isZero();
+    readBehindBy(100);
+    assertThat(pace.holdNanos(NOW)).isEqualTo(HOLD_NANOS_MAX);
+  }
+
+  @Test
+  void backpressureLastsWhileAllFollowersLagButOnlyFiveSecondsForOne() {
+    long behind = index;
+    apply(100);
+    for (int second = 0; second < 40; second++) {
+      long now = TimeUnit.SECONDS.toNanos(second);
+      pace.read("n2", behind, false, now);
+      pace.read("n3", second < 20 ? behind : index, false, now);
+      assertThat(pace.holdNanos(now))
+          .as("second %d", second)
+          .isEqualTo(second <= 25 ? HOLD_NANOS_MAX : 0);
+    }
+  }
+
   private void readBehindBy(int entries) {
     apply(1);
     long applied = index;
     apply(entries);
-    pace.read("n2", applied, NOW);
+    pace.read("n2", applied, false, NOW);
   }
 
   private void apply(int entries) {

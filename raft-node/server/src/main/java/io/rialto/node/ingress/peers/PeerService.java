@@ -107,6 +107,7 @@ public final class PeerService extends PeersGrpc.PeersImplBase {
         ClockReading.newBuilder()
             .setTimeMillis(clock.millis())
             .setAppliedLogIndex(appliedIndex)
+            .setFitness(machine.fitness())
             .setNewestRowForm(Chassis.NEWEST_FORM)
             .setFormatRevision(Rows.REVISION)
             .setNewestMachineVersion(machine.blueprint().mark().version())

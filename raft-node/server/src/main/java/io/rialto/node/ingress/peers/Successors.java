@@ -26,8 +26,8 @@ public final class Successors {
   }
 
   /**
-   * The voter that has applied most, of those that answer now. Blocks for {@link
-   * Limits#SUCCESSOR_ANSWER_MILLIS_MAX} at most.
+   * The voter that has applied most, of those that answer now; a sick one only if all are. Blocks
+   * for {@link Limits#SUCCESSOR_ANSWER_MILLIS_MAX} at most.
    *
    * @param others the voters but this node
    * @return empty if those that answer are no quorum, as when a whole cluster is stopped
@@ -41,16 +41,19 @@ public final class Successors {
               .withDeadlineAfter(Limits.SUCCESSOR_ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS)
               .readClock(ClockRequest.getDefaultInstance()));
     }
-    Map<String, Long> applied = new HashMap<>();
+    Map<String, ClockReading> readings = new HashMap<>();
     for (String id : others) {
       try {
-        applied.put(id, asked.get(id).get().getAppliedLogIndex());
+        readings.put(id, asked.get(id).get());
       } catch (ExecutionException e) {
         LOG.info("{} cannot take leadership over: {}", id, e.getCause().getMessage());
       }
     }
-    return 2 * applied.size() > others.size() + 1
-        ? applied.keySet().stream().max(Comparator.comparing(applied::get))
+    Comparator<ClockReading> better =
+        Comparator.comparing((ClockReading reading) -> !reading.getFitness().getUnfitToLead())
+            .thenComparingLong(ClockReading::getAppliedLogIndex);
+    return 2 * readings.size() > others.size() + 1
+        ? readings.keySet().stream().max(Comparator.comparing(readings::get, better))
         : Optional.empty();
   }
 }

@@ -6,9 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.rialto.node.raft.InProcessCluster;
 import io.rialto.node.raft.RaftSettings;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.util.ExitUtils;
 import org.junit.jupiter.api.BeforeAll;
@@ -18,15 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 class LeaderStallDetectorTest {
   private static final int MANY = 20;
 
-  private final List<String> askedToLead = new ArrayList<>();
-  private CompletableFuture<Void> handingOver = new CompletableFuture<>();
-  private final LeaderStallDetector watch =
-      new LeaderStallDetector(
-          () -> List.of("n2", "n3"),
-          next -> {
-            askedToLead.add(next);
-            return handingOver;
-          });
+  private final LeaderStallDetector watch = new LeaderStallDetector();
+  private boolean stalled;
   private long nowNanos;
 
   @BeforeAll
@@ -60,14 +50,11 @@ class LeaderStallDetectorTest {
   }
 
   @Test
-  void theOthersAreAskedInTurnUntilOneLeads() {
-    look(MANY, true, 8, 7);
-    assertThat(askedToLead).containsExactly("n2");
-
-    handingOver.completeExceptionally(new IllegalStateException("n2 is away"));
-    handingOver = new CompletableFuture<>();
+  void fiveSecondsWithoutApplyingAreAStall() {
+    look(5, true, 8, 7);
+    assertThat(stalled).isFalse();
     look(1, true, 8, 7);
-    assertThat(askedToLead).containsExactly("n2", "n3");
+    assertThat(stalled).isTrue();
   }
 
   @Test
@@ -77,7 +64,7 @@ class LeaderStallDetectorTest {
     }
     look(MANY, true, 100, 100);
     look(MANY, false, 200, 100);
-    assertThat(askedToLead).isEmpty();
+    assertThat(stalled).isFalse();
   }
 
   @Test
@@ -85,13 +72,13 @@ class LeaderStallDetectorTest {
     look(2, true, 8, 7);
     nowNanos += TimeUnit.MINUTES.toNanos(1);
     look(1, true, 8, 7);
-    assertThat(askedToLead).isEmpty();
+    assertThat(stalled).isFalse();
   }
 
   private void look(int times, boolean leads, long last, long applied) {
     for (int i = 0; i < times; i++) {
       nowNanos += TimeUnit.SECONDS.toNanos(1);
-      watch.look(leads, last, applied, nowNanos);
+      stalled |= watch.isStalled(leads, last, applied, nowNanos);
     }
   }
 }

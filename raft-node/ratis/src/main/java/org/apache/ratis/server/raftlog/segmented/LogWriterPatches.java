@@ -61,7 +61,9 @@ final class LogWriterPatches {
       @CallerField("lastWrittenIndex") long index,
       @CallerField("stateMachine") StateMachine stateMachine)
       throws IOException {
+    long startNanos = System.nanoTime();
     segment.flush();
+    PatchContext.of(stateMachine).flushed(System.nanoTime() - startNanos);
     PatchContext.of(stateMachine).listener().synced(index);
   }
 
