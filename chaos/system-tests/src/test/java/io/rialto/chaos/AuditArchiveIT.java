@@ -15,6 +15,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -112,8 +114,59 @@ class AuditArchiveIT {
     checkout.ok("rialto", "cluster", "up", "--data", data, "--no-console");
 
     assertThat(dump(index)).isEqualTo(before).contains("12.34");
+    awaitStatus("belongs to another cluster or incarnation");
+    Path folder = checkout.path("moved");
+    cli.ok("archive", "set", "--to", folder.toString(), "--after", "1s");
     awaitArchived(cli.ok("add", "alice", "1", "--json"));
+    awaitStatus("can be retired");
+    assertThat(cli.ok("archive", "list").lines())
+        .isNotEmpty()
+        .allMatch(key -> Files.exists(folder.resolve(key)));
     assertThat(dump(index)).isEqualTo(before);
+  }
+
+  private void awaitStatus(String words) {
+    await()
+        .atMost(PATIENCE)
+        .pollInterval(Duration.ofMillis(300))
+        .untilAsserted(() -> assertThat(cli.run("archive", "status").words()).contains(words));
+  }
+
+  @Test
+  void aVoterIsReplacedWithoutTheStoreAndADumpBeginsAfterTheLoss() throws Exception {
+    checkout.ok("rialto", "cluster", "up", "--nodes", "1", "--no-console");
+    Path folder = checkout.path("archive");
+    cli.ok("archive", "set", "--to", folder.toString(), "--after", "1s");
+    awaitArchived(cli.ok("add", "alice", "12.34", "--json"));
+    cli.ok("archive", "off");
+    long end =
+        new ObjectMapper()
+            .readTree(cli.ok("archive", "status", "--json"))
+            .get("archivedLogIndex")
+            .asLong();
+    Files.move(folder, checkout.path("gone"));
+
+    checkout.ok("rialto", "cluster", "replace", "n1");
+
+    cli.ok("add", "alice", "56.78");
+    String file = checkout.path("dump.xml").toString();
+    assertThat(cli.run("dumplog", file).exitCode()).isOne();
+    assertThat(cli.run("archive", "verify").exitCode()).isOne();
+    awaitStatus("missing: log index 1 to " + end + ".");
+    assertThat(cli.run("archive", "status").exitCode()).isOne();
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () -> {
+              cli.run("archive", "declare-lost", "--up-to", Long.toString(end));
+              assertThat(cli.run("archive", "status").words())
+                  .contains("declared lost: log index 1 to " + end + ";");
+            });
+    assertThat(cli.ok("archive", "verify")).contains("more declared lost");
+    assertThat(cli.ok("users", "log")).contains("declared lost");
+    assertThat(cli.run("dumplog", file, "--from", "999999").exitCode()).isEqualTo(2);
+    cli.ok("dumplog", file, "--from", Long.toString(end + 1));
+    assertThat(checkout.read("dump.xml")).contains("56.78").doesNotContain("12.34");
   }
 
   @Test

@@ -281,7 +281,7 @@ public final class NodeMain implements Callable<Integer> {
       if (membership.isReadReplica()) {
         replicating.start();
       } else if (joined.isPresent()) {
-        joining.start(ingress.archive()::whyNoVote);
+        joining.start();
       } else {
         node.haltLaterIfRemoved();
       }

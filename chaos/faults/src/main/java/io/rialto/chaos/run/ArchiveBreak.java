@@ -114,6 +114,9 @@ final class ArchiveBreak implements Fault {
   }
 
   private synchronized void meet(FaultyStore.Request request) {
+    if (!request.key().endsWith(".zst")) {
+      return;
+    }
     boolean isGet = request.method().equals("GET");
     boolean isPut = request.method().equals("PUT");
     boolean isOfEvents = request.key().endsWith(".events.zst");

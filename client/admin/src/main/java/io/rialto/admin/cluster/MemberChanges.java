@@ -3,7 +3,6 @@ package io.rialto.admin.cluster;
 import io.rialto.proto.shape.NodeIds;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -70,9 +69,8 @@ public final class MemberChanges {
   public String add(String id, Optional<String> address)
       throws ClusterException, InterruptedException {
     cluster.launchNewcomer(id, address, false);
-    try (NodeStatuses statuses = new NodeStatuses(cluster.file())) {
-      new MemberWait(cluster)
-          .await(id + " to become a member", List.of(id), () -> isMember(id, statuses));
+    try {
+      cluster.awaitVote(id);
       return id;
     } catch (ClusterException failure) {
       try {
@@ -114,14 +112,6 @@ public final class MemberChanges {
       }
     }
     remove(id, true);
-  }
-
-  private static boolean isMember(String id, NodeStatuses statuses) throws InterruptedException {
-    return statuses.all().entrySet().stream()
-        .filter(node -> node.getKey().equals(id) && node.getValue().getReady())
-        .map(Map.Entry::getValue)
-        .flatMap(status -> status.getMembersList().stream())
-        .anyMatch(member -> member.getNodeId().equals(id));
   }
 
   /**

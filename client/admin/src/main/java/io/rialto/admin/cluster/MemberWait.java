@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Waits for what members bring about, as long as those run that it takes. */
 public final class MemberWait {
@@ -84,14 +85,20 @@ public final class MemberWait {
         : "is not ready in term " + status.getTerm() + ", at index " + status.getAppliedLogIndex();
   }
 
-  /** Meanwhile it reports whom the nodes wait for, if it takes more than a few seconds. */
   void awaitReady(String node, Consumer<String> progress)
+      throws ClusterException, InterruptedException {
+    awaitStatus(node, "to be ready", NodeStatus::getReady, progress);
+  }
+
+  /** Meanwhile it reports whom the nodes wait for, if it takes more than a few seconds. */
+  void awaitStatus(
+      String node, String goal, Predicate<NodeStatus> isReached, Consumer<String> progress)
       throws ClusterException, InterruptedException {
     long quietUntil = System.nanoTime() + QUIET_NANOS;
     Set<String> reported = new HashSet<>(Set.of(""));
     try (NodeStatuses statuses = new NodeStatuses(cluster.file())) {
       await(
-          node + " to be ready",
+          node + " " + goal,
           List.of(node),
           () -> {
             Map<String, NodeStatus> all = statuses.all();
@@ -101,7 +108,7 @@ public final class MemberWait {
                   .filter(reported::add)
                   .forEach(progress);
             }
-            return all.containsKey(node) && all.get(node).getReady();
+            return all.containsKey(node) && isReached.test(all.get(node));
           });
     }
   }

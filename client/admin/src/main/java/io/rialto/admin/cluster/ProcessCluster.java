@@ -302,6 +302,18 @@ public final class ProcessCluster implements Cluster {
     watch.awaitReady(node, progress);
   }
 
+  /** Waits until a newcomer is ready and votes, and reports what it waits for. */
+  void awaitVote(String node) throws ClusterException, InterruptedException {
+    watch.awaitStatus(
+        node,
+        "to become a member",
+        status ->
+            status.getReady()
+                && status.getMembersList().stream()
+                    .anyMatch(member -> member.getNodeId().equals(node)),
+        line -> progress.accept("waiting for " + node + ": " + line));
+  }
+
   private void launchIfDown(String member) throws ClusterException {
     if (!isRunning(member)) {
       launch(member);

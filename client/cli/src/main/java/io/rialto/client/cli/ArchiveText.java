@@ -5,6 +5,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.proto.archive.ArchivePolicy;
 import io.rialto.proto.archive.ArchiveStatus;
+import io.rialto.proto.archive.ArchivedObject;
+import io.rialto.proto.archive.EarlierStore;
+import io.rialto.proto.archive.LogRange;
 import io.rialto.proto.archive.Restore;
 import io.rialto.proto.shape.DurationText;
 import java.time.Duration;
@@ -13,7 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 
-/** What {@code archive status} prints. */
+/** What {@code archive status} and {@code archive list} print. */
 final class ArchiveText {
   private ArchiveText() {}
 
@@ -40,6 +43,8 @@ final class ArchiveText {
                 status.getSegments(),
                 status.getSegments() == 1 ? "" : "s",
                 status.getStoredBytes()));
+    addMove(status, lines);
+    addLosses(status, lines);
     if (status.getUnconfirmedCount() > 0) {
       lines.add(
           status.getPendingSegment()
@@ -63,6 +68,68 @@ final class ArchiveText {
     return lines;
   }
 
+  private static void addMove(ArchiveStatus status, List<String> lines) {
+    if (status.getIsMoving()) {
+      lines.add(
+          (status.getPolicy().getAfterMillis() == 0 ? "the move is paused" : "moving")
+              + ": copied and verified up to log index "
+              + status.getMovedLogIndex()
+              + "; `archive verify` lists what only an earlier store holds");
+    }
+    for (EarlierStore store : status.getEarlierStoresList()) {
+      String name =
+          "the earlier store "
+              + store.getUrl()
+              + (store.getS3Endpoint().isEmpty() ? "" : " at " + store.getS3Endpoint());
+      lines.add(
+          store.getCanBeRetired()
+              ? name + " can be retired; take a backup first"
+              : "keep "
+                  + name
+                  + (store.getHoldsCurrentStore() ? ": the current store is in it" : ""));
+    }
+  }
+
+  private static void addLosses(ArchiveStatus status, List<String> lines) {
+    for (LogRange range : status.getMissingList()) {
+      lines.add(
+          String.format(
+              Locale.ROOT,
+              "missing: log index %1$d to %2$d. Put its objects back, or run"
+                  + " `archive declare-lost --from %1$d --up-to %2$d`",
+              range.getFirstLogIndex(),
+              range.getLastLogIndex()));
+    }
+    for (LogRange range : status.getDeclaredLostList()) {
+      lines.add(
+          String.format(
+              Locale.ROOT,
+              "declared lost: log index %d to %d; `dumplog --from %d` begins after it",
+              range.getFirstLogIndex(),
+              range.getLastLogIndex(),
+              range.getLastLogIndex() + 1));
+    }
+  }
+
+  private static ObjectNode add(ArrayNode array, LogRange range) {
+    return array
+        .addObject()
+        .put("firstLogIndex", range.getFirstLogIndex())
+        .put("lastLogIndex", range.getLastLogIndex());
+  }
+
+  static ObjectNode json(List<ArchivedObject> objects) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    ArrayNode array = json.putArray("objects");
+    for (ArchivedObject object : objects) {
+      add(array, object.getRange())
+          .put("key", object.getKey())
+          .put("bytes", object.getBytes())
+          .put("sha256", object.getSha256());
+    }
+    return json;
+  }
+
   static ObjectNode json(ArchiveStatus status) {
     ObjectNode json =
         JsonNodeFactory.instance
@@ -75,6 +142,19 @@ final class ArchiveText {
             .put("storedBytes", status.getStoredBytes());
     status.getUnconfirmedList().forEach(json.putArray("unconfirmed")::add);
     new TreeMap<>(status.getFaultsMap()).forEach(json.putObject("faults")::put);
+    ArrayNode missing = json.putArray("missing");
+    status.getMissingList().forEach(range -> add(missing, range));
+    ArrayNode lost = json.putArray("declaredLost");
+    status.getDeclaredLostList().forEach(range -> add(lost, range));
+    json.put("moving", status.getIsMoving()).put("movedLogIndex", status.getMovedLogIndex());
+    ArrayNode earlier = json.putArray("earlierStores");
+    for (EarlierStore store : status.getEarlierStoresList()) {
+      earlier
+          .addObject()
+          .put("url", store.getUrl())
+          .put("s3Endpoint", store.getS3Endpoint().isEmpty() ? null : store.getS3Endpoint())
+          .put("canBeRetired", store.getCanBeRetired());
+    }
     ArrayNode restores = json.putArray("restores");
     for (Restore restore : status.getRestoresList()) {
       restores

@@ -3,7 +3,10 @@ package io.rialto.client.cli;
 import io.rialto.proto.archive.ArchiveGrpc;
 import io.rialto.proto.archive.ArchivePolicy;
 import io.rialto.proto.archive.ArchiveStatus;
+import io.rialto.proto.archive.ArchivedObject;
 import io.rialto.proto.archive.GetArchiveRequest;
+import io.rialto.proto.archive.ListArchiveRequest;
+import io.rialto.proto.archive.LogRange;
 import io.rialto.proto.archive.ObjectCheck;
 import io.rialto.proto.archive.VerifyArchiveRequest;
 import io.rialto.proto.shape.DurationText;
@@ -27,6 +30,8 @@ import picocli.CommandLine.Spec;
       ArchiveVerb.SetPolicy.class,
       ArchiveVerb.Status.class,
       ArchiveVerb.Verify.class,
+      ArchiveVerb.ListObjects.class,
+      ArchiveVerb.DeclareLost.class,
       ArchiveVerb.Off.class
     })
 final class ArchiveVerb implements Runnable {
@@ -35,7 +40,7 @@ final class ArchiveVerb implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "missing subcommand: set, status, verify or off");
+        spec.commandLine(), "missing subcommand: set, status, verify, list, declare-lost or off");
   }
 
   @Command(
@@ -45,7 +50,7 @@ final class ArchiveVerb implements Runnable {
       description =
           "Turns archiving on, or changes where and when. Nodes delete events only after every"
               + " voter has read them back from the store. S3 credentials come from each node's"
-              + " environment.")
+              + " environment. After a change of store, the leader copies the archive there.")
   static final class SetPolicy extends AccessCall implements Callable<Integer> {
     @Option(
         names = "--to",
@@ -112,7 +117,8 @@ final class ArchiveVerb implements Runnable {
       name = "status",
       mixinStandardHelpOptions = true,
       sortOptions = false,
-      description = "Shows the policy, how far archiving has come, and what holds it up.")
+      description =
+          "Shows the policy, how far archiving has come, and what holds it up. Exits with 1 if a segment is missing and not declared lost.")
   static final class Status extends AccessCall implements Callable<Integer> {
     @Option(names = "--json", description = "Print the status as one JSON object.")
     private boolean json;
@@ -130,8 +136,68 @@ final class ArchiveVerb implements Runnable {
             } else {
               ArchiveText.lines(status).forEach(console::print);
             }
+            return status.getMissingCount() == 0 ? ExitCodes.DONE : ExitCodes.REJECTED;
+          });
+    }
+  }
+
+  @Command(
+      name = "list",
+      mixinStandardHelpOptions = true,
+      sortOptions = false,
+      description = "Prints the key of each object that this cluster refers to, oldest first.")
+  static final class ListObjects extends AccessCall implements Callable<Integer> {
+    @Option(names = "--json", description = "Print one JSON object, with ranges, sizes and hashes.")
+    private boolean json;
+
+    @Override
+    public Integer call() {
+      return ask(
+          (client, console) -> {
+            List<ArchivedObject> objects =
+                client.list(
+                    ArchiveGrpc.getListArchiveMethod(), ListArchiveRequest.getDefaultInstance());
+            if (json) {
+              console.printJson(ArchiveText.json(objects));
+            } else {
+              objects.forEach(object -> console.print(object.getKey()));
+            }
             return ExitCodes.DONE;
           });
+    }
+  }
+
+  @Command(
+      name = "declare-lost",
+      mixinStandardHelpOptions = true,
+      sortOptions = false,
+      description =
+          "Accepts that the missing segments in a range are lost or expired, which ends their alarm."
+              + " It deletes nothing, and leaves intact segments alone.")
+  static final class DeclareLost extends AccessCall implements Callable<Integer> {
+    @Option(
+        names = "--from",
+        paramLabel = "INDEX",
+        description = "The first log index (default: 1).")
+    private long from = 1;
+
+    @Option(
+        names = "--up-to",
+        required = true,
+        paramLabel = "INDEX",
+        description = "The last log index.")
+    private long upTo;
+
+    @Override
+    public Integer call() {
+      if (from < 1 || upTo < from) {
+        throw new ParameterException(
+            spec.commandLine(), "--from must be a log index, 1 or more and not beyond --up-to");
+      }
+      return change(
+          ArchiveGrpc.getDeclareLostMethod(),
+          LogRange.newBuilder().setFirstLogIndex(from).setLastLogIndex(upTo).build(),
+          "the missing segments within log index " + from + " to " + upTo + " are declared lost");
     }
   }
 
@@ -140,21 +206,21 @@ final class ArchiveVerb implements Runnable {
       mixinStandardHelpOptions = true,
       sortOptions = false,
       description =
-          "Has a node read every archived object and check its SHA-256. Exits with 1 if one is"
+          "Has a node read every archived object from the current store and check its SHA-256. Exits with 1 if one is"
               + " missing or damaged.")
   static final class Verify extends AccessCall implements Callable<Integer> {
     @Override
     public Integer call() {
       return ask(
           (client, console) -> {
+            List<ObjectCheck> replies =
+                client.list(
+                    ArchiveGrpc.getVerifyArchiveMethod(),
+                    VerifyArchiveRequest.getDefaultInstance());
+            long lost =
+                replies.stream().filter(check -> !check.getDeclaredLost().isEmpty()).count();
             List<ObjectCheck> checks =
-                client
-                    .list(
-                        ArchiveGrpc.getVerifyArchiveMethod(),
-                        VerifyArchiveRequest.getDefaultInstance())
-                    .stream()
-                    .filter(check -> !check.getObject().isEmpty())
-                    .toList();
+                replies.stream().filter(check -> !check.getObject().isEmpty()).toList();
             List<String> faults =
                 checks.stream()
                     .map(ObjectCheck::getFault)
@@ -167,7 +233,8 @@ final class ArchiveVerb implements Runnable {
                     + " of "
                     + checks.size()
                     + " objects are intact"
-                    + (cold == 0 ? "" : "; " + cold + " are in cold storage, and were not read"));
+                    + (cold == 0 ? "" : "; " + cold + " are in cold storage, and were not read")
+                    + (lost == 0 ? "" : "; " + lost + " more declared lost"));
             return faults.isEmpty() ? ExitCodes.DONE : ExitCodes.REJECTED;
           });
     }

@@ -1,6 +1,7 @@
 package io.rialto.client.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.grpc.Status;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.RejectedException;
 import io.rialto.client.sdk.RialtoClient;
@@ -31,7 +32,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Sends DUMPLOG and writes the audit log up to that command to FILE as XML. A"
           + " regular file appears only when it is complete; a device or pipe is written"
-          + " directly.",
+          + " directly. Exits with 1 if the archive has lost events of the range.",
       "With --json, prints one object: file, user, logIndex, bytes, and the command's"
           + " reply (null with --up-to)."
     })
@@ -49,6 +50,12 @@ final class DumplogVerb implements Callable<Integer> {
       paramLabel = "USER",
       description = "Include only this user's events (default: all users).")
   private String user = "";
+
+  @Option(
+      names = "--from",
+      paramLabel = "INDEX",
+      description = "Begin at this log index, for example after a loss in the archive.")
+  private Long from;
 
   @Option(
       names = "--up-to",
@@ -94,7 +101,8 @@ final class DumplogVerb implements Callable<Integer> {
       return ExitCodes.REJECTED;
     } catch (IOException failure) {
       console.complain("dumplog: no dump: " + failure.getMessage());
-      return ExitCodes.RETRY;
+      boolean isLost = Status.fromThrowable(failure).getCode() == Status.Code.DATA_LOSS;
+      return isLost ? ExitCodes.REJECTED : ExitCodes.RETRY;
     }
   }
 
@@ -107,6 +115,11 @@ final class DumplogVerb implements Callable<Integer> {
     if (upTo != null && upTo < 1) {
       throw new ParameterException(
           spec.commandLine(), "--up-to must be a log index, 1 or more, not " + upTo);
+    }
+    if (from != null && (from < 1 || (upTo != null && from > upTo))) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "--from must be a log index, 1 or more and not beyond --up-to, not " + from);
     }
     if (json && OutputFile.isStandardOutput(Path.of(file))) {
       throw new ParameterException(
@@ -136,12 +149,17 @@ final class DumplogVerb implements Callable<Integer> {
     DumpLogRequest dump =
         DumpLogRequest.newBuilder()
             .setUser(user)
+            .setFromLogIndex(from == null ? 0 : from)
             .setUpToLogIndex(index)
             .setAcceptsLimitedHistory(limitedHistory)
             .build();
     long[] limitedBefore = {0};
     long logIndex =
         client.dumpLog(dump, header -> limitedBefore[0] = header.getLimitedBeforeLogIndex(), out);
+    if (from != null && from > logIndex) {
+      console.complain("dumplog: --from " + from + " is beyond the log, which ends at " + logIndex);
+      return ExitCodes.USAGE;
+    }
     out.complete();
     if (limitedBefore[0] > 0) {
       console.complain(
@@ -190,7 +208,9 @@ final class DumplogVerb implements Callable<Integer> {
               + console.good("done")
               + ", "
               + bytes
-              + " bytes up to log index "
+              + " bytes"
+              + (from == null ? "" : " from log index " + from)
+              + " up to log index "
               + logIndex
               + " in "
               + file);

@@ -35,6 +35,7 @@ public final class AccessClient implements AutoCloseable {
           AccessGrpc.getSetAccessMethod(),
           AccessGrpc.getSetTierMethod(),
           ArchiveGrpc.getSetArchiveMethod(),
+          ArchiveGrpc.getDeclareLostMethod(),
           AccessGrpc.getWhoAmIMethod());
 
   private final ClientOptions options;

@@ -2,26 +2,30 @@ package io.rialto.node.archive;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.rialto.node.machine.chassis.ArchiveState;
+import io.rialto.node.machine.chassis.LogRanges;
 import io.rialto.node.machine.chassis.Restore;
 import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.objects.ObjectStore;
 import io.rialto.node.objects.StoreAddress;
 import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Problem;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.proto.archive.ArchiveNote;
+import io.rialto.proto.archive.ArchiveStatus;
 import io.rialto.proto.archive.ObjectCheck;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -31,32 +35,50 @@ import org.slf4j.event.Level;
  */
 public final class Archive implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Archive.class);
-  private static final String README = "rialto-archive.txt";
-  private static final String README_TEXT =
-      "Audit events of a Rialto cluster. Its nodes and backups no longer have them: delete nothing.\n";
+  private static final long REPORT_MILLIS = 2_000;
 
   private final ReplicatedMachine machine;
   private final ArchivePeers peers;
   private final Path dataDirectory;
   private final ArchiveStores stores;
-  private final Scratch scratch;
+  private final StoreClaim claim;
   private final ObjectCache cache;
   private final Archiver archiver;
   private final Restorer restorer;
+  private final Pruner pruner;
+  private final ArchiveScrubber scrubber;
+  private final Pause faultReport;
+  private final Pause rewording;
   private final ScheduledExecutorService threads =
       Executors.newScheduledThreadPool(
-          2, new ThreadFactoryBuilder().setDaemon(true).setNameFormat("rialto-archive-%d").build());
+          5, new ThreadFactoryBuilder().setDaemon(true).setNameFormat("rialto-archive-%d").build());
   private volatile boolean isUsed;
 
+  /** As of the latest look, for callers that must not wait for the state. */
+  private volatile ArchiveState seen;
+
+  /**
+   * @param restoredLife the cluster incarnation that a restore began in this directory, or 0
+   */
   public Archive(
-      ReplicatedMachine machine, ArchivePeers peers, ArchiveStores stores, Path dataDirectory) {
+      ReplicatedMachine machine,
+      ArchivePeers peers,
+      ArchiveStores stores,
+      Path dataDirectory,
+      long restoredLife) {
     this.machine = machine;
     this.peers = peers;
     this.stores = stores;
     this.dataDirectory = dataDirectory;
-    scratch = new Scratch(dataDirectory.resolve("archive-cache"));
-    cache = new ObjectCache(stores, scratch, Limits.ARCHIVE_CACHE_BYTES);
-    archiver = new Archiver(machine, peers, new SegmentTransfers(stores, scratch), stores);
+    Scratch scratch = new Scratch(dataDirectory.resolve("archive-cache"));
+    claim = new StoreClaim(machine, stores, scratch, restoredLife);
+    SegmentRepair repair = new SegmentRepair(machine, peers, stores, claim, scratch);
+    scrubber = new ArchiveScrubber(machine, peers, repair, claim, stores);
+    pruner = new Pruner(machine, repair, claim, stores);
+    cache = new ObjectCache(stores, scratch, Limits.ARCHIVE_CACHE_BYTES, scrubber::suspect);
+    archiver = new Archiver(machine, peers, new SegmentTransfers(stores, scratch), claim, stores);
+    faultReport = stores.newPause();
+    rewording = stores.newPause();
     restorer = new Restorer(machine, peers, cache);
   }
 
@@ -68,9 +90,29 @@ public final class Archive implements AutoCloseable {
   private void startOnceUsed() {
     if (!isUsed && !state().stores().isEmpty()) {
       isUsed = true;
-      repeat(archiver::look, Limits.ARCHIVE_LOOK_MILLIS);
+      looks().forEach(look -> repeat(look, Limits.ARCHIVE_LOOK_MILLIS));
       repeat(restorer::look, 4L * Limits.ARCHIVE_LOOK_MILLIS);
     }
+  }
+
+  /** The background work. Each part has a thread, because a call to the store can hang. */
+  List<Runnable> looks() {
+    return List.of(
+        onceCaughtUp(archiver::look),
+        onceCaughtUp(pruner::look),
+        onceCaughtUp(scrubber::look),
+        onceCaughtUp(this::reportFault));
+  }
+
+  private Runnable onceCaughtUp(Consumer<ArchiveState> look) {
+    return () -> {
+      boolean hasCaughtUp = machine.hasCaughtUp();
+      ArchiveState state = state();
+      seen = state;
+      if (hasCaughtUp && !state.stores().isEmpty()) {
+        look.accept(state);
+      }
+    };
   }
 
   private void repeat(Runnable look, long millis) {
@@ -96,20 +138,68 @@ public final class Archive implements AutoCloseable {
   }
 
   /**
-   * Whether archiving fails or stalls here, the store hangs, or a reader has met a missing or
-   * damaged object.
+   * Whether archiving fails or stalls here, the store hangs, or an object is missing or damaged.
    */
   public boolean hasAlarm() {
-    return archiver.isFailing() || stores.isStuck() || cache.hasLostObjects();
+    return archiver.isStalled() || problem().isPresent();
   }
 
-  /** Why a newcomer must not ask for a vote yet; null if it may. */
-  public String whyNoVote() {
-    try {
-      return archiver.whyNoVote(state());
-    } catch (NotOpenException installing) {
-      return installing.getMessage();
+  /** It never blocks. Waiting for another voter's confirmation is no problem of this node. */
+  public Optional<Problem> problem() {
+    ArchiveState state = seen;
+    String fault = fault(state);
+    if (fault.isEmpty() && state != null && !state.holdings().missing().isEmpty()) {
+      fault = LossText.of(state.holdings().missing());
     }
+    return fault.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Problem(Problem.Cause.ARCHIVE, fault + "; see `archive status`"));
+  }
+
+  private String fault(ArchiveState state) {
+    return Stream.of(
+            state == null ? "" : scrubber.fault(state),
+            archiver.fault(),
+            pruner.fault(),
+            stores.isStuck() ? "a call to the archive's store hangs" : "")
+        .filter(fault -> !fault.isEmpty())
+        .findFirst()
+        .map(ArchiveMessages::shortened)
+        .orElse("");
+  }
+
+  /** A fault's words can change with every attempt, so new words alone are reported rarely. */
+  private void reportFault(ArchiveState state) {
+    if (!scrubber.hasLooked() || !faultReport.isOver()) {
+      return;
+    }
+    String fault = fault(state);
+    String reported = state.faults().getOrDefault(peers.nodeId(), "");
+    boolean isNews =
+        reported.isEmpty() != fault.isEmpty()
+            || !LossText.parse(reported).equals(LossText.parse(fault));
+    if (isNews || (!reported.equals(fault) && rewording.isOver())) {
+      peers.report(ArchiveNote.newBuilder().setFault(fault));
+      faultReport.begin(REPORT_MILLIS);
+      rewording.begin(Limits.ARCHIVE_RETRY_MILLIS_MAX);
+    }
+  }
+
+  /** The replicated state, with what this node, the leader, has not logged. */
+  public ArchiveStatus status(StateReader view) {
+    ArchiveState state = ArchiveState.in(view);
+    ArchiveStatus.Builder status = ArchiveMessages.status(view, peers.voters());
+    String fault = fault(state);
+    if (!fault.isEmpty()) {
+      status.putFaults(peers.nodeId(), fault);
+    }
+    missing(state).ranges().forEach(range -> status.addMissing(ArchiveMessages.of(range)));
+    ArchiveMessages.addMove(status, state, scrubber.move(state));
+    return status.build();
+  }
+
+  private LogRanges missing(ArchiveState state) {
+    return LossText.missing(state, peers.voters()).plus(scrubber.missing(state));
   }
 
   /**
@@ -147,37 +237,45 @@ public final class Archive implements AutoCloseable {
         fault);
   }
 
-  /** Reads every object from the store, and tells of each; blocks. */
+  /** Reads every object from the current store, and tells of each; blocks. */
   public void verify(StateReader view, Consumer<ObjectCheck> checks) throws IOException {
     ArchiveState state = ArchiveState.in(view);
     Runnable heartbeat = () -> checks.accept(ObjectCheck.getDefaultInstance());
+    LogRanges missing = missing(state);
     for (long end : Segments.ends(view, 0, state.watermark())) {
+      boolean isDeclared = state.holdings().declaredLost().contains(end);
+      boolean isHeld = true;
       for (ArchiveObject object : ArchiveObject.of(Segments.endingAt(view, end))) {
         ObjectCheck.Builder check = ObjectCheck.newBuilder().setObject(object.key());
         try {
           check.setIsCold(!cache.verify(state, object, heartbeat));
         } catch (ArchiveException fault) {
-          if (fault.kind() != ArchiveException.Kind.LOST) {
-            throw fault;
+          fault.rethrowUnless(ArchiveException.Kind.LOST);
+          isHeld = false;
+          if (isDeclared) {
+            check.clearObject().setDeclaredLost(object.key());
+          } else {
+            check.setFault(fault.getMessage());
           }
-          check.setFault(fault.getMessage());
         }
         checks.accept(check.build());
+      }
+      if (isDeclared ? isHeld : (!isHeld || missing.contains(end))) {
+        scrubber.suspect(end);
       }
     }
   }
 
-  /** Writes to a store and reads from it; blocks. Returns why it cannot be the archive, if so. */
+  /**
+   * Marks a store as this cluster's, and reads the mark back; blocks. Returns why it cannot be the
+   * archive, if so.
+   */
   public Optional<String> tryStore(StoreAddress address) {
     if (Path.of(address.url()).normalize().startsWith(dataDirectory.normalize())) {
       return Optional.of(address.url() + " is inside a node's data directory");
     }
-    try (ObjectStore store = address.open();
-        Scratch.File file = scratch.newFile()) {
-      if (store.head(README).isEmpty()) {
-        store.put(README, Files.writeString(file.path(), README_TEXT));
-      }
-      store.get(README, file.path());
+    try (ObjectStore store = stores.openOnce(address)) {
+      claim.take(store);
       return Optional.empty();
     } catch (ObjectStore.ColdException reached) {
       return Optional.empty();

@@ -19,6 +19,12 @@ public final class ArchiveException extends RuntimeException {
     this.kind = kind;
   }
 
+  void rethrowUnless(Kind handled) {
+    if (kind != handled) {
+      throw this;
+    }
+  }
+
   public Kind kind() {
     return kind;
   }

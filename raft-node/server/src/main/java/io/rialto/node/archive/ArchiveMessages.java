@@ -1,14 +1,21 @@
 package io.rialto.node.archive;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.Maps;
+import io.rialto.node.machine.chassis.ArchiveHoldings;
 import io.rialto.node.machine.chassis.ArchiveState;
+import io.rialto.node.machine.chassis.LogRanges;
 import io.rialto.node.machine.chassis.Restore;
 import io.rialto.node.machine.chassis.Segment;
 import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.ops.Limits;
 import io.rialto.proto.archive.ArchiveStatus;
+import io.rialto.proto.archive.ArchivedObject;
+import io.rialto.proto.archive.LogRange;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The archive's state as archive.proto has it. */
 public final class ArchiveMessages {
@@ -16,14 +23,16 @@ public final class ArchiveMessages {
 
   private ArchiveMessages() {}
 
-  public static ArchiveStatus status(StateReader rows, Set<String> voters) {
+  static ArchiveStatus.Builder status(StateReader rows, Set<String> voters) {
     ArchiveState state = ArchiveState.in(rows);
     ArchiveStatus.Builder status =
         ArchiveStatus.newBuilder()
             .setArchivedLogIndex(state.watermark())
             .setSegments(state.segments())
-            .setStoredBytes(state.storedBytes())
-            .putAllFaults(state.faults());
+            .setStoredBytes(state.storedBytes());
+    // A node that has been removed cannot take its fault back.
+    status.putAllFaults(Maps.filterKeys(state.faults(), voters::contains));
+    state.holdings().declaredLost().ranges().forEach(range -> status.addDeclaredLost(of(range)));
     if (!state.stores().isEmpty()) {
       ArchiveState.Store store = state.stores().get(state.currentStore());
       status
@@ -45,7 +54,53 @@ public final class ArchiveMessages {
     }
     Restore.list(rows, new byte[0], Limits.RESTORES_AT_ONCE)
         .forEach(restore -> status.addRestores(of(restore)));
-    return status.build();
+    return status;
+  }
+
+  /** While anything is wrong with the current store, an earlier one may have the only copy. */
+  static void addMove(ArchiveStatus.Builder status, ArchiveState state, ArchiveHoldings.Move move) {
+    boolean isSafe =
+        move.isFinished() && status.getMissingCount() == 0 && status.getFaultsCount() == 0;
+    for (int place : ArchiveStores.earlier(state)) {
+      ArchiveState.Store store = state.stores().get(place);
+      boolean isAlias = (move.aliases() & (1L << place)) != 0;
+      status
+          .setIsMoving(!move.isFinished())
+          .setMovedLogIndex(Math.min(move.upToIndex(), state.watermark()))
+          .addEarlierStoresBuilder()
+          .setUrl(store.url())
+          .setS3Endpoint(store.endpoint())
+          .setHoldsCurrentStore(isAlias)
+          .setCanBeRetired(isSafe && !isAlias);
+    }
+  }
+
+  /** Tells of every object in the catalog, and of those that await confirmation. */
+  public static void list(StateReader rows, Consumer<ArchivedObject> objects) {
+    ArchiveState state = ArchiveState.in(rows);
+    Stream.concat(
+            Segments.ends(rows, 0, state.watermark()).stream()
+                .map(end -> Segments.endingAt(rows, end)),
+            Stream.ofNullable(state.pending()))
+        .forEach(
+            segment ->
+                ArchiveObject.of(segment).forEach(object -> objects.accept(of(segment, object))));
+  }
+
+  private static ArchivedObject of(Segment segment, ArchiveObject object) {
+    return ArchivedObject.newBuilder()
+        .setKey(object.key())
+        .setRange(of(segment.range()))
+        .setBytes(object.bytes())
+        .setSha256(object.sha256())
+        .build();
+  }
+
+  static LogRange of(LogRanges.Range range) {
+    return LogRange.newBuilder()
+        .setFirstLogIndex(range.first())
+        .setLastLogIndex(range.last())
+        .build();
   }
 
   static io.rialto.proto.archive.Segment of(Segment segment) {

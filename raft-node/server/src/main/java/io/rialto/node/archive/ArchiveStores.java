@@ -25,9 +25,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The stores that a cluster's policies have named, and checked downloads from them. An object is
- * looked for in the current store first and then in all others, so an archive can be moved by
- * copying it. Thread-safe.
+ * The stores that a cluster's policies have named, and checked downloads from them. A reader looks
+ * for an object in the current store first and then in all others, so a move interrupts no read.
+ * Whatever proves something names one store. Thread-safe.
  */
 public final class ArchiveStores implements AutoCloseable {
   private final Function<ArchiveState.Store, ObjectStore> opener;
@@ -53,8 +53,26 @@ public final class ArchiveStores implements AutoCloseable {
     this.ticker = ticker;
   }
 
+  Pause newPause() {
+    return new Pause(ticker);
+  }
+
+  /** The places of all stores but the current one. */
+  static List<Integer> earlier(ArchiveState state) {
+    return IntStream.range(0, state.stores().size())
+        .filter(place -> place != state.currentStore())
+        .boxed()
+        .toList();
+  }
+
   ObjectStore of(ArchiveState.Store store) {
     return open.computeIfAbsent(store, opener);
+  }
+
+  /** For a store that no policy names yet; the caller closes it. */
+  ObjectStore openOnce(StoreAddress address) {
+    return opener.apply(
+        new ArchiveState.Store(address.url(), address.endpoint(), address.region()));
   }
 
   ObjectStore current(ArchiveState state) {
@@ -80,8 +98,18 @@ public final class ArchiveStores implements AutoCloseable {
 
   /** Copies the object into a file and checks its SHA-256; throws {@link ArchiveException}. */
   void download(ArchiveState state, ArchiveObject object, Path file) {
-    access(
+    anywhere(
         state,
+        object,
+        store -> {
+          download(store, object, file);
+          return null;
+        });
+  }
+
+  void download(ObjectStore from, ArchiveObject object, Path file) {
+    access(
+        from,
         object,
         store -> {
           store.get(object.key(), file);
@@ -94,8 +122,12 @@ public final class ArchiveStores implements AutoCloseable {
 
   /** Whether the object can be read now, and if it is cold and that is wanted, asks for it. */
   boolean isReadable(ArchiveState state, ArchiveObject object, boolean restores) {
+    return anywhere(state, object, store -> isReadable(store, object, restores));
+  }
+
+  boolean isReadable(ObjectStore in, ArchiveObject object, boolean restores) {
     return access(
-        state,
+        in,
         object,
         store -> {
           ObjectStore.Head head =
@@ -112,7 +144,37 @@ public final class ArchiveStores implements AutoCloseable {
   }
 
   /**
-   * What is wrong with the objects that a state refers to, judged by their presence and size.
+   * Checks the object in the current store; false if it is cold, so that only its size is known.
+   */
+  boolean verify(ArchiveState state, ArchiveObject object, Path file) {
+    try {
+      download(current(state), object, file);
+      return true;
+    } catch (ArchiveException fault) {
+      fault.rethrowUnless(ArchiveException.Kind.COLD);
+      isReadable(current(state), object, false);
+      return false;
+    }
+  }
+
+  /** The current store's fault, and what the earlier stores have in the object's place. */
+  String withEarlierStores(ArchiveState state, ArchiveObject object, ArchiveException fault) {
+    StringBuilder text = new StringBuilder(fault.getMessage());
+    for (int place : earlier(state)) {
+      ArchiveState.Store store = state.stores().get(place);
+      try {
+        isReadable(of(store), object, false);
+        return fault.getMessage() + "; the earlier store " + store.url() + " still holds it";
+      } catch (ArchiveException neither) {
+        text.append("; ").append(neither.getMessage());
+      }
+    }
+    return text.toString();
+  }
+
+  /**
+   * What is wrong with the objects that a state refers to, judged by their presence and size in its
+   * current store.
    *
    * @return a sentence for each; it ends with the first that a store does not answer for
    */
@@ -120,25 +182,30 @@ public final class ArchiveStores implements AutoCloseable {
     ArchiveState state = ArchiveState.in(rows);
     List<String> faults = new ArrayList<>();
     for (long end : Segments.ends(rows, 0, state.watermark())) {
+      if (state.holdings().declaredLost().contains(end)) {
+        continue;
+      }
       for (ArchiveObject object : ArchiveObject.of(Segments.endingAt(rows, end))) {
         try {
-          isReadable(state, object, false);
+          isReadable(current(state), object, false);
         } catch (ArchiveException fault) {
-          faults.add(fault.getMessage());
           if (fault.kind() == ArchiveException.Kind.UNREACHABLE) {
+            faults.add(fault.getMessage());
             return faults;
           }
+          faults.add(withEarlierStores(state, object, fault));
         }
       }
     }
     return faults;
   }
 
-  private <T> T access(ArchiveState state, ArchiveObject object, Access<T> access) {
+  private <T> T anywhere(
+      ArchiveState state, ArchiveObject object, Function<ObjectStore, T> access) {
     List<ArchiveException> faults = new ArrayList<>();
     for (int store : places(state, object)) {
       try {
-        return access(of(state.stores().get(store)), object, access);
+        return access.apply(of(state.stores().get(store)));
       } catch (ArchiveException fault) {
         if (fault.kind() == ArchiveException.Kind.COLD) {
           throw fault;
@@ -146,7 +213,15 @@ public final class ArchiveStores implements AutoCloseable {
         faults.add(fault);
       }
     }
-    boolean isLost = faults.stream().allMatch(fault -> fault.kind() == ArchiveException.Kind.LOST);
+    // A retired store never answers again, and must not make a loss look temporary.
+    boolean isDecidedByCurrent =
+        object.store() == state.currentStore()
+            || state.holdings().move().isFinished()
+            || state.holdings().declaredLost().contains(object.lastIndex());
+    boolean isLost =
+        faults.stream()
+            .limit(isDecidedByCurrent ? 1 : faults.size())
+            .allMatch(fault -> fault.kind() == ArchiveException.Kind.LOST);
     throw new ArchiveException(
         isLost ? ArchiveException.Kind.LOST : ArchiveException.Kind.UNREACHABLE,
         faults.stream().map(Throwable::getMessage).collect(Collectors.joining("; ")),

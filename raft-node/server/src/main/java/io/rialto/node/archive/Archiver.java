@@ -2,41 +2,32 @@ package io.rialto.node.archive;
 
 import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.Segment;
-import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.proto.archive.ArchiveNote;
 import io.rialto.proto.archive.Confirmation;
 import java.io.IOException;
-import java.util.Map;
-import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One node's part in archiving. Each look reads from the replicated state what is to be done, so a
  * node that is killed at any step, or whose note is lost, simply does the step again.
  *
  * <p>One follower uploads a segment and proposes it. Every voter then reads it from the store,
- * matches it against its own rows and confirms it. Once the watermark has moved, each node deletes
- * its rows. {@link #look} is for one thread, and blocks.
+ * matches it against its own rows and confirms it. {@link #look} is for one thread, and blocks.
  */
 final class Archiver {
-  private static final Logger LOG = LoggerFactory.getLogger(Archiver.class);
   private static final long SECOND_MILLIS = 1_000;
   private static final long RESEND_MILLIS = 2_000;
 
   private final ReplicatedMachine machine;
   private final ArchivePeers peers;
   private final SegmentTransfers transfers;
-  private final ArchiveStores stores;
-  private final Pause retry = new Pause();
-  private final Pause resend = new Pause();
-  private final Pause faultReport = new Pause();
-  private final Pause recheck = new Pause();
-  private final Pause deletion = new Pause();
-  private final Pause planning = new Pause();
+  private final StoreClaim claim;
+  private final Backoff backoff;
+  private final Pause resend;
+  private final Pause recheck;
+  private final Pause planning;
 
   private SegmentPlan plan;
   private long plannedAfterMillis;
@@ -45,79 +36,41 @@ final class Archiver {
   private Segment checked;
 
   private ArchiveNote sent;
-  private int storeTried = -1;
-  private long retryMillis;
-  private volatile String fault = "";
   private volatile boolean isStalled;
-  private volatile long provenUpTo;
 
   Archiver(
       ReplicatedMachine machine,
       ArchivePeers peers,
       SegmentTransfers transfers,
+      StoreClaim claim,
       ArchiveStores stores) {
     this.machine = machine;
     this.peers = peers;
     this.transfers = transfers;
-    this.stores = stores;
+    this.claim = claim;
+    backoff = new Backoff("archiving", stores.newPause());
+    resend = stores.newPause();
+    recheck = stores.newPause();
+    planning = stores.newPause();
   }
 
-  /** Whether this node's latest attempt failed, or a segment has long awaited confirmation. */
-  boolean isFailing() {
-    return !fault.isEmpty() || isStalled;
+  /** Empty unless this node's latest attempt failed. Any thread. */
+  String fault() {
+    return backoff.fault();
   }
 
-  /** Why this node must not get a vote yet; null if it may. Any thread. */
-  String whyNoVote(ArchiveState state) {
-    if (state.watermark() == 0 || provenUpTo > 0) {
-      return null;
-    }
-    return "this node has to read the archive first" + (fault.isEmpty() ? "" : ": " + fault);
+  /** Whether a segment has long awaited confirmation. Any thread. */
+  boolean isStalled() {
+    return isStalled;
   }
 
-  void look() {
-    ArchiveState state;
-    long nowMillis;
-    try (StateView view = machine.briefView()) {
-      state = ArchiveState.in(view);
-      nowMillis = view.applied().logTimeMillis();
-    }
-    if (state.stores().isEmpty() || !machine.hasCaughtUp()) {
-      return;
-    }
+  void look(ArchiveState state) {
+    long nowMillis = machine.standing().applied().logTimeMillis();
     isStalled =
         state.pending() != null
             && nowMillis - state.proposedMillis() > Limits.ARCHIVE_PENDING_MILLIS;
-    if (state.watermark() > 0 && deletion.isOver()) {
-      machine.deleteArchived();
-      deletion.begin(
-          Math.min(Limits.ARCHIVE_DELETE_MILLIS, 2 * Math.max(SECOND_MILLIS, state.afterMillis())));
-    }
-    if (retry.isOver() || storeTried != state.currentStore()) {
-      storeTried = state.currentStore();
-      attempt(state, nowMillis);
-    }
-    reportFault(state);
-  }
-
-  private void attempt(ArchiveState state, long nowMillis) {
-    try {
-      if (peers.voters().contains(peers.nodeId())) {
-        work(state, nowMillis);
-      } else {
-        proveAccess();
-      }
-      fault = "";
-      retryMillis = 0;
-    } catch (IOException | ArchiveException e) {
-      String reason = ArchiveStores.reason(e);
-      if (fault.isEmpty()) {
-        LOG.warn("archiving failed, and is retried: {}", reason);
-      }
-      fault = reason;
-      retryMillis =
-          Math.min(Limits.ARCHIVE_RETRY_MILLIS_MAX, Math.max(SECOND_MILLIS, 2 * retryMillis));
-      retry.begin(retryMillis);
+    if (peers.voters().contains(peers.nodeId())) {
+      backoff.attempt(state, () -> work(state, nowMillis));
     }
   }
 
@@ -135,7 +88,7 @@ final class Archiver {
     } else if (!state.confirmed().contains(peers.nodeId())
         || state.confirmed().containsAll(peers.voters())) {
       // The second: the voter that was waited for has been removed.
-      confirm(pending);
+      confirm(state, pending);
     }
   }
 
@@ -180,6 +133,7 @@ final class Archiver {
             && checked.content().firstIndex() == firstIndex
             && checked.content().lastIndex() == lastIndex;
     if (!isUploaded) {
+      claim.require(state);
       try (StateView view = machine.view()) {
         if (ArchiveState.in(view).watermark() + 1 != firstIndex) {
           return;
@@ -190,11 +144,11 @@ final class Archiver {
     send(ArchiveNote.newBuilder().setPropose(ArchiveMessages.of(checked)));
   }
 
-  private void confirm(Segment pending) throws IOException {
+  private void confirm(ArchiveState state, Segment pending) throws IOException {
     if (!pending.equals(checked)) {
+      claim.require(state);
       try (StateView view = machine.view()) {
-        ArchiveState state = ArchiveState.in(view);
-        if (!pending.equals(state.pending())) {
+        if (!pending.equals(ArchiveState.in(view).pending())) {
           return;
         }
         transfers.check(view, state, pending);
@@ -207,41 +161,11 @@ final class Archiver {
                 Confirmation.newBuilder().setStore(pending.store()).setName(pending.name())));
   }
 
-  /** A newcomer asks each store for the newest segment that went there. */
-  private void proveAccess() throws IOException {
-    try (StateView view = machine.view()) {
-      ArchiveState state = ArchiveState.in(view);
-      if (state.watermark() == provenUpTo) {
-        return;
-      }
-      Map<Integer, Segment> newest = new TreeMap<>();
-      for (long end : Segments.ends(view, provenUpTo + 1, state.watermark())) {
-        Segment segment = Segments.endingAt(view, end);
-        newest.put(segment.store(), segment);
-      }
-      for (Segment segment : newest.values()) {
-        if (stores.isReadable(state, ArchiveObject.users(segment), false)) {
-          transfers.read(state, ArchiveObject.users(segment));
-        }
-      }
-      provenUpTo = state.watermark();
-    }
-  }
-
   private void send(ArchiveNote.Builder note) {
     if (!note.build().equals(sent) || resend.isOver()) {
       sent = note.build();
       peers.report(note);
       resend.begin(RESEND_MILLIS);
-    }
-  }
-
-  /** Only that it fails, or works again, is news: a fault's words can change with every attempt. */
-  private void reportFault(ArchiveState state) {
-    String reported = state.faults().getOrDefault(peers.nodeId(), "");
-    if (reported.isEmpty() != fault.isEmpty() && faultReport.isOver()) {
-      peers.report(ArchiveNote.newBuilder().setFault(ArchiveMessages.shortened(fault)));
-      faultReport.begin(RESEND_MILLIS);
     }
   }
 }

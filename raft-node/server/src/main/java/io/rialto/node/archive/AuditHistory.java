@@ -3,11 +3,13 @@ package io.rialto.node.archive;
 import com.google.common.collect.Lists;
 import io.rialto.node.machine.chassis.AccessEvent;
 import io.rialto.node.machine.chassis.AccessReader;
+import io.rialto.node.machine.chassis.ArchiveHoldings;
 import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.chassis.AuditReader;
 import io.rialto.node.machine.chassis.KnownUsers;
 import io.rialto.node.machine.chassis.LogClock;
+import io.rialto.node.machine.chassis.LogRanges;
 import io.rialto.node.machine.chassis.Segment;
 import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.machine.chassis.StateReader;
@@ -107,8 +109,11 @@ public final class AuditHistory {
     return 0;
   }
 
-  /** A log index with the audit events from a log time on at or after it, and no earlier ones. */
-  public long startOf(long millis, long appliedIndex) {
+  /**
+   * A log index with the audit events from a log time on at or after it, and no earlier ones. It is
+   * not exact below {@code fromIndex}, where no object is read.
+   */
+  public long startOf(long millis, long fromIndex, long appliedIndex) {
     LogClock clock = LogClock.in(view);
     long start =
         firstWhere(
@@ -132,7 +137,7 @@ public final class AuditHistory {
     }
     Segment segment = Segments.endingAt(view, ends.get(place));
     long[] first = {segment.content().firstIndex()};
-    if (segment.content().firstMillis() < millis) {
+    if (segment.content().firstMillis() < millis && segment.content().lastIndex() >= fromIndex) {
       rows(
           segment,
           Table.AUDIT,
@@ -173,12 +178,15 @@ public final class AuditHistory {
     return millis[0];
   }
 
-  /** Visits the access log from a log index on, in log order. */
+  /**
+   * Visits the access log from a log index on, in log order. It leaves out what is declared lost,
+   * because the declaration is a later event of the same log.
+   */
   public void accessEvents(long fromIndex, Consumer<AccessEvent> visitor) {
     for (long end : Segments.ends(view, fromIndex, state.watermark())) {
       Segment segment = Segments.endingAt(view, end);
       long[] left = {segment.content().accessEntries()};
-      if (left[0] > 0) {
+      if (left[0] > 0 && !state.holdings().declaredLost().contains(end)) {
         rows(
             segment,
             Table.ACCESS_LOG,
@@ -210,7 +218,7 @@ public final class AuditHistory {
   public long archivedAccessStart(long count) {
     long left = count;
     for (long end : Lists.reverse(Segments.ends(view, 0, state.watermark()))) {
-      left -= content(end).accessEntries();
+      left -= state.holdings().declaredLost().contains(end) ? 0 : content(end).accessEntries();
       if (left <= 0) {
         return content(end).firstIndex();
       }
@@ -247,7 +255,28 @@ public final class AuditHistory {
 
   private InputStream open(ArchiveObject object) throws IOException {
     heartbeat.run();
-    return cache.open(state, object, heartbeat);
+    try {
+      return cache.open(state, object, heartbeat);
+    } catch (ArchiveException fault) {
+      fault.rethrowUnless(ArchiveException.Kind.LOST);
+      throw new ArchiveException(
+          fault.kind(), fault.getMessage() + ". " + describeGap(object.lastIndex()), fault);
+    }
+  }
+
+  private String describeGap(long end) {
+    ArchiveHoldings holdings = state.holdings();
+    LogRanges.Range gap =
+        holdings.missing().plus(holdings.declaredLost()).ranges().stream()
+            .filter(range -> range.first() <= end && end <= range.last())
+            .findFirst()
+            .orElseGet(() -> Segments.endingAt(view, end).range());
+    return "Log index "
+        + gap
+        + (holdings.declaredLost().contains(end) ? " is declared lost" : " cannot be read")
+        + "; `dumplog --from "
+        + (gap.last() + 1)
+        + "` begins after it";
   }
 
   private static ArchiveException unreadable(IOException e) {

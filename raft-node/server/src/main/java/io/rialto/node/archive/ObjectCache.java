@@ -13,9 +13,6 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
-import java.time.Duration;
-import java.util.Collections;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -23,6 +20,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -47,16 +45,14 @@ final class ObjectCache implements AutoCloseable {
           Limits.ARCHIVE_DOWNLOAD_THREADS,
           new ThreadFactoryBuilder().setDaemon(true).setNameFormat("rialto-download-%d").build());
   private final Cache<ArchiveObject, Scratch.File> files;
+  private final LongConsumer suspects;
 
-  /** Those found missing or damaged lately; a repair may be verified by another node. */
-  private final Set<ArchiveObject> lost =
-      Collections.newSetFromMap(
-          CacheBuilder.newBuilder()
-              .expireAfterWrite(Duration.ofHours(1))
-              .<ArchiveObject, Boolean>build()
-              .asMap());
-
-  ObjectCache(ArchiveStores stores, Scratch scratch, int bytesMax) {
+  /**
+   * @param suspects is told the last log index of each segment that a reader finds missing or
+   *     damaged
+   */
+  ObjectCache(ArchiveStores stores, Scratch scratch, int bytesMax, LongConsumer suspects) {
+    this.suspects = suspects;
     this.stores = stores;
     this.scratch = scratch;
     files =
@@ -89,18 +85,17 @@ final class ObjectCache implements AutoCloseable {
     }
   }
 
-  /** Reads the object from the store, whatever is cached; false if it is cold. */
+  /** Reads the object from the current store, whatever is cached; false if it is cold. */
   boolean verify(ArchiveState state, ArchiveObject object, Runnable heartbeat) throws IOException {
     return await(
         () -> {
-          try {
-            download(state, object).close();
-            return true;
+          rate.acquire(Ints.saturatedCast(Math.max(REQUEST_BYTES, object.bytes())));
+          try (Scratch.File file = scratch.newFile()) {
+            return stores.verify(state, object, file.path());
           } catch (ArchiveException fault) {
-            if (fault.kind() != ArchiveException.Kind.COLD) {
-              throw fault;
-            }
-            return isReadable(state, object, false);
+            fault.rethrowUnless(ArchiveException.Kind.LOST);
+            throw new ArchiveException(
+                fault.kind(), stores.withEarlierStores(state, object, fault), fault);
           }
         },
         heartbeat);
@@ -110,11 +105,6 @@ final class ObjectCache implements AutoCloseable {
   boolean isReadable(ArchiveState state, ArchiveObject object, boolean restores) {
     rate.acquire(REQUEST_BYTES);
     return noting(object, () -> stores.isReadable(state, object, restores));
-  }
-
-  /** Whether an object was missing or damaged when it was last asked for, within an hour. */
-  boolean hasLostObjects() {
-    return lost.iterator().hasNext();
   }
 
   private Scratch.File download(ArchiveState state, ArchiveObject object) throws IOException {
@@ -135,12 +125,10 @@ final class ObjectCache implements AutoCloseable {
 
   private <T> T noting(ArchiveObject object, Supplier<T> access) {
     try {
-      T result = access.get();
-      lost.remove(object);
-      return result;
+      return access.get();
     } catch (ArchiveException fault) {
       if (fault.kind() == ArchiveException.Kind.LOST) {
-        lost.add(object);
+        suspects.accept(object.lastIndex());
       }
       throw fault;
     }

@@ -1,16 +1,23 @@
 package io.rialto.node.archive;
 
+import com.google.common.base.Ticker;
 import java.util.concurrent.TimeUnit;
 
 /** A time during which something is not done again. It is over until it is begun. One thread. */
 final class Pause {
-  private long endNanos = System.nanoTime();
+  private final Ticker ticker;
+  private long endNanos;
+
+  Pause(Ticker ticker) {
+    this.ticker = ticker;
+    endNanos = ticker.read();
+  }
 
   void begin(long millis) {
-    endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    endNanos = ticker.read() + TimeUnit.MILLISECONDS.toNanos(millis);
   }
 
   boolean isOver() {
-    return System.nanoTime() - endNanos >= 0;
+    return ticker.read() - endNanos >= 0;
   }
 }

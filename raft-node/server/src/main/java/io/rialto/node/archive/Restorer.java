@@ -1,5 +1,6 @@
 package io.rialto.node.archive;
 
+import com.google.common.base.Ticker;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import io.rialto.node.machine.chassis.ArchiveState;
@@ -37,7 +38,7 @@ final class Restorer {
   private byte[] nextKey = new byte[0];
 
   private static final class Job {
-    private final Pause pause = new Pause();
+    private final Pause pause = new Pause(Ticker.systemTicker());
     private long pauseMillis = FIRST_PAUSE_MILLIS;
 
     /** The segments that need no further look. */

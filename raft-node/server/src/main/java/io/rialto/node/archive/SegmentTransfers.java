@@ -1,6 +1,7 @@
 package io.rialto.node.archive;
 
 import io.rialto.node.machine.chassis.ArchiveState;
+import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Segment;
 import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.objects.ObjectStore;
@@ -18,18 +19,20 @@ final class SegmentTransfers {
 
   private final ArchiveStores stores;
   private final Scratch scratch;
-  private final Pause nextCopy = new Pause();
+  private final Pause nextCopy;
   private long copyPauseMillis;
 
   SegmentTransfers(ArchiveStores stores, Scratch scratch) {
     this.stores = stores;
     this.scratch = scratch;
+    nextCopy = stores.newPause();
   }
 
   /**
-   * Stores both objects and reads them back. The name follows from the content, so another attempt
-   * finds its own objects, and a restored cluster never takes the name of its predecessor's. An
-   * object that is there is not overwritten: if it is damaged, the next name is used.
+   * Stores both objects and reads them back. The name follows from the content and the cluster
+   * incarnation, so another attempt finds its own objects, and a restored cluster never takes the
+   * name of its predecessor's. An object that is there is not overwritten: if it is damaged, the
+   * next name is used.
    */
   Segment upload(StateReader rows, ArchiveState state, long firstIndex, long lastIndex)
       throws IOException {
@@ -42,13 +45,14 @@ final class SegmentTransfers {
       }
       for (int copy = 1; ; copy++) {
         try {
-          Segment segment = store(state, content, name(content, copy), events.path(), users.path());
+          Segment segment =
+              store(state, content, name(rows, content, copy), events.path(), users.path());
           copyPauseMillis = 0;
           nextCopy.begin(0);
           return segment;
         } catch (ArchiveException fault) {
           if (fault.kind() != ArchiveException.Kind.LOST
-              || !mayTry(state, name(content, copy + 1))) {
+              || !mayTry(state, name(rows, content, copy + 1))) {
             throw fault;
           }
         }
@@ -111,7 +115,7 @@ final class SegmentTransfers {
   }
 
   /** Throws unless the object can be read from the store, and is intact. */
-  void read(ArchiveState state, ArchiveObject object) throws IOException {
+  private void read(ArchiveState state, ArchiveObject object) throws IOException {
     try (Scratch.File copy = scratch.newFile()) {
       stores.download(state, object, copy.path());
     } catch (ArchiveException fault) {
@@ -123,17 +127,18 @@ final class SegmentTransfers {
     }
   }
 
-  private static String name(Segment.Content content, int copy) {
+  private static String name(StateReader rows, Segment.Content content, int copy) {
     return String.format(
         Locale.ROOT,
-        "audit/%019d-%019d-%s%s",
+        "audit/%019d-%019d-%s-%s%s",
         content.firstIndex(),
         content.lastIndex(),
         content.eventsSha256().substring(0, NAME_HASH_DIGITS),
+        StoreClaim.nameOf(ClusterLife.idIn(rows)),
         copy == 1 ? "" : "-" + copy);
   }
 
-  private static OutputStream compressing(Scratch.File file) throws IOException {
+  static OutputStream compressing(Scratch.File file) throws IOException {
     return Compression.compressing(Files.newOutputStream(file.path()));
   }
 }

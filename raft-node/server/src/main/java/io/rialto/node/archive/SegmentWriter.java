@@ -14,6 +14,7 @@ import io.rialto.node.machine.chassis.Table;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -73,7 +74,7 @@ final class SegmentWriter {
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
-    byte[] index = writer.userIndex();
+    byte[] index = userIndex(writer.users);
     users.write(index);
     return new Segment.Content(
         firstIndex,
@@ -92,13 +93,30 @@ final class SegmentWriter {
     return write(rows, firstIndex, lastIndex, nowhere, nowhere);
   }
 
+  /** The user index of a compressed events object that is known to be intact. */
+  static byte[] indexOf(InputStream events) throws IOException {
+    Map<String, UserEntries> users = new HashMap<>();
+    SegmentReader.rows(
+        events,
+        Table.AUDIT,
+        (index, row) -> {
+          note(users, index, AuditBlock.open(row));
+          return true;
+        });
+    return userIndex(users);
+  }
+
+  private static void note(Map<String, UserEntries> users, long index, AuditBlock block) {
+    block
+        .users()
+        .forEach(user -> users.computeIfAbsent(user, none -> new UserEntries()).add(index));
+  }
+
   private boolean add(Table table, long index, byte[] row) {
     long millis;
     if (table == Table.AUDIT) {
       AuditBlock block = AuditBlock.open(row);
-      block
-          .users()
-          .forEach(user -> users.computeIfAbsent(user, none -> new UserEntries()).add(index));
+      note(users, index, block);
       millis = block.logTimeMillis();
     } else {
       accessEntries++;
@@ -118,7 +136,7 @@ final class SegmentWriter {
     return true;
   }
 
-  private byte[] userIndex() {
+  private static byte[] userIndex(Map<String, UserEntries> users) {
     RowEncoder index = new RowEncoder().raw(USERS_HEADER);
     new TreeMap<>(users).forEach((user, entries) -> index.text(user).block(entries.gaps));
     return index.toBytes();

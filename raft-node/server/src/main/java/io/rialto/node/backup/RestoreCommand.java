@@ -131,6 +131,10 @@ final class RestoreCommand implements Callable<Integer> {
               + archive.stores().get(archive.currentStore()).url()
               + ": the nodes need access to it, or `archive set` with the place that it has moved to");
     }
+    if (archive.afterMillis() > 0) {
+      out.println(
+          "the archive belongs to the cluster that was backed up. Once the nodes run, `archive set` resumes archiving; in a drill, run `archive off`");
+    }
     if (restored.hasAuthentication()) {
       out.println(
           "authentication is enabled, and a backup holds no certificates: start the nodes with TLS,"

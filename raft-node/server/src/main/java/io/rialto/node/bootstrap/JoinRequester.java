@@ -7,11 +7,9 @@ import io.rialto.node.ops.Transport;
 import io.rialto.proto.cluster.JoinReply;
 import io.rialto.proto.cluster.JoinRequest;
 import io.rialto.proto.cluster.MembershipGrpc;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -31,7 +29,6 @@ public final class JoinRequester implements AutoCloseable {
   private final LongSupplier appliedIndex;
   private final Thread thread = new Thread(this::join, "rialto-joining");
   private volatile String reason;
-  private Supplier<String> unfit;
 
   /**
    * @param self this node as the contract writes it
@@ -49,13 +46,8 @@ public final class JoinRequester implements AutoCloseable {
     thread.setDaemon(true);
   }
 
-  /**
-   * To be called once the engine has started; returns at once.
-   *
-   * @param whyNoVote while it gives a reason, not null, this node stays a listener
-   */
-  public void start(Supplier<String> whyNoVote) {
-    unfit = whyNoVote;
+  /** To be called once the engine has started; returns at once. */
+  public void start() {
     if (!isMember()) {
       reason = "joining: the leader has not taken this node in yet";
       thread.start();
@@ -94,9 +86,6 @@ public final class JoinRequester implements AutoCloseable {
 
   /** Empty if the leader has given this node a vote. */
   private Optional<String> ask(ManagedChannel channel) {
-    // The index first: whatever it covers is in the state that is judged.
-    long applied = appliedIndex.getAsLong();
-    String objection = unfit.get();
     JoinReply reply =
         MembershipGrpc.newBlockingStub(channel)
             .withDeadlineAfter(Limits.JOIN_MILLIS_MAX, TimeUnit.MILLISECONDS)
@@ -104,11 +93,9 @@ public final class JoinRequester implements AutoCloseable {
                 JoinRequest.newBuilder()
                     .setClusterId(membership.clusterId())
                     .setNewcomer(self)
-                    .setAppliedLogIndex(objection == null ? applied : 0)
+                    .setAppliedLogIndex(appliedIndex.getAsLong())
                     .build());
-    return reply.getHasVote()
-        ? Optional.empty()
-        : Optional.of(Objects.requireNonNullElse(objection, LISTENS));
+    return reply.getHasVote() ? Optional.empty() : Optional.of(LISTENS);
   }
 
   @Override

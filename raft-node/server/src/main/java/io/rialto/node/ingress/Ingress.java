@@ -161,7 +161,13 @@ public final class Ingress implements AutoCloseable {
             queryThreads);
     CommandGate gate = new CommandGate(machine, leaders, refusals, options.clock());
     ArchiveReporter reporter = new ArchiveReporter(machine, sequencer, leaders, connections);
-    archive = new Archive(machine, reporter, new ArchiveStores(), options.dataDirectory());
+    archive =
+        new Archive(
+            machine,
+            reporter,
+            new ArchiveStores(),
+            options.dataDirectory(),
+            options.recoveredFor());
     StreamedScans scans = new StreamedScans(machine, readThreads);
     AccessOperations orders = new AccessOperations(machine, sequencer);
     trading =

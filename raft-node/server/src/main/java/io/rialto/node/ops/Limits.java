@@ -540,6 +540,22 @@ public final class Limits {
   /** Deleting archived rows costs a flush and a compaction, so it is done no more often. */
   public static final int ARCHIVE_DELETE_MILLIS = 60_000;
 
+  /**
+   * The pause between two checks of archived segments is a second per segment, but at least this.
+   */
+  public static final int ARCHIVE_CHECK_MILLIS_MIN = 30_000;
+
+  /** And at most this. */
+  public static final int ARCHIVE_CHECK_MILLIS_MAX = 86_400_000;
+
+  /**
+   * How often the leader reads one archived segment in full, to find damage that keeps the size.
+   */
+  public static final int ARCHIVE_SAMPLE_MILLIS = 600_000;
+
+  /** Segments that are checked before the policy is read again. */
+  public static final int ARCHIVE_CHECK_SEGMENTS = 16;
+
   /** The pause before another copy of a damaged upload doubles from a second up to this. */
   public static final int SEGMENT_COPY_MILLIS_MAX = 86_400_000;
 

@@ -501,8 +501,8 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
   }
 
   @Override
-  public void deleteArchived() {
-    host.deleteArchived();
+  public void deleteArchived(long upToIndex) {
+    host.deleteArchived(upToIndex);
   }
 
   @Override

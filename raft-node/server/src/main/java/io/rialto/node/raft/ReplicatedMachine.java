@@ -91,10 +91,10 @@ public interface ReplicatedMachine {
   }
 
   /**
-   * Deletes the rows of events that the state says are archived, outside the hash chain. Blocks;
-   * one thread at a time, beside applying.
+   * Deletes the rows of events that the state says are archived, up to the end of a segment,
+   * outside the hash chain. Blocks; one thread at a time, beside applying.
    */
-  void deleteArchived();
+  void deleteArchived(long upToIndex);
 
   /** Runs between two entries, with the machine to itself; must be quick. */
   <T> T withMachine(Function<Chassis, T> reader);

@@ -2,10 +2,12 @@ package io.rialto.node.recovery;
 
 import com.google.protobuf.ByteString;
 import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.offline.Checkpoint;
 import io.rialto.node.offline.EntryText;
@@ -75,6 +77,7 @@ record RecoveredState(History history, String nodeId, Path work, Consumer<String
                 + " not the jar that applied the log, or its rules are not deterministic");
       }
       try (StateView rows = replay.state().view()) {
+        sayIfArchiving(rows);
         Optional<Code> inForce = StoredCode.in(rows);
         if (inForce.isPresent()) {
           Files.write(work.resolve(Recovery.JAR), inForce.get().bytes());
@@ -82,6 +85,12 @@ record RecoveredState(History history, String nodeId, Path work, Consumer<String
       }
       tryTick(replay.state().view(), machine, index);
       return saved;
+    }
+  }
+
+  private void sayIfArchiving(StateReader rows) {
+    if (ArchiveState.in(rows).afterMillis() > 0) {
+      say.accept("the new cluster writes nothing to the archive until you run `archive set`");
     }
   }
 

@@ -10,13 +10,10 @@ import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.node.backup.BackupMain;
 import io.rialto.node.ingress.TestNode;
-import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.Keys;
 import io.rialto.node.machine.chassis.Table;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Trading;
-import io.rialto.node.objects.FolderStore;
-import io.rialto.node.objects.ObjectStore;
 import io.rialto.node.offline.TestDisk;
 import io.rialto.node.raft.ServingCluster;
 import io.rialto.node.raft.StateView;
@@ -24,8 +21,9 @@ import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.AccessReply;
 import io.rialto.proto.access.ReadLogRequest;
 import io.rialto.proto.archive.ArchiveGrpc;
-import io.rialto.proto.archive.ArchiveNote;
 import io.rialto.proto.archive.ArchivePolicy;
+import io.rialto.proto.archive.ArchiveStatus;
+import io.rialto.proto.archive.GetArchiveRequest;
 import io.rialto.proto.trading.DumpLogRequest;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.TradingGrpc;
@@ -39,9 +37,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -187,33 +182,32 @@ class ArchiveClusterTest {
     assertThatThrownBy(() -> dump("n3", "")).hasMessageContaining(object + " is damaged");
     Files.delete(object);
     assertThatThrownBy(() -> dump("n3", "")).hasMessageContaining(object + " is missing");
-    assertThat(cluster.ingress("n3").archive().hasAlarm()).isTrue();
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () ->
+                assertThat(cluster.status("n1").getProblemsList())
+                    .anyMatch(problem -> problem.getCause().equals("archive")));
     Files.write(object, bytes);
 
     archiveTo("second");
     awaitDeleted(cluster.execute(TestNode.add("carol", 2)).getLogIndex());
     assertThat(dump("n3", "")).isEqualTo(everyones);
-
-    archiveTo("third");
-    Archive archive = cluster.ingress("n3").archive();
-    await().atMost(PATIENCE).until(() -> archive.state().currentStore() == 2);
-    Path moved = Files.move(object, work.resolve("second/audit").resolve(object.getFileName()));
-    assertThat(faults(archive)).isEmpty();
-    Files.write(moved, Arrays.copyOf(bytes, bytes.length / 2));
-    assertThat(faults(archive)).contains(object + " is missing", moved + " is damaged");
-    Files.write(object, bytes);
+    await().atMost(PATIENCE).until(() -> status().getEarlierStores(0).getCanBeRetired());
+    assertThat(oldestEvents()).startsWith(work.resolve("second")).hasBinaryContent(bytes);
   }
 
-  private String faults(Archive archive) throws IOException {
-    StringBuilder faults = new StringBuilder();
-    try (StateView view = cluster.node("n3").view()) {
-      archive.verify(view, check -> faults.append(check.getFault()));
+  private ArchiveStatus status() throws IOException {
+    try (RialtoClient client = client("n1")) {
+      return client
+          .access()
+          .list(ArchiveGrpc.getGetArchiveMethod(), GetArchiveRequest.getDefaultInstance())
+          .get(0);
     }
-    return faults.toString();
   }
 
   private Path oldestEvents() throws IOException {
-    try (Stream<Path> files = Files.list(work.resolve("first/audit"))) {
+    try (Stream<Path> files = Files.list(Path.of(status().getPolicy().getTo(), "audit"))) {
       return files
           .filter(file -> file.toString().endsWith(".events.zst"))
           .sorted()
@@ -223,51 +217,23 @@ class ArchiveClusterTest {
   }
 
   @Test
-  void aNewcomerGetsNoVoteUntilItHasReadTheArchive() {
-    await().atMost(PATIENCE).until(() -> cluster.node("n1").hasCaughtUp());
-    ArchiveState state = cluster.ingress("n1").archive().state();
-    Archiver blind = newcomer(store -> new FolderStore(work.resolve("not-mounted")));
-    Archiver seeing = newcomer(store -> new FolderStore(Path.of(store.url())));
-    assertThat(seeing.whyNoVote(state)).isNotNull();
-
-    blind.look();
-    seeing.look();
-
-    assertThat(blind.whyNoVote(state)).contains(".users.zst is missing");
-    assertThat(seeing.whyNoVote(state)).isNull();
-  }
-
-  /** With the state of n1, as a listener has it once it has caught up. */
-  private Archiver newcomer(Function<ArchiveState.Store, ObjectStore> opener) {
-    ArchivePeers peers =
-        new ArchivePeers() {
-          @Override
-          public String nodeId() {
-            return "n4";
-          }
-
-          @Override
-          public SortedSet<String> voters() {
-            return new TreeSet<>(NODES);
-          }
-
-          @Override
-          public void report(ArchiveNote.Builder note) {}
-        };
-    ArchiveStores stores = new ArchiveStores(opener);
-    Scratch scratch = new Scratch(work.resolve("n4"));
-    return new Archiver(cluster.node("n1"), peers, new SegmentTransfers(stores, scratch), stores);
-  }
-
-  @Test
   void aBackupWhoseArchivedObjectIsGoneFailsVerification() throws IOException {
     await().atMost(PATIENCE).until(() -> NODES.stream().allMatch(id -> cluster.node(id).ready()));
     assertThat(backup("--endpoints", cluster.endpoint("n1")).exitCode()).isZero();
 
     Path object = oldestEvents();
+    // Or a node might copy it back from an earlier store.
+    assertThat(set("").getCode()).isEqualTo(ResultCode.OK);
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                NODES.stream()
+                    .allMatch(id -> cluster.ingress(id).archive().state().afterMillis() == 0));
     Path aside = Files.move(object, work.resolve("aside"));
     TestDisk.Said without = backup("--verify", "--json");
     Files.move(aside, object);
+    archiveTo(object.getParent().getParent().toString());
 
     assertThat(without.exitCode()).as(without.text()).isOne();
     assertThat(without.text()).contains(object + " is missing");

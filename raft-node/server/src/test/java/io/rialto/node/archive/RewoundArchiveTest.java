@@ -76,7 +76,7 @@ class RewoundArchiveTest {
           .ingress("n1")
           .archive()
           .history(view, () -> {})
-          .startOf(millis, view.applied().index());
+          .startOf(millis, 0, view.applied().index());
     }
   }
 }

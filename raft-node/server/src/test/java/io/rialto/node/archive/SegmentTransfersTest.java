@@ -119,7 +119,7 @@ class SegmentTransfersTest {
           }
         };
     ArchiveStores stores = new ArchiveStores(store -> intercepted(), ticker);
-    try (Archive archive = new Archive(null, null, stores, work)) {
+    try (Archive archive = new Archive(null, null, stores, work, 0)) {
       List<Boolean> alarms = new ArrayList<>();
       beforeCall =
           method -> {
@@ -157,7 +157,7 @@ class SegmentTransfersTest {
     ArchivePeers peers =
         Reflection.newProxy(ArchivePeers.class, (proxy, method, notes) -> reports.add(notes[0]));
     try (Archive archive =
-        new Archive(null, peers, new ArchiveStores(store -> intercepted()), work)) {
+        new Archive(null, peers, new ArchiveStores(store -> intercepted()), work, 0)) {
       ArchiveException cold =
           assertThrows(
               ArchiveException.class,

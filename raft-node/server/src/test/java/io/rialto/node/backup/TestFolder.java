@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDirFactory;
 
 /** A backup folder, and what the subcommands do with it. */
-final class TestFolder {
+public final class TestFolder {
   /** After the released backups. A backup at entry n is taken n days later. */
   private static final Instant EPOCH = Instant.parse("2027-01-01T00:00:00Z");
 
@@ -67,7 +67,7 @@ final class TestFolder {
   }
 
   /** In memory where there is such a place: thousands of fsyncs prove nothing here. */
-  static final class InMemory implements TempDirFactory {
+  public static final class InMemory implements TempDirFactory {
     @Override
     public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext context)
         throws IOException {

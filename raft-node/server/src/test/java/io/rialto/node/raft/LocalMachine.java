@@ -4,6 +4,7 @@ import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Changes;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.RowDecoder;
 import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.machine.chassis.Table;
@@ -84,6 +85,13 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
       apply(submitted);
     }
     return result;
+  }
+
+  /** Applies an entry whoever leads, as a follower does. */
+  public synchronized CompletableFuture<EntryResult> follow(LogEntry entry) {
+    Submitted submitted = new Submitted(leadership.term(), entry, new CompletableFuture<>());
+    apply(submitted);
+    return submitted.result;
   }
 
   private void apply(Submitted submitted) {
@@ -232,10 +240,17 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
   }
 
   @Override
-  public void deleteArchived() {
+  public void deleteArchived(long upToIndex) {
     synchronized (rows) {
       StateReader kept = Segments.withoutArchived(readerOf(rows));
-      rows.forEach((table, all) -> all.keySet().removeIf(key -> kept.get(table, key) == null));
+      rows.forEach(
+          (table, all) ->
+              all.keySet()
+                  .removeIf(
+                      key ->
+                          kept.get(table, key) == null
+                              && new RowDecoder(key, key.length - Long.BYTES).fixed8()
+                                  <= upToIndex));
     }
   }
 

@@ -445,7 +445,7 @@ final class SimulatedNode implements ReplicatedMachine, RaftMember.Host, NodeClo
   }
 
   @Override
-  public void deleteArchived() {
+  public void deleteArchived(long upToIndex) {
     throw new UnsupportedOperationException("the simulation has no archive");
   }
 

@@ -19,7 +19,10 @@ import io.rialto.proto.archive.ArchiveGrpc;
 import io.rialto.proto.archive.ArchiveNote;
 import io.rialto.proto.archive.ArchivePolicy;
 import io.rialto.proto.archive.ArchiveStatus;
+import io.rialto.proto.archive.ArchivedObject;
 import io.rialto.proto.archive.GetArchiveRequest;
+import io.rialto.proto.archive.ListArchiveRequest;
+import io.rialto.proto.archive.LogRange;
 import io.rialto.proto.archive.ObjectCheck;
 import io.rialto.proto.archive.ReportArchiveReply;
 import io.rialto.proto.archive.VerifyArchiveRequest;
@@ -95,10 +98,31 @@ public final class ArchiveService extends ArchiveGrpc.ArchiveImplBase {
 
   @Override
   public void getArchive(GetArchiveRequest request, StreamObserver<ArchiveStatus> out) {
-    scans.run(
-        out,
-        Identity::mayOperate,
-        (view, replies) -> replies.accept(ArchiveMessages.status(view, reporter.voters())));
+    scans.run(out, Identity::mayOperate, (view, replies) -> replies.accept(archive.status(view)));
+  }
+
+  @Override
+  public void listArchive(ListArchiveRequest request, StreamObserver<ArchivedObject> out) {
+    scans.run(out, Identity::mayOperate, ArchiveMessages::list);
+  }
+
+  @Override
+  public void declareLost(LogRange request, StreamObserver<AccessReply> out) {
+    Refusal refusal =
+        request.getFirstLogIndex() < 1 || request.getLastLogIndex() < request.getFirstLogIndex()
+            ? Refusal.invalid(
+                "a range begins at log index 1 or later, and does not end before that")
+            : orders.unlessFormatSeven();
+    if (refusal == null) {
+      LogRange range =
+          LogRange.newBuilder()
+              .setFirstLogIndex(request.getFirstLogIndex())
+              .setLastLogIndex(request.getLastLogIndex())
+              .build();
+      orders.submitSetting(Authentication.caller(), order -> order.setDeclareLost(range), out);
+    } else {
+      AccessOperations.fail(out, AccessReply.getDefaultInstance(), new RefusedException(refusal));
+    }
   }
 
   @Override

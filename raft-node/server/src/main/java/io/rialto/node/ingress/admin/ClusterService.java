@@ -108,6 +108,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
     rewind = ingress::rewindTime;
     node.problems().add(ingress.clockProblems()::current);
     symbolSwitch = ingress::switchToExchangeSymbols;
+    node.problems().add(ingress.archive()::problem);
   }
 
   @Override

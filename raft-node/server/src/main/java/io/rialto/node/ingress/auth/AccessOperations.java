@@ -41,6 +41,13 @@ public final class AccessOperations {
         : null;
   }
 
+  /** Why a loss in the archive cannot be declared yet; null if it can. */
+  public Refusal unlessFormatSeven() {
+    return machine.standing().rowForm() < Rows.SEVENTH_FORM
+        ? Refusal.invalid("this needs storage format 7: ./rialto cluster upgrade")
+        : null;
+  }
+
   /** For an operation that nodes of earlier releases do not know. */
   public void submitSetting(
       Caller caller, Consumer<LoggedOperation.Builder> order, StreamObserver<AccessReply> out) {

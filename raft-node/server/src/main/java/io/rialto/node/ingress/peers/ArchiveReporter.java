@@ -94,7 +94,8 @@ public final class ArchiveReporter implements ArchivePeers {
     if (!leaders.isMember(note.getNodeId())
         || note.getNoteCase() == ArchiveNote.NoteCase.NOTE_NOT_SET
         || note.getSerializedSize() > NOTE_BYTES_MAX
-        || machine.standing().rowForm() < Rows.SIXTH_FORM) {
+        || machine.standing().rowForm()
+            < (note.hasFinding() || note.hasMoveProgress() ? Rows.SEVENTH_FORM : Rows.SIXTH_FORM)) {
       return false;
     }
     ArchiveNote.Builder logged = note.toBuilder();

@@ -77,6 +77,8 @@ final class PolicyTable {
     row(ArchiveGrpc.getSetArchiveMethod(), ADMINISTRATOR, LEADER, SMALL, 2);
     row(ArchiveGrpc.getGetArchiveMethod(), OPERATOR, LEADER, SMALL, 64, 2);
     row(ArchiveGrpc.getVerifyArchiveMethod(), ADMINISTRATOR, LOCAL, SMALL, 1);
+    row(ArchiveGrpc.getListArchiveMethod(), OPERATOR, LEADER, SMALL, 2);
+    row(ArchiveGrpc.getDeclareLostMethod(), ADMINISTRATOR, LEADER, SMALL, 2);
     row(ArchiveGrpc.getReportArchiveMethod(), NODE, LOCAL, SMALL, 1_024);
     row(ClusterGrpc.getStatusMethod(), ANYONE, LOCAL, SMALL, 4_096, 256);
     row(ClusterGrpc.getTransferLeadershipMethod(), OPERATOR, LOCAL, SMALL, 64, 16);

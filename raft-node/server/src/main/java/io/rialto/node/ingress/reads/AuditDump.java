@@ -83,7 +83,8 @@ public final class AuditDump {
       return 0;
     }
     AppliedMark now = view.applied();
-    long start = history.startOf(now.logTimeMillis() - tier.historyMillis(), now.index());
+    long start =
+        history.startOf(now.logTimeMillis() - tier.historyMillis(), fromIndex, now.index());
     long first = Math.max(fromIndex, KnownUsers.firstIndex(view, request.getUser()));
     if (first >= start || first > upToIndex) {
       return 0;

@@ -198,6 +198,8 @@ final class AccessRules {
       return Answer.rejected(Outcome.RULE_FAILED, "this setting needs storage format 6");
     } else if (order instanceof Operation.SetArchive policy) {
       return archive.set(policy, moment);
+    } else if (order instanceof Operation.DeclareLost lost) {
+      return archive.declareLost(lost.range());
     } else if (order instanceof Operation.SetTier tier) {
       Tier.set(rows, tier);
       return Answer.done();

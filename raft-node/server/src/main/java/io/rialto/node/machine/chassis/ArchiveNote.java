@@ -18,6 +18,12 @@ public sealed interface ArchiveNote extends Operation {
   /** Why a node cannot archive; empty once it can again. */
   record Fault(String node, String text) implements ArchiveNote {}
 
+  /** Whether a store holds the segments of a range; since storage format 7. */
+  record Finding(int store, LogRanges.Range range, boolean isHeld) implements ArchiveNote {}
+
+  /** Since storage format 7. */
+  record MoveProgress(ArchiveHoldings.Move move) implements ArchiveNote {}
+
   /** A read has met cold storage. */
   record RequestRestore(Restore restore) implements ArchiveNote {}
 

@@ -1,5 +1,7 @@
 package io.rialto.node.machine.chassis;
 
+import java.util.List;
+
 /**
  * Moves the archive's watermark, and only after every voter has confirmed a segment. It does no I/O
  * and deletes no event: each node does that by itself, outside the hash chain.
@@ -29,7 +31,8 @@ final class ArchiveRules {
       }
       state.stores.add(policy.store());
     }
-    if (policy.afterMillis() > 0) {
+    if (policy.afterMillis() > 0 && state.currentStore != state.stores.indexOf(policy.store())) {
+      keep(state.holdings.with(new ArchiveHoldings.Move(state.holdings.move().number() + 1, 0, 0)));
       state.currentStore = state.stores.indexOf(policy.store());
     }
     state.afterMillis = policy.afterMillis();
@@ -63,7 +66,56 @@ final class ArchiveRules {
       requestRestore(request.restore());
     } else if (note instanceof ArchiveNote.RestoreProgress progress) {
       noteProgress(progress.restore());
+    } else if (note instanceof ArchiveNote.Finding finding
+        && finding.store() == state.currentStore) {
+      LogRanges segments = segmentsWithin(finding.range());
+      keep(finding.isHeld() ? state.holdings.holding(segments) : state.holdings.lacking(segments));
+    } else if (note instanceof ArchiveNote.MoveProgress progress
+        && progress.move().number() == state.holdings.move().number()
+        && progress.move().upToIndex() > state.holdings.move().upToIndex()) {
+      keep(state.holdings.with(progress.move()));
     }
+  }
+
+  /** Only what is known to be missing is given up, so a range that is too wide does no harm. */
+  Answer declareLost(LogRanges.Range range) {
+    LogRanges segments = segmentsWithin(range);
+    ArchiveHoldings next = state.holdings.declaring(segments);
+    if (segments.minus(next.declaredLost()).equals(segments)) {
+      return Answer.rejected(
+          Outcome.RULE_FAILED,
+          "no missing segment lies wholly within log index " + range + ": see `archive status`");
+    }
+    return keep(next)
+        ? Answer.done()
+        : Answer.rejected(
+            Outcome.RULE_FAILED,
+            "the archive would have over " + ChassisLimits.ARCHIVE_GAPS_MAX + " gaps");
+  }
+
+  private LogRanges segmentsWithin(LogRanges.Range range) {
+    long last = Math.min(range.last(), state.watermark);
+    if (range.first() < 1 || range.first() > last) {
+      return LogRanges.NONE;
+    }
+    LogRanges.Range oldest = Segments.from(rows, range.first(), 1).get(0).range();
+    LogRanges.Range newest = Segments.from(rows, last, 1).get(0).range();
+    return new LogRanges(
+        List.of(
+            new LogRanges.Range(
+                oldest.first() == range.first() ? oldest.first() : oldest.last() + 1,
+                newest.last() == last ? last : newest.first() - 1)));
+  }
+
+  /** False if the storage format has no such row, or the row has no room. */
+  private boolean keep(ArchiveHoldings next) {
+    int gaps = Math.max(next.missing().ranges().size(), next.declaredLost().ranges().size());
+    if (rows.form() < Rows.SEVENTH_FORM || gaps > ChassisLimits.ARCHIVE_GAPS_MAX) {
+      return false;
+    }
+    state.holdings = next;
+    rows.put(Table.META, Keys.ARCHIVE_HOLDINGS, next.encode());
+    return true;
   }
 
   /**

@@ -28,6 +28,7 @@ public final class ArchiveState {
   long storedBytes;
   Segment pending;
   long proposedMillis;
+  ArchiveHoldings holdings;
 
   /** {@link KnownUsers} lacks the entries after the first of these, up to the second. */
   long knownUpTo;
@@ -42,6 +43,7 @@ public final class ArchiveState {
     if (row != null) {
       state.decode(new RowDecoder(row));
     }
+    state.holdings = ArchiveHoldings.in(reader);
     return state;
   }
 
@@ -138,6 +140,11 @@ public final class ArchiveState {
   /** The nodes that have confirmed the pending segment. */
   public SortedSet<String> confirmed() {
     return Collections.unmodifiableSortedSet(confirmed);
+  }
+
+  /** Empty before storage format 7. */
+  public ArchiveHoldings holdings() {
+    return holdings;
   }
 
   /** By node, why it cannot archive. */

@@ -60,6 +60,9 @@ public record ChassisLimits(int sessionsMax, int sequenceWindow, int requestsMax
   /** Different stores that the archive policy may name in the life of the data. */
   public static final int ARCHIVE_STORES_MAX = 64;
 
+  /** Separate ranges of the archive that are recorded as missing, and as declared lost. */
+  public static final int ARCHIVE_GAPS_MAX = 1_000;
+
   /** After the first archive policy, an entry reads so many names out of older audit blocks. */
   public static final int KNOWN_USERS_PER_ENTRY_MAX = 16_384;
 

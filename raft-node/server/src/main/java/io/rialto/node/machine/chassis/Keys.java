@@ -40,6 +40,9 @@ public final class Keys {
   /** The {@link ArchiveState}; since storage format 6. */
   public static final byte[] ARCHIVE = {14};
 
+  /** The {@link ArchiveHoldings}; since storage format 7. */
+  static final byte[] ARCHIVE_HOLDINGS = {14, 1};
+
   /** The {@link LogClock}; since storage format 7. */
   static final byte[] CLOCK = {20};
 

@@ -208,6 +208,14 @@ public sealed interface Operation
     }
   }
 
+  /** Accepts the loss of the missing archive segments in a range; since storage format 7. */
+  record DeclareLost(LogRanges.Range range) implements Setting {
+    @Override
+    public String detail() {
+      return "missing archive segments declared lost, within log index " + range;
+    }
+  }
+
   /** Changes a {@link Tier}; what is null stays as it was. */
   record SetTier(
       boolean isPremium,

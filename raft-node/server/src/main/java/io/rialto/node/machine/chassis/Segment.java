@@ -26,6 +26,10 @@ public record Segment(Content content, int store, String name, long eventsBytes,
       String eventsSha256,
       String usersSha256) {}
 
+  public LogRanges.Range range() {
+    return new LogRanges.Range(content.firstIndex, content.lastIndex);
+  }
+
   static Segment decode(RowDecoder row) {
     Content content =
         new Content(

@@ -24,6 +24,18 @@ public final class Segments {
     return ends;
   }
 
+  /** The first segments that end at or after a log index. */
+  public static List<Segment> from(StateReader reader, long index, int countMax) {
+    List<Segment> segments = new ArrayList<>();
+    reader.scan(
+        Table.SEGMENTS,
+        Keys.audit(index),
+        null,
+        (key, row) ->
+            segments.add(Segment.decode(new RowDecoder(row))) && segments.size() < countMax);
+    return segments;
+  }
+
   public static Segment endingAt(StateReader reader, long lastIndex) {
     return Segment.decode(new RowDecoder(reader.get(Table.SEGMENTS, Keys.audit(lastIndex))));
   }

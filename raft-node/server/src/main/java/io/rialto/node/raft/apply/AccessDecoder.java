@@ -43,6 +43,7 @@ final class AccessDecoder {
           RESOLVE,
           END_SESSION,
           SET_ARCHIVE,
+          DECLARE_LOST,
           ARCHIVE_NOTE,
           SET_TIER,
           OPERATION_NOT_SET ->

@@ -1,12 +1,16 @@
 package io.rialto.node.raft.apply;
 
+import io.rialto.node.machine.chassis.ArchiveHoldings;
 import io.rialto.node.machine.chassis.ArchiveNote;
 import io.rialto.node.machine.chassis.ArchiveState;
+import io.rialto.node.machine.chassis.LogRanges;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Restore;
 import io.rialto.node.machine.chassis.Segment;
 import io.rialto.proto.access.TierLimits;
 import io.rialto.proto.archive.ArchivePolicy;
+import io.rialto.proto.archive.LogRange;
+import io.rialto.proto.archive.MoveProgress;
 
 /** Turns what is logged about the archive and the tiers into what the state machine takes. */
 final class ArchiveDecoder {
@@ -41,8 +45,23 @@ final class ArchiveDecoder {
       case REQUEST_RESTORE -> new ArchiveNote.RequestRestore(restore(logged.getRequestRestore()));
       case RESTORE_PROGRESS ->
           new ArchiveNote.RestoreProgress(restore(logged.getRestoreProgress()));
+      case FINDING ->
+          new ArchiveNote.Finding(
+              logged.getFinding().getStore(),
+              range(logged.getFinding().getRange()),
+              logged.getFinding().getIsHeld());
+      case MOVE_PROGRESS -> new ArchiveNote.MoveProgress(move(logged.getMoveProgress()));
       case NOTE_NOT_SET -> throw new IllegalArgumentException("an archive note without content");
     };
+  }
+
+  static LogRanges.Range range(LogRange logged) {
+    return new LogRanges.Range(logged.getFirstLogIndex(), logged.getLastLogIndex());
+  }
+
+  private static ArchiveHoldings.Move move(MoveProgress logged) {
+    return new ArchiveHoldings.Move(
+        logged.getMove(), logged.getUpToLogIndex(), logged.getAliases());
   }
 
   private static Segment segment(io.rialto.proto.archive.Segment logged) {

@@ -24,14 +24,14 @@ final class ArchivedRows {
     this.store = store;
   }
 
-  void delete() {
+  void delete(long upToIndex) {
     long watermark;
     long applied;
     try (StoreView view = store.briefView()) {
-      watermark = ArchiveState.in(view).watermark();
+      watermark = Math.min(upToIndex, ArchiveState.in(view).watermark());
       applied = AppliedMark.read(view).index();
     }
-    if (watermark == deletedUpTo) {
+    if (watermark <= deletedUpTo) {
       return;
     }
     List<RowRange> events =

@@ -186,6 +186,7 @@ public final class EntryDecoder {
           AccessDecoder.decode(logged);
       case SET_ARCHIVE -> ArchiveDecoder.policy(logged.getSetArchive());
       case ARCHIVE_NOTE -> ArchiveDecoder.note(logged.getArchiveNote());
+      case DECLARE_LOST -> new Operation.DeclareLost(ArchiveDecoder.range(logged.getDeclareLost()));
       case SET_TIER -> ArchiveDecoder.tier(logged.getSetTier());
       case OPERATION_NOT_SET ->
           throw new IllegalStateException("entry " + index + " has an operation of unknown kind");

@@ -408,8 +408,8 @@ public final class MachineHost extends BaseStateMachine implements PatchContext.
   }
 
   /** Beside applying, like a flush. */
-  public void deleteArchived() {
-    maintain(MachineState::deleteArchived);
+  public void deleteArchived(long upToIndex) {
+    maintain(open -> open.deleteArchived(upToIndex));
   }
 
   /** Looks whether the state has failed where no call of ours was told. */

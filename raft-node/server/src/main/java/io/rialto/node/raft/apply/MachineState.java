@@ -176,8 +176,8 @@ public final class MachineState implements AutoCloseable {
   }
 
   /** One thread at a time, beside applying. */
-  void deleteArchived() {
-    archived.delete();
+  void deleteArchived(long upToIndex) {
+    archived.delete(upToIndex);
   }
 
   /** Throws if the store has failed beside the calls to it. Any thread. */

@@ -38,6 +38,11 @@ final class ArchiveEncoder {
       logged.getArchiveNoteBuilder().setRequestRestore(restore(request.restore()));
     } else if (operation instanceof ArchiveNote.RestoreProgress progress) {
       logged.getArchiveNoteBuilder().setRestoreProgress(restore(progress.restore()));
+    } else if (operation instanceof Operation.DeclareLost lost) {
+      logged
+          .getDeclareLostBuilder()
+          .setFirstLogIndex(lost.range().first())
+          .setLastLogIndex(lost.range().last());
     } else {
       throw new IllegalArgumentException("no encoding for " + operation);
     }

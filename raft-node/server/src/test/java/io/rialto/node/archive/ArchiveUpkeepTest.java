@@ -1,0 +1,240 @@
+package io.rialto.node.archive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rialto.node.backup.TestFolder;
+import io.rialto.node.machine.chassis.LogRanges;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.Outcome;
+import io.rialto.node.machine.chassis.Rows;
+import io.rialto.node.machine.chassis.Segment;
+import io.rialto.node.objects.FolderStore;
+import io.rialto.node.objects.ObjectStore;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.store.Directories;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Moves, losses and restores of an archive that has three segments in the folder "old". */
+class ArchiveUpkeepTest {
+  @TempDir(factory = TestFolder.InMemory.class)
+  private Path work;
+
+  private SteppedCluster cluster;
+  private Segment middle;
+
+  private void start(int format) {
+    cluster = new SteppedCluster(work, format, url -> new FolderStore(Path.of(work + url)));
+    cluster.archiveTo("/old");
+    cluster.archiveADeposit();
+    middle = cluster.archiveADeposit();
+    cluster.archiveADeposit();
+  }
+
+  @AfterEach
+  void stop() {
+    cluster.close();
+  }
+
+  private Path eventsIn(String folder) {
+    return work.resolve(folder).resolve(ArchiveObject.events(middle).key());
+  }
+
+  private List<String> backupFaults() {
+    try (ArchiveStores stores =
+        new ArchiveStores(store -> new FolderStore(Path.of(work + store.url())))) {
+      return stores.checkReferences(cluster.view("n1"));
+    }
+  }
+
+  private Outcome declare(long first, long last) {
+    return cluster.apply(new Operation.DeclareLost(new LogRanges.Range(first, last)));
+  }
+
+  private void requireMiddleMissing() {
+    assertThat(cluster.status().getMissingList())
+        .containsExactly(ArchiveMessages.of(middle.range()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {6, 7})
+  void aMoveCompletesAndCorrectsACopyThatWasMadeByHand(int format) throws IOException {
+    start(format);
+    while (cluster.deposits.size() <= Limits.ARCHIVE_CHECK_SEGMENTS) {
+      cluster.archiveADeposit();
+    }
+    Files.createDirectories(work.resolve("new/audit"));
+    Files.write(eventsIn("new"), new byte[(int) middle.eventsBytes()]);
+    cluster.archiveTo("/new");
+
+    assertThat(cluster.dump(0)).isEqualTo(cluster.deposits);
+    assertThat(cluster.status().getIsMoving()).isTrue();
+    assertThat(cluster.canRetire()).isFalse();
+    assertThat(backupFaults()).isNotEmpty();
+    assertThat(cluster.verify())
+        .hasSize(2 * cluster.deposits.size())
+        .allMatch(fault -> fault.endsWith("the earlier store /old still holds it"));
+
+    cluster.restart("n3");
+    cluster.runUntil(cluster::canRetire);
+    Directories.deleteFully(work.resolve("old"));
+    SteppedCluster.NODES.forEach(cluster::restart);
+
+    assertThat(cluster.canRetire()).isEqualTo(format >= Rows.SEVENTH_FORM);
+    assertThat(cluster.dump(0)).isEqualTo(cluster.deposits);
+    assertThat(backupFaults()).isEmpty();
+    cluster.runUntil(cluster::canRetire);
+
+    cluster.archiveTo("/old");
+    assertThat(cluster.canRetire()).isFalse();
+    cluster.runUntil(cluster::canRetire);
+    assertThat(cluster.verify()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/link", "/old/inside"})
+  void aStoreThatHoldsTheCurrentOneIsNeverCalledDispensable(String url) throws IOException {
+    start(7);
+    Files.createSymbolicLink(work.resolve("link"), work.resolve("old"));
+    cluster.archiveTo(url);
+
+    cluster.runUntil(() -> !cluster.status().getIsMoving());
+
+    assertThat(cluster.canRetire()).isFalse();
+    assertThat(cluster.status().getEarlierStores(0).getHoldsCurrentStore()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {6, 7})
+  void aLossIsNoticedWithoutAReaderAndEndsWhenTheObjectIsBack(int format) throws IOException {
+    start(format);
+    Path aside = Files.move(eventsIn("old"), work.resolve("aside"));
+    cluster.settle();
+    requireMiddleMissing();
+    assertThat(cluster.archive("n1").problem().orElseThrow().detail())
+        .contains(middle.range().toString(), eventsIn("old") + " is missing");
+
+    Files.move(aside, eventsIn("old"));
+    cluster.settle();
+
+    assertThat(cluster.status().getMissingList()).isEmpty();
+    assertThat(cluster.hasAlarm()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {6, 7})
+  void damageThatAFollowersReaderFoundOutlastsRestartsAndNewSegments(int format)
+      throws IOException {
+    start(format);
+    Files.write(eventsIn("old"), new byte[(int) middle.eventsBytes()]);
+    assertThatThrownBy(() -> cluster.dump(0)).hasMessageContaining("is damaged");
+    cluster.round(0);
+
+    SteppedCluster.NODES.forEach(cluster::restart);
+    requireMiddleMissing();
+    cluster.archiveADeposit();
+    cluster.settle();
+
+    requireMiddleMissing();
+    assertThat(cluster.hasAlarm()).isTrue();
+  }
+
+  @Test
+  void damageThatKeepsTheSizeIsFoundInItsTurn() throws IOException {
+    start(7);
+    Files.write(eventsIn("old"), new byte[(int) middle.eventsBytes()]);
+    for (int segment = 0; segment < 3; segment++) {
+      cluster.passLogTime(Limits.ARCHIVE_SAMPLE_MILLIS);
+      cluster.round(Limits.ARCHIVE_SAMPLE_MILLIS);
+    }
+    requireMiddleMissing();
+  }
+
+  @Test
+  void aLostIndexIsRebuiltFromItsEvents() throws IOException {
+    start(6);
+    Files.delete(work.resolve("old").resolve(ArchiveObject.users(middle).key()));
+    cluster.settle();
+
+    assertThat(cluster.dump(0)).isEqualTo(cluster.deposits);
+    assertThat(backupFaults()).isEmpty();
+  }
+
+  @Test
+  void aDeclaredLossEndsTheAlarmAndLetsAMoveFinishButNoDumpHidesIt() throws IOException {
+    start(7);
+    long after = middle.range().last() + 1;
+    assertThat(declare(1, Long.MAX_VALUE)).isEqualTo(Outcome.RULE_FAILED);
+    Path aside = Files.move(eventsIn("old"), work.resolve("aside"));
+    cluster.archiveTo("/new");
+    cluster.settle();
+    assertThat(cluster.canRetire()).isFalse();
+
+    assertThat(declare(1, middle.range().last() - 1)).isEqualTo(Outcome.RULE_FAILED);
+    assertThat(declare(middle.range().first() + 1, after)).isEqualTo(Outcome.RULE_FAILED);
+    assertThat(declare(1, Long.MAX_VALUE)).isEqualTo(Outcome.OK);
+    assertThat(declare(1, Long.MAX_VALUE)).as("a retry").isEqualTo(Outcome.OK);
+    cluster.runUntil(cluster::canRetire);
+
+    assertThat(cluster.status().getDeclaredLostList())
+        .containsExactly(ArchiveMessages.of(middle.range()));
+    assertThat(cluster.verify()).isEmpty();
+    assertThat(backupFaults()).isEmpty();
+    assertThatThrownBy(() -> cluster.dump(0))
+        .hasMessageContainingAll("declared lost", "--from " + after);
+    assertThat(cluster.dump(after)).containsExactly(cluster.deposits.get(2));
+    cluster.settle();
+    assertThat(cluster.hasAlarm()).isFalse();
+
+    Files.move(aside, eventsIn("new"));
+    assertThat(cluster.verify()).isEmpty();
+    cluster.round(0);
+    assertThat(cluster.status().getDeclaredLostList()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {6, 7})
+  void aRestoredClusterWritesNothingUntilItIsTold(int format) throws IOException {
+    start(format);
+    ObjectStore production = new FolderStore(work.resolve("old"));
+    List<ObjectStore.Listed> before = production.list("");
+    cluster.restore();
+    cluster.deposit();
+    cluster.settle();
+    assertThat(cluster.status().getFaultsMap().get("n2"))
+        .contains("another cluster or incarnation");
+    cluster.setPolicy("", 0);
+    cluster.settle();
+
+    assertThat(cluster.hasAlarm()).isFalse();
+    assertThat(cluster.dump(0)).isEqualTo(cluster.deposits);
+    assertThat(production.list("")).containsExactlyInAnyOrderElementsOf(before);
+
+    cluster.archiveTo("/old");
+    assertThat(cluster.archiveADeposit().name()).endsWith("-life-8");
+    List<String> listed = new ArrayList<>();
+    ArchiveMessages.list(cluster.view("n1"), object -> listed.add(object.getKey()));
+    assertThat(production.list("audit"))
+        .extracting(ObjectStore.Listed::key)
+        .containsExactlyInAnyOrderElementsOf(listed);
+  }
+
+  @Test
+  void aStoreWithoutAMarkerIsRecognizedByItsNewestSegment() throws IOException {
+    start(6);
+    Directories.deleteFully(work.resolve("old/clusters"));
+
+    cluster.archiveADeposit();
+
+    assertThat(work.resolve("old/clusters/life-7")).exists();
+  }
+}
