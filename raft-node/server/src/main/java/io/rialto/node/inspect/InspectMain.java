@@ -84,6 +84,8 @@ public final class InspectMain implements Callable<Integer> {
         local.add(StoreAddress.isUrl(directory) ? fetch(directory, copies) : Path.of(directory));
       }
       return inspect(local, work.path(), output()) ? DONE : FAILED;
+    } catch (CommandLine.ParameterException badAddress) {
+      return fail(USAGE, badAddress.getMessage());
     } catch (AccessDeniedException denied) {
       return fail(FAILED, "permission denied: " + denied.getFile());
     } catch (IOException | StoreException | IllegalStateException | IllegalArgumentException e) {

@@ -404,7 +404,7 @@ public final class Sequencer implements AutoCloseable {
   }
 
   private boolean mayFill() {
-    return lives.isSendingJar() || rewind.isRequested()
+    return (lives.isSendingJar() || rewind.isRequested())
         ? inFlight.isEmpty()
         : assembly.mayFill(inFlight.size());
   }
