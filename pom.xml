@@ -578,6 +578,10 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
+            <environmentVariables>
+              <!-- A test that lacks S3 credentials must not ask a metadata service for them. -->
+              <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+            </environmentVariables>
             <forkCount>${unitTestProcesses}</forkCount>
             <properties>
               <!-- Classes that say so run their tests at the same time: those whose tests mostly wait. -->

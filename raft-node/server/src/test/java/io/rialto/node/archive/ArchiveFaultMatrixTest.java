@@ -1,5 +1,6 @@
 package io.rialto.node.archive;
 
+import org.junit.jupiter.api.AfterEach;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -92,7 +93,16 @@ class ArchiveFaultMatrixTest {
 
   private static ObjectStore bucket() {
     assumeTrue(SEAWEED != null, "needs the stores of .ci/object-stores");
-    return new StoreAddress("s3://rialto-test/matrix", SEAWEED, "").open();
+    // First in the SDK's chain, so that it looks nowhere else.
+    System.setProperty("aws.accessKeyId", "rialto-test");
+    System.setProperty("aws.secretAccessKey", "rialto-test-secret");
+    return new StoreAddress("s3://rialto-test/matrix", SEAWEED, "us-east-1").open();
+  }
+
+  @AfterEach
+  void forgetCredentials() {
+    System.clearProperty("aws.accessKeyId");
+    System.clearProperty("aws.secretAccessKey");
   }
 
   private void eachStep(ObjectStore real, Fault fault, int format, int stride) throws IOException {
