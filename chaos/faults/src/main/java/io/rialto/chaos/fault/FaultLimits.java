@@ -37,6 +37,11 @@ final class FaultLimits {
 
   static final int SLOW_SYNC_MILLIS_MAX = 250;
 
+  /** A slow disk that is not reported within this time becomes very slow. */
+  static final Duration SLOW_REPORT_USUAL = Duration.ofSeconds(20);
+
+  static final int VERY_SLOW_SYNC_MILLIS = 1_000;
+
   /** How long a node may take to report a slow disk and hand over, also on a busy host. */
   static final Duration SLOW_REPORT_MAX = Duration.ofSeconds(60);
 

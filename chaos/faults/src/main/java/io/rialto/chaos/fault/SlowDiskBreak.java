@@ -1,10 +1,12 @@
 package io.rialto.chaos.fault;
 
 import io.rialto.admin.cluster.Cluster;
+import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.NodeStatuses;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Role;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -30,12 +32,23 @@ final class SlowDiskBreak implements Break {
     }
     if (members.size() == 1 && cluster.nodes().size() > 1) {
       String node = members.get(0);
-      try (NodeStatuses statuses = new NodeStatuses(cluster.file())) {
-        Members.await(
-            FaultLimits.SLOW_REPORT_MAX,
-            node + " must report its slow disk and not lead",
-            () -> isSettled(node, statuses.all()));
+      try {
+        awaitSettled(node, FaultLimits.SLOW_REPORT_USUAL);
+      } catch (ClusterException notYet) {
+        // On a saturated host all fsyncs are slow, and the node is right not to report its own.
+        switches.setDisk(node, "slow " + FaultLimits.VERY_SLOW_SYNC_MILLIS);
+        awaitSettled(node, FaultLimits.SLOW_REPORT_MAX);
       }
+    }
+  }
+
+  private void awaitSettled(String node, Duration patience)
+      throws ClusterException, InterruptedException {
+    try (NodeStatuses statuses = new NodeStatuses(cluster.file())) {
+      Members.await(
+          patience,
+          node + " must report its slow disk and not lead",
+          () -> isSettled(node, statuses.all()));
     }
   }
 

@@ -98,7 +98,15 @@ class FaultsIT {
         .filter(offer -> wanted.contains("") || wanted.contains(offer.kind().name()))
         .sorted(Comparator.comparing(offer -> offer.target() == Target.ALL ? 0 : 1))
         .forEach(offer -> chosen.putIfAbsent(offer.kind(), offer));
-    return chosen.values().stream();
+    // A slow disk on the leader alone must also move leadership.
+    Stream<Offer> slowLeader =
+        catalogue.offers().stream()
+            .filter(
+                offer ->
+                    offer.kind() == FaultKind.SLOW_DISK
+                        && offer.target() == Target.LEADER
+                        && chosen.containsKey(offer.kind()));
+    return Stream.concat(chosen.values().stream(), slowLeader);
   }
 
   @ParameterizedTest
@@ -154,7 +162,14 @@ class FaultsIT {
       case FULL_DISK ->
           assertThat(Files.getFileStore(cluster.dataDirectory(first)).getUsableSpace())
               .isLessThan(FaultLimits.BALLAST_BYTES_MIN);
-      case SLOW_DISK -> requireLateAnswers(Duration.ofMillis(FaultLimits.SLOW_SYNC_MILLIS_MIN));
+      case SLOW_DISK -> {
+        if (fault.target() == Target.ALL) {
+          requireLateAnswers(Duration.ofMillis(FaultLimits.SLOW_SYNC_MILLIS_MIN));
+        } else {
+          requireAnotherLeader(first);
+          assertThat(ClusterReport.of(cluster).isHealthy()).isFalse();
+        }
+      }
       case DELAY -> requireLateAnswers(Duration.ofMillis(2 * FaultLimits.DELAY_MILLIS_MIN));
       case JITTER, LOSS, DUPLICATION -> requireAnswers();
       case SHORT_PAUSE ->
