@@ -175,18 +175,14 @@ class PageTest {
 
   @Test
   void anOlderStateOfTheAccountIsNotShownUnlessTheClusterWasRestored() {
-    List<WebSocketRoute> feeds = new ArrayList<>();
-    page.routeWebSocket(Pattern.compile("/account"), feeds::add);
-    page.navigate("about:blank");
-    page.navigate(server.address() + "#trade/gus");
-    page.waitForCondition(() -> !feeds.isEmpty());
+    AccountFeed feed = openAccount();
 
-    feeds.get(0).send(account(7, 10, "1000.00", "1.00"));
+    feed.send(account(7, 10, "1000.00", "1.00"));
     assertThat(page.locator("#available")).hasText("1,000.00");
-    feeds.get(0).send(account(7, 4, "100.00", "2.00"));
+    feed.send(account(7, 4, "100.00", "2.00"));
     assertThat(page.locator(".watchlist")).containsText("2.00");
     assertThat(page.locator("#available")).hasText("1,000.00");
-    feeds.get(0).send(account(8, 4, "100.00", "2.00"));
+    feed.send(account(8, 4, "100.00", "2.00"));
     assertThat(page.locator("#available")).hasText("100.00");
   }
 
@@ -255,13 +251,34 @@ class PageTest {
   }
 
   /** Opens the trading screen, and returns the feed of its account. */
-  private WebSocketRoute openAccount() {
-    List<WebSocketRoute> feeds = new ArrayList<>();
-    page.routeWebSocket(Pattern.compile("/account"), feeds::add);
+  private AccountFeed openAccount() {
+    AccountFeed feed = new AccountFeed();
+    page.routeWebSocket(Pattern.compile("/account"), feed::connected);
     page.navigate("about:blank");
     page.navigate(server.address() + "#trade/gus");
-    page.waitForCondition(() -> !feeds.isEmpty());
-    return feeds.get(0);
+    page.waitForCondition(() -> feed.socket != null);
+    return feed;
+  }
+
+  /**
+   * The page reconnects after 4 s of silence. Like a console, this then sends the latest state
+   * again.
+   */
+  private static final class AccountFeed {
+    private WebSocketRoute socket;
+    private String latest;
+
+    void connected(WebSocketRoute opened) {
+      socket = opened;
+      if (latest != null) {
+        opened.send(latest);
+      }
+    }
+
+    void send(String news) {
+      latest = news;
+      socket.send(news);
+    }
   }
 
   private void reviewLimitOrder() {
@@ -276,7 +293,7 @@ class PageTest {
   @Test
   void beforeFormatSixAnArmedOrderIsNotReplaced() {
     node.status = leading("n1").setRowForm(5).build();
-    WebSocketRoute feed = openAccount();
+    AccountFeed feed = openAccount();
     feed.send(account(7, 10, "1000.00", "8.00"));
     reviewLimitOrder();
 
@@ -320,7 +337,7 @@ class PageTest {
         """
         [{"symbol": "KO", "shares": 2, "reserved": 1, "available": 2, "cost": "20.00"}]
         """;
-    WebSocketRoute feed = openAccount();
+    AccountFeed feed = openAccount();
 
     feed.send(account(7, 10, "1000.00", "6.00").replace("[]", held));
     assertThat(page.locator("#total")).hasText("1,018.00");
