@@ -57,6 +57,7 @@
     <progressbar.version>0.10.2</progressbar.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <zstd.version>1.5.7-28</zstd.version>
+    <jna.version>5.19.1</jna.version>
     <jackson.version>2.22.4</jackson.version>
     <jmh.version>1.37</jmh.version>
     <jetty.version>12.1.15</jetty.version>
@@ -267,6 +268,12 @@
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>url-connection-client</artifactId>
         <version>${aws.version}</version>
+      </dependency>
+      <!-- Calls execv, so that a node restarts for a repair under its own process id. Java 17 cannot. -->
+      <dependency>
+        <groupId>net.java.dev.jna</groupId>
+        <artifactId>jna</artifactId>
+        <version>${jna.version}</version>
       </dependency>
       <!-- Compresses the audit archive. -->
       <dependency>

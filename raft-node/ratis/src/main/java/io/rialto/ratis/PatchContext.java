@@ -15,6 +15,7 @@ public final class PatchContext {
   public static final RaftPeerId PROBE = RaftPeerId.valueOf("(log probe)");
 
   private final PatchListener listener;
+  private final StoredVote vote = new StoredVote();
   private final StoredConfiguration configuration = new StoredConfiguration();
   private volatile CompletableFuture<Long> lastWrite = CompletableFuture.completedFuture(-1L);
   private volatile String snapshotTransfer;
@@ -53,6 +54,10 @@ public final class PatchContext {
 
   public PatchListener listener() {
     return listener;
+  }
+
+  public StoredVote vote() {
+    return vote;
   }
 
   public StoredConfiguration configuration() {

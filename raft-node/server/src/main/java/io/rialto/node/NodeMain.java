@@ -17,6 +17,7 @@ import io.rialto.node.ingress.admin.MembershipService;
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.metrics.NodeMetrics;
 import io.rialto.node.metrics.PlaintextAlarm;
+import io.rialto.node.metrics.ScrubMetrics;
 import io.rialto.node.offline.JarAdoption;
 import io.rialto.node.offline.JarAdoption.RefusedJarException;
 import io.rialto.node.ops.AddressException;
@@ -44,6 +45,10 @@ import io.rialto.node.raft.LogDamagedException;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.RaftSettings;
 import io.rialto.node.raft.jars.TakeoverGate;
+import io.rialto.node.repair.ProcessRestart;
+import io.rialto.node.repair.RepairOptions;
+import io.rialto.node.repair.RestartRepair;
+import io.rialto.node.repair.Scrubber;
 import io.rialto.node.store.NativeLibrary;
 import io.rialto.node.store.PrivateFiles;
 import io.rialto.node.store.StoreException;
@@ -54,6 +59,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,9 +93,15 @@ public final class NodeMain implements Callable<Integer> {
 
   @Mixin private MachineOption machine;
 
+  @Mixin private RepairOptions repairOptions;
+
+  /** Null until the directory is known to be this node's. */
+  private volatile RestartRepair repair;
+
   public static void main(String[] arguments) {
     NameLookups.keepShortly();
     LogRotation.start();
+    ProcessRestart.allow();
     // gRPC and Netty log through the JDK; what they have to say below a warning is for their
     // authors.
     java.util.logging.Logger.getLogger("").setLevel(java.util.logging.Level.WARNING);
@@ -117,6 +129,8 @@ public final class NodeMain implements Callable<Integer> {
       return refuse(ExitCode.USAGE, e);
     } catch (ForeignDirectoryException | RefusedJarException e) {
       return refuse(ExitCode.IDENTITY, e);
+    } catch (RestartRepair.UnrepairedException e) {
+      return refuse(e.code(), e);
     } catch (DivergedException e) {
       return refuse(ExitCode.DIVERGED, e);
     } catch (RemovedException e) {
@@ -144,10 +158,39 @@ public final class NodeMain implements Callable<Integer> {
   }
 
   /** In a sentence, which is the last line: where it was thrown is for those who look for it. */
-  private static int refuse(ExitCode code, Exception reason) {
+  private int refuse(ExitCode code, Exception reason) {
+    if (repair != null) {
+      repair.restartIfDamage(code, reason);
+    }
     LOG.debug("the start failed", reason);
     LOG.error("cannot start, exit code {} ({}): {}", code.number(), code, Reasons.of(reason));
     return code.number();
+  }
+
+  private void halt(ExitCode code, String reason, Throwable cause) {
+    try {
+      repair.restartIfDamage(code, cause);
+    } finally {
+      FailStop.process().halt(code, reason, cause);
+    }
+  }
+
+  /**
+   * Holds the Raft port meanwhile, so that a second start of this node fails, and answers liveness
+   * probes.
+   */
+  private void repairIfDue(Member self) throws IOException, InterruptedException {
+    if (!repair.isDue()) {
+      return;
+    }
+    Optional<HealthServer> probes =
+        serveHealth(() -> new Health(List.of(), List.of("repairing damaged files")), new Metrics());
+    try (ServerSocket port = new ServerSocket()) {
+      port.bind(new InetSocketAddress(self.raft().host(), self.raft().port()));
+      repair.beforeStart();
+    } finally {
+      probes.ifPresent(HealthServer::close);
+    }
   }
 
   private void serve()
@@ -157,6 +200,7 @@ public final class NodeMain implements Callable<Integer> {
           RemovedException,
           InterruptedException {
     options.check();
+    repairOptions.check();
     Blueprint blueprint = machine.blueprint();
     QuoteKeys named = quoteKeys(Optional.ofNullable(options.quoteKeys()));
     Transport transport = transport();
@@ -176,7 +220,7 @@ public final class NodeMain implements Callable<Integer> {
             directory,
             membership.clusterId(),
             membership.nodeId(),
-            options.bootstrap() || joined.isPresent());
+            options.bootstrap() || joined.isPresent() || RestartRepair.isRebuilding(directory));
     if (joined.isPresent()) {
       joined.get().keep(directory);
     }
@@ -192,9 +236,14 @@ public final class NodeMain implements Callable<Integer> {
     refuseIfDiverged(directory);
     refuseIfRemoved(directory);
     loadDatabase(directory.resolve("native"));
+    repair =
+        new RestartRepair(
+            directory, membership, transport, repairOptions, options.diskThresholds());
+    repairIfDue(membership.self());
+    boolean isRebuilding = RestartRepair.isRebuilding(directory);
     if (blueprint instanceof Plugged plugged) {
       Optional<String> unfit =
-          Identity.isUnused(directory) && joined.isEmpty()
+          Identity.isUnused(directory) && joined.isEmpty() && !isRebuilding
               ? plugged.whyUnfitFor(plugged.mark())
               : Optional.empty();
       if (unfit.isPresent()) {
@@ -212,9 +261,11 @@ public final class NodeMain implements Callable<Integer> {
                 .map(StoreOptions::ofMemtables)
                 .orElseGet(StoreOptions::standard),
             blueprint,
-            FailStop.process(),
+            this::halt,
             UnaryOperator.identity());
-    node.voteFloor().riskDataLossWithout(options.riskDataLossWithout());
+    if (isFirstStart()) {
+      node.voteFloor().riskDataLossWithout(options.riskDataLossWithout());
+    }
     Bootstrap bootstrap = new Bootstrap(membership, options.without(), transport);
     JoinRequester joining =
         new JoinRequester(
@@ -245,7 +296,7 @@ public final class NodeMain implements Callable<Integer> {
             node,
             ingressOptions(membership, quoteProxies, keys, identity, transport),
             node::stepDown,
-            FailStop.process(),
+            this::halt,
             List.of(status, members));
     status.serves(ingress);
     DiskGuard guard =
@@ -257,18 +308,24 @@ public final class NodeMain implements Callable<Integer> {
     Supplier<Health> health =
         () -> node.health().andNotReady(waits.get()).andNotReady(guard.refusal());
     ingress.gate(guard::refusal);
+    Scrubber scrubber = new Scrubber(node, directory, repairOptions, repair, guard::refusal);
     ingress.health().setStatus("", ServingStatus.NOT_SERVING);
     PlaintextAlarm plaintext = new PlaintextAlarm(transport.isPrivate(), node::briefView);
     serveHealth(
-        health, NodeMetrics.of(node, ingress, transport, directory, health).with(plaintext));
-    CountDownLatch stopped = stopOnSignal(bootstrap, membership, node, ingress);
+        health,
+        NodeMetrics.of(node, ingress, transport, directory, health)
+            .with(plaintext)
+            .with(new ScrubMetrics(scrubber)));
+    CountDownLatch stopped = stopOnSignal(bootstrap, scrubber, membership, node, ingress);
     boolean isNew = Identity.isUnused(directory);
     if (isNew) {
       serve(ingress, membership.self());
     }
-    if (!isNew || joined.isPresent() || bootstrap.await()) {
+    if (!isNew || isRebuilding || joined.isPresent() || bootstrap.await()) {
       node.start();
       guard.start();
+      scrubber.start();
+      status.scrubsWith(scrubber);
       if (!isNew) {
         serve(ingress, membership.self());
       }
@@ -282,11 +339,16 @@ public final class NodeMain implements Callable<Integer> {
         replicating.start();
       } else if (joined.isPresent()) {
         joining.start();
-      } else {
+      } else if (!isRebuilding) {
         node.haltLaterIfRemoved();
       }
     }
     stopped.await();
+  }
+
+  /** Options that are meant for one start do not apply again when the node restarts itself. */
+  private static boolean isFirstStart() {
+    return ProcessRestart.purpose().isEmpty();
   }
 
   /** What this node was told of the cluster that it joins; empty if it does not join one. */
@@ -344,13 +406,16 @@ public final class NodeMain implements Callable<Integer> {
   }
 
   /** Until the process ends: also while the node starts and stops. */
-  private void serveHealth(Supplier<Health> health, Metrics metrics) throws IOException {
+  private Optional<HealthServer> serveHealth(Supplier<Health> health, Metrics metrics)
+      throws IOException {
     Member.Address listen = options.health();
     if (listen != null) {
       HealthServer server =
           new HealthServer(new InetSocketAddress(listen.host(), listen.port()), health, metrics);
       LOG.info("health at http://{}:{}/live, /ready and /metrics", listen.host(), server.port());
+      return Optional.of(server);
     }
+    return Optional.empty();
   }
 
   private static void refuseIfDiverged(Path directory) throws IOException, DivergedException {
@@ -459,13 +524,17 @@ public final class NodeMain implements Callable<Integer> {
         NodeClock.SYSTEM,
         identity.life(),
         transport,
-        options.recoveryPassword(),
+        isFirstStart() ? options.recoveryPassword() : Optional.empty(),
         options.symbols(),
         options.dataDirectory().toAbsolutePath());
   }
 
   private static CountDownLatch stopOnSignal(
-      Bootstrap bootstrap, Membership membership, RaftNode node, Ingress ingress) {
+      Bootstrap bootstrap,
+      Scrubber scrubber,
+      Membership membership,
+      RaftNode node,
+      Ingress ingress) {
     CountDownLatch stopped = new CountDownLatch(1);
     Runtime.getRuntime()
         .addShutdownHook(
@@ -475,6 +544,7 @@ public final class NodeMain implements Callable<Integer> {
                     haltOnceARuleHangs(plugged.watch());
                   }
                   bootstrap.close();
+                  scrubber.close();
                   LeadershipTransfer.beforeStop(node, ingress, membership.otherIds());
                   ingress.close();
                   try {

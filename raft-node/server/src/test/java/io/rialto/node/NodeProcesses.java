@@ -63,6 +63,7 @@ final class NodeProcesses implements AutoCloseable {
   private final Path directory;
   private final Function<String, Map<String, String>> environment;
   private final List<String> options;
+  private List<String> memberIds = IDS;
   private final HttpClient http = HttpClient.newHttpClient();
   private final Map<String, Ports> ports = new TreeMap<>();
   private final Map<String, Process> processes = new TreeMap<>();
@@ -102,6 +103,12 @@ final class NodeProcesses implements AutoCloseable {
     startFrom(NodeClasses.underTest(), node, further);
   }
 
+  /** Starts a cluster of this one node. */
+  void startAlone(String node, String... further) throws IOException {
+    memberIds = List.of(node);
+    start(node, further);
+  }
+
   /** Starts a node of the first release, with today's libraries. */
   void startReleased(String node) throws IOException {
     startFrom(NodeClasses.released(), node);
@@ -109,7 +116,7 @@ final class NodeProcesses implements AutoCloseable {
 
   void startFrom(List<String> classes, String node, String... further) throws IOException {
     String members =
-        IDS.stream()
+        memberIds.stream()
             .map(
                 id ->
                     "%s=127.0.0.1:%d/127.0.0.1:%d"

@@ -6,9 +6,11 @@ import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.RewindTimeReply;
+import io.rialto.proto.cluster.ScrubReply;
 import io.rialto.proto.cluster.UpgradeRowsReply;
 import io.rialto.proto.shape.SymbolRules;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +26,8 @@ public final class NodeOrders implements AutoCloseable {
 
   /** A leader of an earlier release does not know the call that switches symbols. */
   private static final int SYMBOLS_FORMAT = 6;
+
+  private static final Duration SCRUB_MAX = Duration.ofDays(1);
 
   private final ClusterFile cluster;
   private final RialtoClient client;
@@ -94,6 +98,19 @@ public final class NodeOrders implements AutoCloseable {
   public long takeSnapshot(String node) throws ClusterException, InterruptedException {
     String endpoint = cluster.node(node).endpoint();
     return await(client.takeSnapshot(endpoint), node + " took no snapshot");
+  }
+
+  /** The ids of the voters and the read replicas. */
+  public List<String> nodes() {
+    return cluster.nodes().stream().map(ClusterFile.Node::id).toList();
+  }
+
+  /** Has a node verify its files now, and returns what it found. */
+  public ScrubReply scrub(String node) throws ClusterException, InterruptedException {
+    String endpoint = cluster.node(node).endpoint();
+    // A paused node would hold the long call for its whole deadline.
+    await(client.status(endpoint, 0), "it does not answer");
+    return await(client.scrub(endpoint, SCRUB_MAX), "the scrub did not finish", SCRUB_MAX);
   }
 
   /** Has whoever leads bring the rows of all nodes into the newest form, at one log index. */
@@ -234,8 +251,13 @@ public final class NodeOrders implements AutoCloseable {
 
   private static <T> T await(CompletableFuture<T> order, String failure)
       throws ClusterException, InterruptedException {
+    return await(order, failure, ClusterLimits.ORDER_MAX);
+  }
+
+  private static <T> T await(CompletableFuture<T> order, String failure, Duration patience)
+      throws ClusterException, InterruptedException {
     try {
-      return order.get(ClusterLimits.ORDER_MAX.toMillis(), TimeUnit.MILLISECONDS);
+      return order.get(patience.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       String why = String.valueOf(e.getCause().getMessage());
       boolean isDenied = why.contains("PERMISSION_DENIED") || why.contains("UNAUTHENTICATED");

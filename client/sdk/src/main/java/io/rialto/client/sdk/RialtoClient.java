@@ -7,6 +7,8 @@ import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.RemoveMemberRequest;
 import io.rialto.proto.cluster.RewindTimeReply;
 import io.rialto.proto.cluster.RewindTimeRequest;
+import io.rialto.proto.cluster.ScrubReply;
+import io.rialto.proto.cluster.ScrubRequest;
 import io.rialto.proto.cluster.SetSymbolsReply;
 import io.rialto.proto.cluster.SetSymbolsRequest;
 import io.rialto.proto.cluster.StatusRequest;
@@ -418,6 +420,20 @@ public final class RialtoClient implements Trader, AutoCloseable {
             TakeSnapshotRequest.getDefaultInstance(),
             options.deadlineMillis())
         .thenApply(TakeSnapshotReply::getSnapshotLogIndex);
+  }
+
+  /**
+   * Has one node verify its files now; tried once.
+   *
+   * @param deadline a scrub reads all of the node's data, so the client's usual one does not apply
+   * @return what it found; fails with {@link IOException} if it could not finish or no answer came
+   */
+  public CompletableFuture<ScrubReply> scrub(String endpoint, Duration deadline) {
+    return nodeCalls.send(
+        endpoint,
+        ClusterGrpc.getScrubMethod(),
+        ScrubRequest.getDefaultInstance(),
+        deadline.toMillis());
   }
 
   /**

@@ -6,6 +6,7 @@ import io.rialto.node.backup.Download.NodeException;
 import io.rialto.node.backup.Sources.Node;
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.plugged.Takeovers;
+import io.rialto.node.store.Corruption;
 import io.rialto.proto.cluster.BackupCheckpoint;
 import io.rialto.proto.cluster.BackupContents;
 import io.rialto.proto.cluster.BackupFile;
@@ -206,13 +207,34 @@ final class Backup {
       try (Staging staging = new Staging(before)) {
         Download download = new Download(staging);
         BackupContents sent = download.from(node, sources, request);
-        return commit(before, staging, sent, download.bytes());
+        Optional<Taken> taken = commit(before, staging, sent, download.bytes());
+        failures.stream()
+            .filter(Backup::isDamaged)
+            .forEach(failure -> remarks.accept("skipped " + failure.getMessage()));
+        return taken;
       } catch (NodeException failure) {
         failures.add(failure);
+      } catch (Verification.UnprovenException e) {
+        if (!Corruption.caused(e)) {
+          throw e;
+        }
+        // The path is that of a temporary copy; the damage is on the node.
+        failures.add(
+            new NodeException(
+                node,
+                Download.unusable(
+                    "it sent damaged data: " + e.getMessage().replaceAll("\\S*/", ""))));
+      }
+      if (isDamaged(failures.get(failures.size() - 1))) {
+        sources.suspect(node);
       }
     }
+    List<NodeException> ofIntact =
+        failures.stream().filter(failure -> !isDamaged(failure)).toList();
     // A node that failed for another reason may still have the log.
-    if (request.getAfterLogIndex() != NEW_CHAIN && all(failures, Status.Code.OUT_OF_RANGE)) {
+    if (request.getAfterLogIndex() != NEW_CHAIN
+        && !ofIntact.isEmpty()
+        && all(ofIntact, Status.Code.OUT_OF_RANGE)) {
       return Optional.empty();
     }
     String reasons =
@@ -220,6 +242,10 @@ final class Backup {
     throw all(failures, Status.Code.UNAUTHENTICATED)
         ? new NotLoggedInException(reasons)
         : new IOException(reasons);
+  }
+
+  private static boolean isDamaged(NodeException failure) {
+    return failure.code() == Status.Code.DATA_LOSS;
   }
 
   private static boolean all(List<NodeException> failures, Status.Code code) {

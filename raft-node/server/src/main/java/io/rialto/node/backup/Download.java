@@ -87,7 +87,7 @@ final class Download {
     }
   }
 
-  private static StatusRuntimeException unusable(String why) {
+  static StatusRuntimeException unusable(String why) {
     return Status.DATA_LOSS.withDescription(why).asRuntimeException();
   }
 

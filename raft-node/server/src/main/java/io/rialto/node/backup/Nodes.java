@@ -21,6 +21,7 @@ import io.rialto.proto.cluster.ClusterGrpc.ClusterBlockingStub;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Role;
+import io.rialto.proto.cluster.ScrubRequest;
 import io.rialto.proto.cluster.StatusRequest;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.tls.TlsFolder;
@@ -181,6 +182,17 @@ final class Nodes implements Sources, AutoCloseable {
   @Override
   public Iterator<BackupPart> backup(Node node, BackupRequest request) {
     return calls(node.endpoint()).backup(request);
+  }
+
+  @Override
+  public void suspect(Node node) {
+    try {
+      calls(node.endpoint())
+          .withDeadlineAfter(ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS)
+          .scrub(ScrubRequest.getDefaultInstance());
+    } catch (StatusRuntimeException e) {
+      LOG.debug("the scrub of {} goes on without this caller", node.endpoint(), e);
+    }
   }
 
   private void logOut() {

@@ -23,6 +23,9 @@ interface Sources {
   /** Logs in, if there are credentials to do so. Comes before {@link #backup}. */
   void logIn() throws IOException;
 
+  /** Has a node that sent damaged data look for the damage. Does not wait for the result. */
+  default void suspect(Node node) {}
+
   /** The node's {@code Backup} call; fails as a blocking gRPC stream does. */
   Iterator<BackupPart> backup(Node node, BackupRequest request);
 }

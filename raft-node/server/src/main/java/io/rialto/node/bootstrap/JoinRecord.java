@@ -169,7 +169,7 @@ public record JoinRecord(
         "--join: no member of a cluster answers. " + String.join("; ", reasons), null);
   }
 
-  private static Member member(io.rialto.proto.cluster.Member told) {
+  public static Member member(io.rialto.proto.cluster.Member told) {
     return new Member(
         told.getNodeId(), Address.parse(told.getRaftEndpoint()), Address.parse(told.getEndpoint()));
   }

@@ -7,6 +7,8 @@ import io.rialto.node.archive.ArchiveException;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.RefusedException;
+import io.rialto.node.store.Corruption;
+import io.rialto.node.store.StoreException;
 import io.rialto.proto.trading.ResultCode;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
@@ -28,6 +30,9 @@ public final class Failures {
     }
     if (cause instanceof NotOpenException) {
       return Refusal.unavailable(cause.getMessage());
+    }
+    if (cause instanceof StoreException && Corruption.caused(cause)) {
+      return Refusal.unavailable("this node's copy of that data is damaged: ask another node");
     }
     if (cause instanceof TimeoutException) {
       return Refusal.unavailable("this node has not applied that log index in time");

@@ -58,8 +58,9 @@ public record Checkpoint(String name, long term, long index, Map<String, Path> f
    * @throws IOException if they are damaged
    */
   public StateStore open(Path work) throws IOException {
+    Path copy = layOut(work);
     try {
-      StateStore store = StateStore.open(layOut(work), StoreOptions.standard());
+      StateStore store = StateStore.open(copy, StoreOptions.standard());
       try {
         store.verify();
       } catch (StoreException e) {
@@ -68,7 +69,16 @@ public record Checkpoint(String name, long term, long index, Map<String, Path> f
       }
       return store;
     } catch (StoreException e) {
-      throw new IOException(Reasons.of(e), e);
+      throw new IOException(withOwnPaths(Reasons.of(e), copy));
     }
+  }
+
+  /** RocksDB names the files of the temporary copy. */
+  String withOwnPaths(String message, Path copy) {
+    String named = message;
+    for (Map.Entry<String, Path> file : files.entrySet()) {
+      named = named.replace(copy.resolve(file.getKey()).toString(), file.getValue().toString());
+    }
+    return named.replace(copy.toString(), name);
   }
 }

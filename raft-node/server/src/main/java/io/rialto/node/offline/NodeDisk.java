@@ -2,6 +2,7 @@ package io.rialto.node.offline;
 
 import io.rialto.node.backup.BackupFolder;
 import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.ops.DamageRecord;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.ops.Identity.ForeignDirectoryException;
@@ -95,6 +96,9 @@ public record NodeDisk(
     }
     Optional.ofNullable(DirectoryMark.logIncomplete(directory).reason())
         .ifPresent(reason -> damage.add("not recovered since " + reason));
+    new DamageRecord(directory)
+        .summary()
+        .ifPresent(known -> damage.add("the node has recorded damage: " + known));
     History history = new History(checkpoints, log, damage, Takeovers.in(directory));
     if (history.lastIndex() < 0 && history.damage().isEmpty()) {
       return Optional.empty();

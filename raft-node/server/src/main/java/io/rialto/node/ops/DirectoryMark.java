@@ -3,6 +3,7 @@ package io.rialto.node.ops;
 import io.rialto.files.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -48,6 +49,8 @@ public final class DirectoryMark {
 
   /** Why the node stays out, or null. */
   public String reason() throws IOException {
-    return Files.exists(file) ? Files.readString(file).strip() : null;
+    return Files.exists(file)
+        ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip()
+        : null;
   }
 }

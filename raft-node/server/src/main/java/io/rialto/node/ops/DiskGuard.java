@@ -49,7 +49,7 @@ public final class DiskGuard implements AutoCloseable {
    * @param freePercentMin of the disk's size
    */
   public record Thresholds(int freePercentMin, long freeBytesMin) {
-    long bytes(Space space) {
+    public long bytes(Space space) {
       return Math.min(freeBytesMin, space.totalBytes() / 100 * freePercentMin);
     }
 

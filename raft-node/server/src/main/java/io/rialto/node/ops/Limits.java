@@ -497,6 +497,31 @@ public final class Limits {
   /** How often the free space of the disk is looked at. */
   public static final int DISK_LOOK_MILLIS = 1_000;
 
+  /** How often a node that is low on disk looks for something to delete. */
+  public static final int RECLAIM_MILLIS = 5_000;
+
+  public static final int SCRUB_BYTES_PER_SECOND_MIN = 100_000;
+
+  /** Findings that the reply to a scrub lists. */
+  public static final int SCRUB_FINDINGS_MAX = 100;
+
+  public static final int REPAIRS_PER_DAY_MAX = 1_000;
+
+  /** How often a node checks whether a scrub is due, or a repair has become safe. */
+  public static final int REPAIR_LOOK_MILLIS = 500;
+
+  /** The pause after a scrub or a repair has failed. */
+  public static final int REPAIR_RETRY_MILLIS = 10_000;
+
+  /** The deadline of a damaged node's calls to the others. */
+  public static final int REPAIR_CALL_MILLIS_MAX = 5_000;
+
+  /** How long a node that cannot run waits for a quorum of undamaged voters before it halts. */
+  public static final int REPAIR_WAIT_MILLIS_MAX = 60_000;
+
+  /** How long a voter backs a repair without hearing of it, which must cover a restart. */
+  public static final int REPAIR_RESERVATION_MILLIS = 60_000;
+
   /** A leader whose disk is all but full gives way once in so many looks. */
   public static final int DISK_LOOKS_PER_STEP_DOWN = 30;
 

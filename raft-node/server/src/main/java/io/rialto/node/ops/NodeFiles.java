@@ -1,7 +1,9 @@
 package io.rialto.node.ops;
 
 import io.rialto.files.DurableFiles;
+import io.rialto.ratis.StoredVote;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +26,8 @@ public record NodeFiles(Path directory) {
   boolean hasVotes() throws IOException {
     for (Path group : children(directory.resolve("raft"))) {
       Path votes = group.resolve("current").resolve("raft-meta");
-      if (Files.exists(votes) && Files.readString(votes).contains("term=")) {
+      String text = Files.exists(votes) ? Files.readString(votes, StandardCharsets.ISO_8859_1) : "";
+      if (text.contains("term=") || text.startsWith(StoredVote.CHECKSUM_PREFIX)) {
         return true;
       }
     }

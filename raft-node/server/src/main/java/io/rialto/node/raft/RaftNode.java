@@ -6,6 +6,7 @@ import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Standing;
+import io.rialto.node.ops.DamageRecord;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
@@ -32,6 +33,7 @@ import io.rialto.node.raft.ratis.LearnerMode;
 import io.rialto.node.raft.ratis.PeerAddresses;
 import io.rialto.node.raft.ratis.RaftPort;
 import io.rialto.node.raft.ratis.RaftSafety;
+import io.rialto.node.raft.ratis.RunningLog;
 import io.rialto.node.raft.ratis.SilentPeers;
 import io.rialto.node.raft.ratis.Submissions;
 import io.rialto.node.raft.ratis.ThreadSwitches;
@@ -42,6 +44,7 @@ import io.rialto.node.raft.snapshot.Stragglers;
 import io.rialto.node.raft.snapshot.Turns;
 import io.rialto.node.raft.snapshot.Upkeep;
 import io.rialto.node.store.LiveDirectory;
+import io.rialto.node.store.SnapshotDirectory;
 import io.rialto.node.store.StoreFigures;
 import io.rialto.node.store.StoreOptions;
 import io.rialto.proto.cluster.ClockReading;
@@ -92,6 +95,8 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
   private final FitnessMonitor fitness;
   private final MachineHost host;
   private final RaftSafety safety;
+  private final DamageRecord damage;
+  private final LiveDirectory liveDirectory;
   private final Optional<TakeoverGate> gate;
   private final SnapshotScheduler snapshotScheduler;
   private final NodeBackups backups;
@@ -155,6 +160,8 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
     DurableFiles.createDirectories(live);
     Path log = storage.resolve(groupId.getUuid().toString()).resolve("current");
     safety = new RaftSafety(directory, log.getParent(), failStop);
+    damage = new DamageRecord(directory);
+    liveDirectory = new LiveDirectory(live);
     boolean hasData = Files.exists(log);
     // Who has no members to begin with calls no election, and waits until a leader writes to it.
     group =
@@ -173,8 +180,9 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
     }
     host =
         new MachineHost(
-            new LiveDirectory(live),
+            liveDirectory,
             safety,
+            damage,
             storeOptions,
             machine,
             gate,
@@ -213,7 +221,8 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
             failStop);
     submissions = new Submissions(server, self, groupId);
     backups =
-        new NodeBackups(host, snapshotScheduler, () -> division().getRaftLog().getFlushIndex());
+        new NodeBackups(
+            host, damage, snapshotScheduler, () -> division().getRaftLog().getFlushIndex());
     catchUp = new CatchUp(host, hasData);
     silentPeers = new SilentPeers(server, membership::otherIds);
     fitness =
@@ -280,6 +289,27 @@ public final class RaftNode implements ReplicatedMachine, AutoCloseable {
   /** What is wrong with this node although it runs. */
   public Problems problems() {
     return problems;
+  }
+
+  /** The damage that this node knows of. */
+  public DamageRecord damage() {
+    return damage;
+  }
+
+  /** The node's files, once it has started. */
+  public NodeStorage storage() throws IOException {
+    return new NodeStorage(host, liveDirectory, safety, new RunningLog(division()));
+  }
+
+  /** See {@link MachineHost#verifySnapshotsWith}. */
+  public void verifySnapshotsWith(
+      Function<SnapshotDirectory.StoredSnapshot, CompletableFuture<Boolean>> check) {
+    host.verifySnapshotsWith(check);
+  }
+
+  /** See {@link RaftSafety#standNoEarlierThan}; before the start. */
+  public void standNoEarlierThan(long index) {
+    safety.standNoEarlierThan(index);
   }
 
   /** What restricts this node's votes while its log may be incomplete. */

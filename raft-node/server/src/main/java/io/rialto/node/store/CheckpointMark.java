@@ -7,7 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.DBOptions;
@@ -27,6 +30,21 @@ public final class CheckpointMark {
 
   /** What a reader makes of the checkpoint's META table. */
   public static <T> T read(Path directory, Function<StateReader, T> reader) throws IOException {
+    return open(directory, (database, rows) -> reader.apply(rows));
+  }
+
+  /** The names of the SSTs that the manifest lists. */
+  static Set<String> tables(Path directory) throws IOException {
+    return open(
+        directory,
+        (database, rows) ->
+            database.getLiveFilesMetaData().stream()
+                .map(table -> Path.of(table.fileName()).getFileName().toString())
+                .collect(Collectors.toSet()));
+  }
+
+  private static <T> T open(Path directory, BiFunction<RocksDB, StateReader, T> reader)
+      throws IOException {
     try {
       return look(directory, reader);
     } catch (RocksDBException e) {
@@ -38,7 +56,7 @@ public final class CheckpointMark {
     }
   }
 
-  private static <T> T look(Path directory, Function<StateReader, T> reader)
+  private static <T> T look(Path directory, BiFunction<RocksDB, StateReader, T> reader)
       throws RocksDBException {
     List<ColumnFamilyDescriptor> families =
         List.of(
@@ -52,7 +70,8 @@ public final class CheckpointMark {
           resources.add(RocksDB.openReadOnly(options, directory.toString(), families, handles));
       handles.forEach(resources::add);
       ReadOptions latest = resources.add(new ReadOptions());
-      return reader.apply(new RowReader(database, table -> handles.get(1), latest, ignored -> {}));
+      return reader.apply(
+          database, new RowReader(database, table -> handles.get(1), latest, ignored -> {}));
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.rialto.node.store;
 
 import io.rialto.files.DurableFiles;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitResult;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Arrays;
 
 /** What the JDK lacks for directories that must survive a power cut. */
 public final class Directories {
@@ -27,6 +29,14 @@ public final class Directories {
       Files.copy(existing, link);
       sync(link);
     }
+  }
+
+  /** The size of the files below a directory. Files may come and go meanwhile. */
+  public static long bytesIn(Path directory) {
+    File[] entries = directory.toFile().listFiles();
+    return entries == null
+        ? directory.toFile().length()
+        : Arrays.stream(entries).mapToLong(entry -> bytesIn(entry.toPath())).sum();
   }
 
   /** Deletes a directory with all that is in it; nothing happens if there is none. */

@@ -3,6 +3,7 @@ package io.rialto.node.store;
 import io.rialto.files.DurableFiles;
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -24,7 +25,23 @@ public final class LiveDirectory {
   /** The live database's directory, or null if there is none yet. */
   public Path current() throws IOException {
     Path pointer = root.resolve(LIVE);
-    return Files.exists(pointer) ? root.resolve(Files.readString(pointer).strip()) : null;
+    if (!Files.exists(pointer)) {
+      return null;
+    }
+    String name = Files.readString(pointer, StandardCharsets.ISO_8859_1).strip();
+    if (!name.matches(PREFIX + "\\d+") || Files.notExists(root.resolve(name))) {
+      throw new StoreException(
+          "cannot find the live database", new DamagedFileException(pointer, null));
+    }
+    return root.resolve(name);
+  }
+
+  /** Throws unless the next start would find this database. */
+  public void requireLive(Path database) throws IOException {
+    if (!database.equals(current())) {
+      throw new DamagedFileException(root.resolve(LIVE), null);
+    }
+    CheckpointVerifier.requireCurrent(database);
   }
 
   /** Makes an empty live database's directory. */
@@ -47,6 +64,11 @@ public final class LiveDirectory {
         Files.copy(file, target);
         Directories.sync(target);
       }
+    }
+    try {
+      CheckpointVerifier.requireManifest(next);
+    } catch (StoreException | DamagedFileException e) {
+      throw new SnapshotDamagedException(snapshot.directory(), e.getMessage(), e);
     }
     return makeLive(next);
   }

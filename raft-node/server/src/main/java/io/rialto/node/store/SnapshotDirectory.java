@@ -5,12 +5,17 @@ import io.rialto.node.machine.chassis.AppliedMark;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +29,7 @@ public final class SnapshotDirectory {
   private static final String FORMAT = "format 1";
   private static final String UNFINISHED = ".unfinished-";
   private static final String DIGEST_SUFFIX = ".md5";
+  private static final String NEEDED = "\\d+\\.sst|CURRENT|MANIFEST-\\d+";
 
   private final Path root;
 
@@ -41,7 +47,7 @@ public final class SnapshotDirectory {
   public StoredSnapshot create(long term, long index, Consumer<Path> writer) throws IOException {
     DurableFiles.createDirectories(root);
     Path finished = root.resolve(term + "_" + index);
-    if (Files.exists(finished.resolve(READY))) {
+    if (usable(finished).isPresent()) {
       return read(finished);
     }
     Path unfinished = root.resolve(UNFINISHED + term + "_" + index);
@@ -60,7 +66,7 @@ public final class SnapshotDirectory {
     Directories.deleteFully(unfinished);
     AppliedMark mark = writer.write(unfinished);
     Path finished = root.resolve(mark.term() + "_" + mark.index());
-    if (Files.exists(finished.resolve(READY))) {
+    if (usable(finished).isPresent()) {
       Directories.deleteFully(unfinished);
       return read(finished);
     }
@@ -109,16 +115,49 @@ public final class SnapshotDirectory {
     return list();
   }
 
-  /** Complete snapshots, newest first. */
+  /** Complete snapshots, newest first, without those whose files are missing or cut short. */
   public List<StoredSnapshot> list() throws IOException {
     List<StoredSnapshot> snapshots = new ArrayList<>();
     for (Path directory : candidates()) {
-      if (Files.exists(directory.resolve(READY))) {
-        snapshots.add(read(directory));
-      }
+      usable(directory).ifPresent(snapshots::add);
     }
     snapshots.sort(Comparator.comparingLong(StoredSnapshot::index).reversed());
     return snapshots;
+  }
+
+  private static Optional<StoredSnapshot> usable(Path directory) throws IOException {
+    try {
+      return Optional.of(read(directory));
+    } catch (NoSuchFileException | SnapshotDamagedException leftToTheScrub) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * What is wrong with each snapshot that {@link #list} leaves out although it was complete once.
+   */
+  public Map<Path, String> unusable() throws IOException {
+    Map<Path, String> faults = new TreeMap<>();
+    for (Path directory : candidates()) {
+      try {
+        read(directory);
+      } catch (NoSuchFileException | SnapshotDamagedException e) {
+        // Without the mark, it is being made or has just been deleted.
+        if (Files.exists(directory.resolve(READY))) {
+          faults.put(directory, e.getMessage());
+        }
+      }
+    }
+    return faults;
+  }
+
+  /** Deletes the chosen snapshots, usable or not, that are older than an index. */
+  public synchronized void deleteBefore(long index, Predicate<Path> isChosen) throws IOException {
+    for (Path directory : candidates()) {
+      if (named(directory, List.of()).index() < index && isChosen.test(directory)) {
+        delete(directory);
+      }
+    }
   }
 
   /**
@@ -163,7 +202,7 @@ public final class SnapshotDirectory {
    * Deletes all but the newest {@code keep}, and of those older only what is older than {@code
    * ageMillis}.
    */
-  public void deleteOld(int keep, long ageMillis) throws IOException {
+  public synchronized void deleteOld(int keep, long ageMillis) throws IOException {
     List<StoredSnapshot> snapshots = list();
     long now = System.currentTimeMillis();
     for (StoredSnapshot old :
@@ -215,15 +254,15 @@ public final class SnapshotDirectory {
 
   private static StoredSnapshot read(Path directory) throws IOException {
     Path ready = directory.resolve(READY);
-    List<String> lines = Files.readAllLines(ready, StandardCharsets.UTF_8);
+    List<String> lines = Files.readAllLines(ready, StandardCharsets.ISO_8859_1);
     String format = lines.isEmpty() ? "none" : lines.get(0);
     if (!format.equals(FORMAT)) {
-      throw new IOException(
-          "snapshot " + directory + " has '" + format + "', this version reads '" + FORMAT + "'");
+      throw new SnapshotDamagedException(
+          directory, "it has '" + format + "', this version reads '" + FORMAT + "'", null);
     }
     List<Path> files = new ArrayList<>();
     for (String line : lines.subList(1, lines.size())) {
-      if (!line.matches("[0-9]{1,18} [^/\\x00]+")) {
+      if (!line.matches("[0-9]{1,18} [\\w.-]+")) {
         throw new SnapshotDamagedException(directory, "its list of files cannot be read", null);
       }
       int blank = line.indexOf(' ');
@@ -233,6 +272,12 @@ public final class SnapshotDirectory {
             directory, "its file " + file.getFileName() + " is missing or cut short", null);
       }
       files.add(file);
+    }
+    if (!files.containsAll(
+        contents(directory).stream()
+            .filter(file -> file.getFileName().toString().matches(NEEDED))
+            .toList())) {
+      throw new SnapshotDamagedException(directory, "its list of files is incomplete", null);
     }
     return named(directory, files);
   }

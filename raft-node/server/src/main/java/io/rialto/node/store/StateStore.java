@@ -6,6 +6,8 @@ import io.rialto.node.machine.chassis.Table;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -23,6 +25,7 @@ import org.rocksdb.FlushOptions;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
+import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -98,6 +101,7 @@ public final class StateStore implements AutoCloseable {
   private final Consumer<StoreException> failed;
   private final NativeResources resources = new NativeResources();
   private final RocksDB database;
+  private final Path directory;
   private final ColumnFamilyHandle state;
   private final ColumnFamilyHandle audit;
   private final int stateId;
@@ -116,12 +120,15 @@ public final class StateStore implements AutoCloseable {
   private final LongAdder auditBytes = new LongAdder();
   private final WriteOptions writeOptions;
   private final ReadOptions latest;
+  private final AtomicBoolean compacts;
   private int users = 1;
   private boolean closed;
 
   private StateStore(Path directory, StoreOptions options, Consumer<StoreException> failed)
       throws RocksDBException {
     this.failed = failed;
+    this.directory = directory;
+    compacts = new AtomicBoolean(options.compacts());
     unwrittenBytesMax = Math.min(UNWRITTEN_BYTES_MAX, options.memtableBytes() / UNWRITTEN_SHARE);
     LRUCache blockCache = resources.add(new LRUCache(options.blockCacheBytes(), CACHE_SHARD_BITS));
     WriteBufferManager writeBuffers =
@@ -171,9 +178,14 @@ public final class StateStore implements AutoCloseable {
             .setPinTopLevelIndexAndFilter(true)
             .setCacheIndexAndFilterBlocks(true)
             .setPinL0FilterAndIndexBlocksInCache(true);
+    // Otherwise closing a view rewrites each young file of the last level, and a read that has met
+    // damage would be followed by a compaction that does.
+    Properties withoutSetter = new Properties();
+    withoutSetter.setProperty("bottommost_file_compaction_delay", "3600");
     return resources.add(
-        new ColumnFamilyOptions()
+        ColumnFamilyOptions.getColumnFamilyOptionsFromProps(withoutSetter)
             .setTableFormatConfig(tables)
+            .setDisableAutoCompactions(!options.compacts())
             .setWriteBufferSize(options.memtableBytes() / 4)
             .setMemtablePrefixBloomSizeRatio(MEMTABLE_FILTER_SHARE)
             .setMemtableWholeKeyFiltering(true)
@@ -292,7 +304,7 @@ public final class StateStore implements AutoCloseable {
     Snapshot snapshot = presentRows();
     ReadOptions options = new ReadOptions().setSnapshot(snapshot);
     return new StoreView(
-        new RowReader(database, this::family, options, failed),
+        new RowReader(database, this::family, options, this::viewFailed),
         () -> {
           options.close();
           database.releaseSnapshot(snapshot);
@@ -309,11 +321,16 @@ public final class StateStore implements AutoCloseable {
     hold();
     briefViews.readLock().lock();
     return new StoreView(
-        new LayeredReader(gathered, new RowReader(database, this::family, latest, failed)),
+        new LayeredReader(
+            gathered, new RowReader(database, this::family, latest, this::viewFailed)),
         () -> {
           briefViews.readLock().unlock();
           release();
         });
+  }
+
+  private void viewFailed(StoreException failure) {
+    failed.accept(failure.ofView());
   }
 
   private Snapshot presentRows() {
@@ -392,10 +409,44 @@ public final class StateStore implements AutoCloseable {
     try {
       if (database.getLongProperty("rocksdb.background-errors") > 0) {
         throw new StoreException(
-            "the database failed in the background; LOG among its files says why", null);
+            "the database failed in the background; LOG among its files says why",
+            backgroundError());
       }
     } catch (RocksDBException e) {
       throw new StoreException("the database does not tell whether it is sound", e);
+    } finally {
+      release();
+    }
+  }
+
+  /** RocksDB tells it only as the reason for which it refuses a write. */
+  private RocksDBException backgroundError() {
+    try (WriteBatch nothing = new WriteBatch()) {
+      database.write(writeOptions, nothing);
+      return null;
+    } catch (RocksDBException e) {
+      return e;
+    }
+  }
+
+  public Path directory() {
+    return directory;
+  }
+
+  /** Changes {@link StoreOptions#compacts}. Any thread. */
+  public void setCompacts(boolean enabled) {
+    if (compacts.getAndSet(enabled) == enabled) {
+      return;
+    }
+    hold();
+    try {
+      for (ColumnFamilyHandle family : List.of(state, audit)) {
+        database.setOptions(
+            family,
+            MutableColumnFamilyOptions.builder().setDisableAutoCompactions(!enabled).build());
+      }
+    } catch (RocksDBException e) {
+      throw new StoreException("cannot switch compactions", e);
     } finally {
       release();
     }

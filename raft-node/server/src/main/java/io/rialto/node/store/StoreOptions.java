@@ -8,14 +8,29 @@ import java.lang.management.ManagementFactory;
  *
  * @param blockCacheBytes blocks of files, with indexes, filters and what memtables are charged
  * @param memtableBytes all memtables of the database together; a flush writes at most this much
+ * @param compacts false for a damaged database: RocksDB refuses all writes after a compaction has
+ *     met damage
  */
 public record StoreOptions(
-    long blockCacheBytes, long memtableBytes, int backgroundJobs, int openFilesMax) {
+    long blockCacheBytes,
+    long memtableBytes,
+    int backgroundJobs,
+    int openFilesMax,
+    boolean compacts) {
 
   private static final int MEMORY_SHARE = 16;
   private static final long MEMTABLE_BYTES_MIN = 32L << 20;
   private static final long MEMTABLE_BYTES_MAX = 128L << 20;
   private static final long BLOCK_CACHE_BYTES_MIN = 64L << 20;
+
+  public StoreOptions(
+      long blockCacheBytes, long memtableBytes, int backgroundJobs, int openFilesMax) {
+    this(blockCacheBytes, memtableBytes, backgroundJobs, openFilesMax, true);
+  }
+
+  public StoreOptions compacting(boolean enabled) {
+    return new StoreOptions(blockCacheBytes, memtableBytes, backgroundJobs, openFilesMax, enabled);
+  }
 
   /** For the memory of this machine, or of the container that the process runs in. */
   public static StoreOptions standard() {

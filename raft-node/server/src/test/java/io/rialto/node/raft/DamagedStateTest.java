@@ -1,7 +1,6 @@
 package io.rialto.node.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.rialto.node.machine.chassis.EntryResult;
@@ -39,20 +38,20 @@ class DamagedStateTest {
   }
 
   @Test
-  void aDamagedSnapshotIsRefusedAndTheRunbookBringsTheNodeBack() throws Exception {
+  void damagedSnapshotsDoNotStopANodeWhoseDatabaseIsIntact() throws Exception {
     try (InProcessCluster cluster = new InProcessCluster(directory, FREQUENT_SNAPSHOTS)) {
       addMany(cluster);
       String damaged = cluster.follower();
       cluster.stop(damaged);
-      Path manifest = files(cluster.directoryOf(damaged).resolve("raft"), "MANIFEST").get(0);
-      Files.write(manifest, new byte[10]);
+      for (Path manifest : files(cluster.directoryOf(damaged).resolve("raft"), "MANIFEST")) {
+        Files.write(manifest, new byte[10]);
+      }
 
-      assertThatThrownBy(() -> cluster.start(damaged)).hasMessageContaining("is damaged");
-      assertThat(cluster.halts())
-          .allMatch(halt -> halt.startsWith(damaged))
-          .anyMatch(halt -> halt.contains("SNAPSHOT") && halt.contains("--bootstrap"));
+      cluster.start(damaged);
 
-      bringBack(cluster, damaged);
+      cluster.awaitAgreementAt(cluster.add("alice", "after-the-damage").index());
+      assertThat(cluster.halts()).isEmpty();
+      assertThat(cluster.node(damaged).damage().takeSuspicion()).isTrue();
     }
   }
 

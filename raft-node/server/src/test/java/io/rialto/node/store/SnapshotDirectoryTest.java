@@ -1,7 +1,6 @@
 package io.rialto.node.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
 import java.io.IOException;
@@ -64,9 +63,8 @@ class SnapshotDirectoryTest {
     StoredSnapshot snapshot = snapshots.create(1, 9, files("a.sst", "b.sst"));
     Files.delete(snapshot.directory().resolve("a.sst"));
 
-    assertThatThrownBy(snapshots::list)
-        .isInstanceOf(IOException.class)
-        .hasMessageContaining("a.sst");
+    assertThat(snapshots.list()).isEmpty();
+    assertThat(snapshots.unusable().get(snapshot.directory())).contains("a.sst");
   }
 
   @Test
@@ -75,9 +73,9 @@ class SnapshotDirectoryTest {
     Path ready = snapshot.directory().resolve(SnapshotDirectory.READY);
     Files.writeString(ready, Files.readString(ready).replace("format 1", "format 2"));
 
-    assertThatThrownBy(snapshots::list)
-        .isInstanceOf(IOException.class)
-        .hasMessageContaining("1_9 has 'format 2', this version reads 'format 1'");
+    assertThat(snapshots.list()).isEmpty();
+    assertThat(snapshots.unusable().get(snapshot.directory()))
+        .contains("1_9", "has 'format 2', this version reads 'format 1'");
   }
 
   @Test

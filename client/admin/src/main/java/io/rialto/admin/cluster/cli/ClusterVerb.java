@@ -21,6 +21,7 @@ import picocli.CommandLine.Spec;
       ClusterRestartVerb.class,
       ClusterLeadVerb.class,
       ClusterSnapshotVerb.class,
+      ClusterScrubVerb.class,
       ClusterUpgradeVerb.class,
       ClusterSymbolsVerb.class,
       ClusterRewindTimeVerb.class,

@@ -1,12 +1,10 @@
 package org.apache.ratis.server.impl;
 
-import io.rialto.files.DurableFiles;
 import io.rialto.ratis.PatchContext;
 import io.rialto.ratis.Replaces;
 import io.rialto.ratis.Replaces.CallerField;
+import io.rialto.ratis.StoredVote;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Properties;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -23,13 +21,10 @@ final class MetadataPatches {
   static void storeVote(
       RaftLog log, RaftStorageMetadata metadata, @CallerField("server") RaftServerImpl server)
       throws IOException {
-    Properties properties = new Properties();
-    properties.setProperty("term", Long.toString(metadata.getTerm()));
-    properties.setProperty("votedFor", metadata.getVotedFor().toString());
-    Path file =
-        server.getRaftStorage().getStorageDir().getCurrentDir().toPath().resolve("raft-meta");
+    StoredVote vote = PatchContext.of(server).vote();
     PatchContext.reportingFailure(
-        server.getStateMachine(), () -> DurableFiles.write(file, properties, ""));
+        server.getStateMachine(),
+        () -> vote.store(metadata.getTerm(), metadata.getVotedFor().toString()));
   }
 
   @Replaces(call = "writeRaftConfiguration", in = "RaftServerImpl.applyLogToStateMachine")

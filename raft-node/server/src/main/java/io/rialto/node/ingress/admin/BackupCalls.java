@@ -18,6 +18,7 @@ import io.rialto.node.raft.backup.BackupSource;
 import io.rialto.node.raft.backup.BackupSource.HashedFile;
 import io.rialto.node.raft.backup.NodeBackups;
 import io.rialto.node.raft.ratis.LogPiece;
+import io.rialto.node.store.Corruption;
 import io.rialto.proto.cluster.BackupCheckpoint;
 import io.rialto.proto.cluster.BackupContents;
 import io.rialto.proto.cluster.BackupFigures;
@@ -29,6 +30,7 @@ import io.rialto.proto.cluster.BackupTakenRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -70,6 +72,9 @@ final class BackupCalls {
                 // Before the call ends: after a gap the caller asks again at once.
                 busy.set(false);
               }
+              if (status.getCode() == Status.Code.DATA_LOSS) {
+                backups.damage().suspect();
+              }
               if (status.isOk()) {
                 out.onCompleted();
               } else {
@@ -83,6 +88,10 @@ final class BackupCalls {
 
   private Status send(
       BackupRequest request, Readiness readiness, ServerCallStreamObserver<BackupPart> out) {
+    Optional<String> damage = backups.damage().summary();
+    if (damage.isPresent()) {
+      return Status.DATA_LOSS.withDescription("this node is damaged: " + damage.get());
+    }
     try (BackupSource source = backups.open(request.getAfterLogIndex(), request.getMinLogIndex())) {
       BackupContents contents = contents(source);
       out.onNext(BackupPart.newBuilder().setContents(contents).build());
@@ -95,13 +104,17 @@ final class BackupCalls {
       return Status.OUT_OF_RANGE.withDescription(e.getMessage()).withCause(e);
     } catch (IOException | NotOpenException e) {
       LOG.warn("a backup could not be served", e);
-      return Status.UNAVAILABLE.withDescription(e.getMessage()).withCause(e);
+      return (Corruption.caused(e) ? Status.DATA_LOSS : Status.UNAVAILABLE)
+          .withDescription(e.getMessage())
+          .withCause(e);
     } catch (InterruptedException stopping) {
       Thread.currentThread().interrupt();
       return Status.UNAVAILABLE.withDescription("this node is stopping").withCause(stopping);
     } catch (RuntimeException e) {
       LOG.warn("a backup failed", e);
-      return Status.INTERNAL.withDescription(e.toString()).withCause(e);
+      return (Corruption.caused(e) ? Status.DATA_LOSS : Status.INTERNAL)
+          .withDescription(e.toString())
+          .withCause(e);
     }
   }
 

@@ -18,12 +18,14 @@ import io.rialto.node.ops.Problem;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.quotes.QuoteDesk;
 import io.rialto.node.raft.Leadership;
+import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.RaftStatus;
 import io.rialto.node.raft.apply.ApplyFigures;
 import io.rialto.node.raft.election.Succession;
 import io.rialto.node.raft.membership.Removal;
 import io.rialto.node.raft.snapshot.SnapshotFigures;
+import io.rialto.node.repair.Scrubber;
 import io.rialto.node.sequencer.AnswerFigures;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.proto.cluster.BackupPart;
@@ -35,9 +37,13 @@ import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.QuoteFigures;
 import io.rialto.proto.cluster.RemoveMemberReply;
 import io.rialto.proto.cluster.RemoveMemberRequest;
+import io.rialto.proto.cluster.ReserveRepairReply;
+import io.rialto.proto.cluster.ReserveRepairRequest;
 import io.rialto.proto.cluster.RewindTimeReply;
 import io.rialto.proto.cluster.RewindTimeRequest;
 import io.rialto.proto.cluster.Role;
+import io.rialto.proto.cluster.ScrubReply;
+import io.rialto.proto.cluster.ScrubRequest;
 import io.rialto.proto.cluster.ServiceFigures;
 import io.rialto.proto.cluster.SetSymbolsReply;
 import io.rialto.proto.cluster.SetSymbolsRequest;
@@ -72,6 +78,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
   private final Supplier<String> waits;
   private final HostReader host;
   private final BackupCalls backups;
+  private volatile Scrubber scrubber;
   private volatile AnswerFigures answered = new AnswerFigures();
   private volatile Supplier<QuoteDesk.Figures> quotes = () -> QuoteDesk.Figures.NONE;
   private volatile Supplier<List<String>> unheard = List::of;
@@ -282,6 +289,32 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
                         ? TakeSnapshotReply.newBuilder().setSnapshotLogIndex(index).build()
                         : null,
                     failure));
+  }
+
+  /** Comes once the node has started. */
+  public void scrubsWith(Scrubber started) {
+    scrubber = started;
+  }
+
+  @Override
+  public void scrub(ScrubRequest request, StreamObserver<ScrubReply> replies) {
+    startedScrubber()
+        .thenCompose(Scrubber::scrubNow)
+        .whenComplete((reply, failure) -> answer(replies, reply, failure));
+  }
+
+  @Override
+  public void reserveRepair(
+      ReserveRepairRequest request, StreamObserver<ReserveRepairReply> replies) {
+    startedScrubber()
+        .thenApply(started -> started.reservation().answer(request))
+        .whenComplete((reply, failure) -> answer(replies, reply, failure));
+  }
+
+  private CompletableFuture<Scrubber> startedScrubber() {
+    return scrubber == null
+        ? CompletableFuture.failedFuture(new NotOpenException())
+        : CompletableFuture.completedFuture(scrubber);
   }
 
   @Override

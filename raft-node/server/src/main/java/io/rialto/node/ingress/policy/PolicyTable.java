@@ -83,6 +83,8 @@ final class PolicyTable {
     row(ClusterGrpc.getStatusMethod(), ANYONE, LOCAL, SMALL, 4_096, 256);
     row(ClusterGrpc.getTransferLeadershipMethod(), OPERATOR, LOCAL, SMALL, 64, 16);
     row(ClusterGrpc.getTakeSnapshotMethod(), OPERATOR, LOCAL, SMALL, 64, 16);
+    row(ClusterGrpc.getScrubMethod(), OPERATOR, LOCAL, SMALL, 64, 16);
+    row(ClusterGrpc.getReserveRepairMethod(), NODE, LOCAL, SMALL, 64);
     row(ClusterGrpc.getUpgradeRowsMethod(), OPERATOR, LOCAL, SMALL, 64, 16);
     row(ClusterGrpc.getSetSymbolsMethod(), OPERATOR, LOCAL, SMALL, 64, 16);
     row(ClusterGrpc.getRewindTimeMethod(), OPERATOR, LOCAL, SMALL, 64, 16);

@@ -9,9 +9,12 @@ import io.rialto.node.machine.chassis.OtherMachineException;
 import io.rialto.node.machine.chassis.OtherRevisionException;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Advice;
+import io.rialto.node.ops.DamageRecord;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
+import io.rialto.node.ops.Finding;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.Reasons;
 import io.rialto.node.raft.LogDamagedException;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.StateView;
@@ -21,10 +24,12 @@ import io.rialto.node.raft.jars.TakeoverGate;
 import io.rialto.node.raft.membership.Configuration;
 import io.rialto.node.raft.ratis.EntryMessage;
 import io.rialto.node.raft.ratis.RaftSafety;
+import io.rialto.node.raft.ratis.SnapshotSource;
 import io.rialto.node.raft.ratis.SnapshotStorage;
 import io.rialto.node.raft.snapshot.SnapshotFigures;
 import io.rialto.node.raft.snapshot.SnapshotMaker;
 import io.rialto.node.raft.snapshot.Upkeep;
+import io.rialto.node.store.Corruption;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.SnapshotDamagedException;
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
@@ -55,7 +60,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.statemachine.StateMachineStorage;
+import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.LifeCycle;
@@ -70,13 +75,15 @@ import org.slf4j.LoggerFactory;
  * of it after a restart: entries that it holds already are passed over. Whatever goes wrong here
  * halts the node, because the engine would go on without a state machine and still look alive.
  */
-public final class MachineHost extends BaseStateMachine implements PatchContext.Owner {
+public final class MachineHost extends BaseStateMachine
+    implements PatchContext.Owner, SnapshotSource {
   private static final Logger LOG = LoggerFactory.getLogger(MachineHost.class);
 
   private final SnapshotStorage snapshots = new SnapshotStorage();
   private final SnapshotMaker maker = new SnapshotMaker(snapshots);
   private final LiveDirectory live;
   private final RaftSafety safety;
+  private final DamageRecord damage;
   private final StoreOptions storeOptions;
   private final Blueprint blueprint;
   private final Optional<TakeoverGate> gate;
@@ -95,6 +102,8 @@ public final class MachineHost extends BaseStateMachine implements PatchContext.
   private volatile MachineState state;
   private volatile Standing standing;
   private volatile RetainedLog keptLog;
+  private volatile Function<StoredSnapshot, CompletableFuture<Boolean>> verifier =
+      snapshot -> CompletableFuture.completedFuture(true);
   private volatile boolean leaderReady;
   private volatile boolean closing;
   private long pausedNanos;
@@ -110,6 +119,7 @@ public final class MachineHost extends BaseStateMachine implements PatchContext.
   public MachineHost(
       LiveDirectory live,
       RaftSafety safety,
+      DamageRecord damage,
       StoreOptions storeOptions,
       Blueprint blueprint,
       Optional<TakeoverGate> gate,
@@ -122,6 +132,7 @@ public final class MachineHost extends BaseStateMachine implements PatchContext.
       Runnable leadershipChanged) {
     this.live = live;
     this.safety = safety;
+    this.damage = damage;
     this.storeOptions = storeOptions;
     this.blueprint = blueprint;
     this.gate = gate;
@@ -160,7 +171,7 @@ public final class MachineHost extends BaseStateMachine implements PatchContext.
       safety.recoverLog(membership.nodeId(), storage, snapshots.getLatestSnapshot());
       maker.opened(state.applied().index(), millisSince(start));
     } catch (LogDamagedException e) {
-      failStop.halt(ExitCode.LOG_DAMAGED, e.getMessage(), null);
+      failStop.halt(ExitCode.LOG_DAMAGED, e.getMessage(), e);
       throw e;
     } catch (SnapshotDamagedException e) {
       failStop.halt(ExitCode.SNAPSHOT, e.getMessage() + ". " + Advice.REBUILD_OR_RECOVER, e);
@@ -174,11 +185,43 @@ public final class MachineHost extends BaseStateMachine implements PatchContext.
     }
   }
 
-  /** Wherever damage is met, in a read, a flush or a compaction: nothing is answered from it. */
+  /**
+   * Damage that only a reader meets fails that read. Any other failure of the store halts the node.
+   */
   private void damaged(StoreException failure) {
-    if (!closing) {
+    if (!closing && !(failure.isOfView() && recordIfDamage(failure))) {
       failStop.halt(ExitCode.STORE, failure.getMessage(), failure);
     }
+  }
+
+  private boolean recordIfDamage(Exception failure) {
+    boolean isDamage = Corruption.caused(failure);
+    if (isDamage) {
+      damage.add(new Finding(Finding.Part.STATE, Reasons.of(failure)));
+      // At once: closing the failed view would start a compaction of that very file.
+      updateCompactions();
+    }
+    return isDamage;
+  }
+
+  /** Then no snapshot is taken: it would be damaged too, and replace log that a recovery needs. */
+  public boolean isStateDamaged() {
+    return damage.has(Finding.Part.STATE);
+  }
+
+  /** Sets what verifies a snapshot before it is sent to a follower. */
+  public void verifySnapshotsWith(Function<StoredSnapshot, CompletableFuture<Boolean>> check) {
+    verifier = check;
+  }
+
+  @Override
+  public CompletableFuture<Boolean> verify(SnapshotInfo snapshot) {
+    return verifier.apply(SnapshotStorage.stored(snapshot));
+  }
+
+  @Override
+  public void logUnreadable() {
+    damage.suspect();
   }
 
   @Override
@@ -222,10 +265,14 @@ public final class MachineHost extends BaseStateMachine implements PatchContext.
       before.close();
     }
     StoredSnapshot newest = snapshots.rescan();
+    if (!snapshots.directory().unusable().isEmpty()) {
+      damage.suspect();
+    }
     MachineState opened =
         before != null && newest != null && newest.index() > before.applied().index()
             ? MachineState.install(live, newest, storeOptions, blueprint, this::damaged)
-            : MachineState.open(live, newest, storeOptions, blueprint, this::damaged);
+            : MachineState.open(
+                live, newest, storeOptions.compacting(!isStateDamaged()), blueprint, this::damaged);
     AppliedMark mark = opened.applied();
     boolean newestIsOfEarlierForm =
         newest != null && opened.wasUpgraded() && newest.index() < mark.index();
@@ -234,7 +281,16 @@ public final class MachineHost extends BaseStateMachine implements PatchContext.
         before == null
             && newest != null
             && mark.index() > Math.max(newest.index(), safety.lastIndexAtStartup());
-    if ((newest == null && mark.index() > 0) || newestIsOfEarlierForm || isAheadOfLog) {
+    // A newer snapshot, for which the log was purged, is damaged or gone.
+    boolean isBehindLog =
+        before == null
+            && newest != null
+            && mark.index() > newest.index()
+            && safety.firstIndexAtStartup() > newest.index() + 1;
+    if ((newest == null && mark.index() > 0)
+        || newestIsOfEarlierForm
+        || isAheadOfLog
+        || isBehindLog) {
       // Without a snapshot the engine would replay from the first entry, which may have been
       // purged. And whoever started from one of an earlier form would upgrade before the entries
       // behind it, which were applied to rows of that form: its hash would differ.
@@ -409,12 +465,19 @@ public final class MachineHost extends BaseStateMachine implements PatchContext.
 
   /** Beside applying, like a flush. */
   public void deleteArchived(long upToIndex) {
-    maintain(open -> open.deleteArchived(upToIndex));
+    if (!isStateDamaged()) {
+      maintain(open -> open.deleteArchived(upToIndex));
+    }
   }
 
   /** Looks whether the state has failed where no call of ours was told. */
   public void requireSound() {
     maintain(MachineState::requireSound);
+    updateCompactions();
+  }
+
+  private void updateCompactions() {
+    maintain(open -> open.setCompacts(!isStateDamaged()));
   }
 
   private void maintain(Consumer<MachineState> work) {
@@ -434,13 +497,16 @@ public final class MachineHost extends BaseStateMachine implements PatchContext.
   /** Makes a snapshot beside applying, for the engine to take. Not on the engine's threads. */
   public void makeSnapshot() {
     MachineState open = state;
-    if (open == null || !applied.any() || getLifeCycleState() != LifeCycle.State.RUNNING) {
+    if (open == null
+        || !applied.any()
+        || isStateDamaged()
+        || getLifeCycleState() != LifeCycle.State.RUNNING) {
       return;
     }
     try {
       maker.make(open);
     } catch (IOException | RuntimeException e) {
-      if (open == state && !closing) {
+      if (open == state && !closing && !recordIfDamage(e)) {
         failStop.halt(ExitCode.SNAPSHOT, "a snapshot could not be made", e);
       }
     }
@@ -454,7 +520,7 @@ public final class MachineHost extends BaseStateMachine implements PatchContext.
     lock.lock();
     try {
       TermIndex latest = getLastAppliedTermIndex();
-      if (!isApplying() || latest.getIndex() < 0) {
+      if (!isApplying() || latest.getIndex() < 0 || isStateDamaged()) {
         return -1;
       }
       // The engine deletes what the snapshot makes superfluous as soon as it has it.
@@ -469,7 +535,7 @@ public final class MachineHost extends BaseStateMachine implements PatchContext.
   }
 
   @Override
-  public StateMachineStorage getStateMachineStorage() {
+  public SnapshotStorage getStateMachineStorage() {
     return snapshots;
   }
 
@@ -596,6 +662,14 @@ public final class MachineHost extends BaseStateMachine implements PatchContext.
     } finally {
       lock.unlock();
     }
+  }
+
+  /** Throws {@link NotOpenException} also while a snapshot is being installed. */
+  public MachineState settledState() {
+    if (closing || getLifeCycleState() != LifeCycle.State.RUNNING) {
+      throw new NotOpenException();
+    }
+    return running();
   }
 
   private MachineState running() {

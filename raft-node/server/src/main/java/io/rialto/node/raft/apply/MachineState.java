@@ -180,6 +180,21 @@ public final class MachineState implements AutoCloseable {
     archived.delete(upToIndex);
   }
 
+  /** See {@link StoreOptions#compacts}. Any thread. */
+  void setCompacts(boolean enabled) {
+    store.setCompacts(enabled);
+  }
+
+  /** Where the database is. */
+  public Path directory() {
+    return store.directory();
+  }
+
+  /** See {@link StateStore#checkpoint}. */
+  public void checkpoint(Path directory) {
+    store.checkpoint(directory);
+  }
+
   /** Throws if the store has failed beside the calls to it. Any thread. */
   void requireSound() {
     store.requireSound();

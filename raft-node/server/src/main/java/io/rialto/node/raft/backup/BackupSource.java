@@ -6,6 +6,7 @@ import io.rialto.node.plugged.Takeovers.Takeover;
 import io.rialto.node.raft.ratis.LogPiece;
 import io.rialto.node.raft.ratis.LogSegment;
 import io.rialto.node.store.CheckpointMark;
+import io.rialto.node.store.DamagedFileException;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
 import java.io.IOException;
@@ -156,7 +157,7 @@ public final class BackupSource implements AutoCloseable {
         }
       }
     }
-    throw new GapException(next);
+    throw new DamagedFileException(holding(next).file(), null);
   }
 
   private LogSegment holding(long index) throws IOException {

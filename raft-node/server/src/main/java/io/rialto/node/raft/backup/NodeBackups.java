@@ -1,5 +1,6 @@
 package io.rialto.node.raft.backup;
 
+import io.rialto.node.ops.DamageRecord;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.raft.NotOpenException;
@@ -23,6 +24,7 @@ public final class NodeBackups {
   private static final long FLUSH_LOOK_MILLIS = 10;
 
   private final MachineHost host;
+  private final DamageRecord damage;
   private final SnapshotScheduler snapshotScheduler;
   private final LogEnd flushed;
   private final FileHashes hashes = new FileHashes();
@@ -35,8 +37,10 @@ public final class NodeBackups {
     long index() throws IOException;
   }
 
-  public NodeBackups(MachineHost host, SnapshotScheduler snapshotScheduler, LogEnd flushed) {
+  public NodeBackups(
+      MachineHost host, DamageRecord damage, SnapshotScheduler snapshotScheduler, LogEnd flushed) {
     this.host = host;
+    this.damage = damage;
     this.snapshotScheduler = snapshotScheduler;
     this.flushed = flushed;
   }
@@ -102,6 +106,11 @@ public final class NodeBackups {
       throw new IOException("no snapshot could be taken: " + e.getCause().getMessage(), e);
     }
     return host.newestSnapshot().orElseThrow(() -> new IOException("there is no snapshot"));
+  }
+
+  /** A damaged node serves no backup, and a failed backup is a reason to look for damage. */
+  public DamageRecord damage() {
+    return damage;
   }
 
   /** The latest good one that this node was told of. */

@@ -1,5 +1,6 @@
 package io.rialto.node.raft.backup;
 
+import io.rialto.files.DurableFiles;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ratis.LogSegment;
 import io.rialto.node.store.Directories;
@@ -133,7 +134,7 @@ public final class RetainedLog {
   }
 
   /** The files that the engine has deleted: they alone take room. */
-  private List<LogSegment> keptAlone() throws IOException {
+  public synchronized List<LogSegment> keptAlone() throws IOException {
     List<LogSegment> engines = LogSegment.in(engineLog);
     long start = engines.isEmpty() ? Long.MAX_VALUE : engines.get(0).start();
     return LogSegment.in(directory).stream().filter(kept -> kept.end() < start).toList();
@@ -179,6 +180,11 @@ public final class RetainedLog {
   synchronized void backedUp(BackupMark taken) throws IOException {
     marks.put(taken, nowMillis.getAsLong());
     letGoOfUnneeded();
+  }
+
+  /** Deletes a damaged segment. The next backup takes those entries from another node. */
+  public synchronized void discard(LogSegment segment) throws IOException {
+    DurableFiles.delete(segment.file());
   }
 
   /** No more backups go to a folder. */

@@ -1,5 +1,6 @@
 package io.rialto.node.raft.jars;
 
+import io.rialto.node.store.DamagedFileException;
 import io.rialto.node.store.Directories;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -46,7 +47,7 @@ public final class ApplyProgress implements AutoCloseable {
     ByteBuffer bytes = ByteBuffer.allocate(CONTENT_BYTES + Integer.BYTES);
     if (file.read(bytes.array()) != bytes.capacity()
         || bytes.getInt(CONTENT_BYTES) != checksum(bytes.array())) {
-      throw new IOException(path + " is damaged");
+      throw new DamagedFileException(path, null);
     }
     begunIndex = bytes.getLong();
     appliedIndex = bytes.getLong();

@@ -1,5 +1,6 @@
 package io.rialto.node.raft.noop;
 
+import io.rialto.node.raft.ratis.SnapshotSource;
 import io.rialto.ratis.PatchContext;
 import io.rialto.ratis.PatchListener;
 import java.io.IOException;
@@ -13,7 +14,7 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 
 /** Takes every entry and does nothing with it. */
-final class NoopMachine extends BaseStateMachine implements PatchContext.Owner {
+final class NoopMachine extends BaseStateMachine implements PatchContext.Owner, SnapshotSource {
   private final PatchContext context = new PatchContext(new PatchListener() {});
 
   @Override
@@ -25,6 +26,7 @@ final class NoopMachine extends BaseStateMachine implements PatchContext.Owner {
   public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage)
       throws IOException {
     super.initialize(server, group, storage);
+    context.vote().open(storage.getStorageDir().getCurrentDir().toPath());
     context.configuration().load(storage.getStorageDir().getCurrentDir().toPath());
   }
 

@@ -67,6 +67,15 @@ final class LogEnd implements Closeable {
     syncNextWrite();
   }
 
+  /** Every write replaces the whole record, so only a deleted file needs repair. */
+  synchronized void keep() throws IOException {
+    if (Files.notExists(file) && channel.isOpen()) {
+      FileChannel unlinked = channel;
+      open(index);
+      unlinked.close();
+    }
+  }
+
   long index() {
     return index;
   }

@@ -2,6 +2,7 @@ package io.rialto.node.raft.ratis;
 
 import io.rialto.files.DurableFiles;
 import io.rialto.node.raft.LogDamagedException;
+import io.rialto.ratis.StoredVote;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -37,6 +38,28 @@ final class LogRecovery {
     directory = group.resolve("current");
     scanned = modificationTimes();
     found = LogScan.check(directory, recordedEnd.orElse(LogEnd.UNKNOWN));
+    Optional<String> voteFault =
+        voteFault(directory, found.last() == null ? 0 : found.last().getTerm());
+    if (voteFault.isPresent()) {
+      throw new LogDamagedException(directory, voteFault.get());
+    }
+  }
+
+  /**
+   * A term below the log's shows damage in a file that an earlier release wrote without a checksum.
+   */
+  static Optional<String> voteFault(Path directory, long logTerm) throws IOException {
+    Path file = directory.resolve(StoredVote.FILE);
+    boolean isDamaged =
+        Files.exists(file) && StoredVote.term(Files.readAllBytes(file)).orElse(-1) < logTerm;
+    return isDamaged
+        ? Optional.of(StoredVote.FILE + ", which holds the term and the vote, is corrupt")
+        : Optional.empty();
+  }
+
+  /** Of the first entry; -1 if there is none. */
+  long firstIndex() throws IOException {
+    return LogSegment.in(directory).stream().mapToLong(LogSegment::start).findFirst().orElse(-1);
   }
 
   /** Another process may have held the lock, and written to the log, since it was read. */

@@ -4,6 +4,8 @@ import io.rialto.node.raft.LogDamagedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,8 +60,43 @@ public final class LogScan {
 
   /** The same for a log that was fsynced up to an index. After it, a power cut can leave holes. */
   static Found check(Path directory, long syncedIndex) throws IOException {
+    return check(LogSegment.in(directory), syncedIndex);
+  }
+
+  /**
+   * The fewest oldest segments without which the log is intact and still continues a snapshot.
+   *
+   * @param snapshotIndex -1 if there is no snapshot
+   * @param neededIndex an entry that snapshot or log must reach
+   * @return empty if the damage reaches further
+   */
+  public static Optional<List<LogSegment>> damagedPrefix(
+      Path group, long snapshotIndex, long neededIndex) throws IOException {
+    List<LogSegment> segments = LogSegment.in(group.resolve("current"));
+    OptionalLong end = new LogEnd(group, () -> true).read();
+    long recorded = end.orElse(0);
+    if (segments.isEmpty()) {
+      return Math.max(neededIndex, recorded) <= snapshotIndex
+          ? Optional.of(segments)
+          : Optional.empty();
+    }
+    for (int kept = 0;
+        kept < segments.size() && segments.get(kept).start() <= snapshotIndex + 1;
+        kept++) {
+      try {
+        long lastIndex =
+            check(segments.subList(kept, segments.size()), end.orElse(LogEnd.UNKNOWN)).lastIndex();
+        boolean isComplete = Math.max(lastIndex, snapshotIndex) >= Math.max(neededIndex, recorded);
+        return isComplete ? Optional.of(segments.subList(0, kept)) : Optional.empty();
+      } catch (LogDamagedException e) {
+        LOG.debug("the log cannot begin with {}", segments.get(kept).file(), e);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Found check(List<LogSegment> segments, long syncedIndex) throws IOException {
     Found found = Found.NOTHING;
-    List<LogSegment> segments = LogSegment.in(directory);
     for (int i = 0; i < segments.size(); i++) {
       LogSegment segment = segments.get(i);
       if (i > 0 && segment.start() != found.lastIndex() + 1) {

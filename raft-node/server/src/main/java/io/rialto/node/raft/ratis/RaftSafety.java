@@ -3,6 +3,7 @@ package io.rialto.node.raft.ratis;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.raft.LogDamagedException;
+import io.rialto.node.store.DamagedFileException;
 import io.rialto.ratis.Patch;
 import io.rialto.ratis.PatchContext;
 import io.rialto.ratis.PatchListener;
@@ -16,6 +17,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /**
  * Connects one node's safeguards to the patched Ratis: recovery of the log at startup, the vote
@@ -32,6 +34,7 @@ public final class RaftSafety implements PatchListener, Closeable {
   private final ReplyCheck replies;
   private final FailStop failStop;
   private volatile LogRecovery recovery;
+  private volatile long electableFromIndex = -1;
 
   /**
    * Checks that Ratis is patched, and reads the log.
@@ -69,7 +72,12 @@ public final class RaftSafety implements PatchListener, Closeable {
     }
     recovery.sync();
     Path directory = group.resolve("current");
-    context.configuration().load(directory);
+    context.vote().open(directory);
+    try {
+      context.configuration().load(directory);
+    } catch (InvalidProtocolBufferException e) {
+      throw new DamagedFileException(directory.resolve(StoredConfiguration.FILE), e);
+    }
     if (end.hadConfiguration() && context.configuration().entry().isEmpty()) {
       // Ratis would count quorums by the members on the command line, which may be outdated.
       throw new LogDamagedException(directory, MEMBERS_LOST);
@@ -100,6 +108,23 @@ public final class RaftSafety implements PatchListener, Closeable {
     end.open(recovery.repair(snapshot));
   }
 
+  /** The index of the first entry that the log had at startup; -1 if it had none. */
+  public long firstIndexAtStartup() throws IOException {
+    return recovery.firstIndex();
+  }
+
+  /**
+   * Keeps a node that is being rebuilt from standing for election before its log reaches an index.
+   * On the way it passes old configurations, in one of which it may have been the only voter.
+   */
+  public void standNoEarlierThan(long index) {
+    electableFromIndex = index;
+  }
+
+  public void keepLogEnd() throws IOException {
+    end.keep();
+  }
+
   public void start(RaftServer.Division server) {
     votes.start(server);
   }
@@ -128,7 +153,13 @@ public final class RaftSafety implements PatchListener, Closeable {
 
   @Override
   public Optional<TermIndex> voteFloor() {
-    return votes.floor();
+    return votes
+        .floor()
+        .or(
+            () ->
+                end.index() < electableFromIndex
+                    ? Optional.of(TermIndex.INITIAL_VALUE)
+                    : Optional.empty());
   }
 
   @Override

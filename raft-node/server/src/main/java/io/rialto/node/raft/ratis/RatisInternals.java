@@ -4,6 +4,8 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.UnaryOperator;
@@ -12,11 +14,15 @@ import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LogAppenderBase;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogBase;
+import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
+import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogCache;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.stub.AbstractStub;
 import org.apache.ratis.util.AwaitForSignal;
+import org.apache.ratis.util.DataQueue;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.PeerProxyMap;
 import org.apache.ratis.util.TimeoutExecutor;
@@ -49,6 +55,13 @@ final class RatisInternals {
   private static final Field PEER =
       field(load("org.apache.ratis.util.PeerProxyMap$PeerAndProxy"), "peer");
 
+  private static final Field BUFFER = field(LogAppenderBase.class, "buffer");
+  private static final Method PURGE = method(SegmentedRaftLog.class, "purgeImpl", long.class);
+  private static final Field SEGMENTS = field(SegmentedRaftLog.class, "cache");
+  private static final Field OPEN_SEGMENT = field(SegmentedRaftLogCache.class, "openSegment");
+  private static final Field SEGMENT_START = field(OPEN_SEGMENT.getType(), "startIndex");
+  private static final Field SEGMENT_BYTES = field(OPEN_SEGMENT.getType(), "totalFileSize");
+
   /** Marks a stub that has {@link InlineReplies}. */
   private static final CallOptions.Key<Boolean> INTERCEPTED =
       CallOptions.Key.createWithDefault("rialto-inline-replies", false);
@@ -67,6 +80,32 @@ final class RatisInternals {
 
   static ReentrantReadWriteLock logLock(RaftLog log) {
     return (ReentrantReadWriteLock) get(LOG_LOCK, log);
+  }
+
+  /**
+   * Deletes the closed segments that end at or before an index, including those kept for followers.
+   */
+  static CompletableFuture<?> purge(RaftLog log, long index) {
+    return (CompletableFuture<?>) call(PURGE, log, index);
+  }
+
+  /**
+   * Makes the open segment count as full. The caller holds the log's write lock.
+   *
+   * @return its first index; empty if no open segment has an entry
+   */
+  static OptionalLong fillOpenSegment(RaftLog log) {
+    Object segment = get(OPEN_SEGMENT, get(SEGMENTS, log));
+    if (segment == null || (long) get(SEGMENT_START, segment) >= log.getNextIndex()) {
+      return OptionalLong.empty();
+    }
+    set(SEGMENT_BYTES, segment, (long) Integer.MAX_VALUE);
+    return OptionalLong.of((long) get(SEGMENT_START, segment));
+  }
+
+  /** After a failed read: the next request must begin with an empty buffer. */
+  static void dropBufferedEntries(GrpcLogAppender sender) {
+    ((DataQueue<?>) get(BUFFER, sender)).clear();
   }
 
   static void replaceTimeouts(GrpcLogAppender sender, TimeoutExecutor timeouts) {
@@ -165,8 +204,12 @@ final class RatisInternals {
   }
 
   private static Method method(String owner, String name, Class<?>... parameters) {
+    return method(type(owner), name, parameters);
+  }
+
+  private static Method method(Class<?> owner, String name, Class<?>... parameters) {
     try {
-      Method method = type(owner).getDeclaredMethod(name, parameters);
+      Method method = owner.getDeclaredMethod(name, parameters);
       method.setAccessible(true);
       return method;
     } catch (ReflectiveOperationException e) {

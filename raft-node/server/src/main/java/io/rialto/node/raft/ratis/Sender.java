@@ -26,12 +26,21 @@ final class Sender extends GrpcLogAppender {
   /** A follower's state lags the leader's by up to twice this. */
   private static final long COMMIT_INTERVAL_MILLIS = 25;
 
+  private static final long REREAD_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private final SnapshotSource source = (SnapshotSource) getServer().getStateMachine();
+  private final SnapshotClearance clearance = new SnapshotClearance(source);
   private final WakeUp wakeUp = new WakeUp(this);
   private final RequestTimeouts timeouts = new RequestTimeouts(System::nanoTime);
   private final boolean wasConfigured = isConfigured();
 
   /** Whether the follower needs a snapshot that it is not sent yet. */
   private boolean withheld;
+
+  /** The follower's next index when the log could not be read from there, and when that was. */
+  private long unreadableIndex = RaftLog.INVALID_LOG_INDEX;
+
+  private long unreadableNanos;
 
   private long announcedCommit = RaftLog.INVALID_LOG_INDEX;
   private long announceAtNanos = System.nanoTime();
@@ -59,9 +68,45 @@ final class Sender extends GrpcLogAppender {
 
   @Override
   public SnapshotInfo shouldInstallSnapshot() {
-    SnapshotInfo snapshot = super.shouldInstallSnapshot();
-    withheld = snapshot != null && isSilent();
-    return withheld ? null : snapshot;
+    boolean isUnreadable =
+        getFollower().getNextIndex() == unreadableIndex
+            && System.nanoTime() - unreadableNanos < REREAD_NANOS;
+    SnapshotInfo needed =
+        isUnreadable ? snapshotCovering(unreadableIndex) : super.shouldInstallSnapshot();
+    if (needed == null && getFollower().getNextIndex() != unreadableIndex) {
+      clearance.reset();
+    }
+    SnapshotInfo cleared = needed == null || isSilent() ? null : clearance.cleared(needed);
+    withheld = cleared == null && (needed != null || isUnreadable);
+    return cleared;
+  }
+
+  private SnapshotInfo snapshotCovering(long index) {
+    SnapshotInfo newest = getServer().getStateMachine().getLatestSnapshot();
+    return newest != null && newest.getIndex() >= index ? newest : null;
+  }
+
+  /** Ratis would restart the sender at once, and read the damaged segment again without end. */
+  private AppendEntriesRequestProto read(long callId, boolean isHeartbeat)
+      throws RaftLogIOException {
+    long nextIndex = getFollower().getNextIndex();
+    try {
+      return super.newAppendEntriesRequest(callId, isHeartbeat);
+    } catch (RaftLogIOException e) {
+      if (!isRunning()) {
+        throw e;
+      }
+      LOGGER.warn(
+          "cannot read the log from entry {} on for {}: {}",
+          nextIndex,
+          getFollowerId(),
+          e.getMessage());
+      RatisInternals.dropBufferedEntries(this);
+      unreadableIndex = nextIndex;
+      unreadableNanos = System.nanoTime();
+      source.logUnreadable();
+      return null;
+    }
   }
 
   private boolean isConfigured() {
@@ -90,7 +135,7 @@ final class Sender extends GrpcLogAppender {
     }
     long nowNanos = System.nanoTime();
     boolean isHeartbeat = heartbeat || withheld || isCommitDue(nowNanos);
-    AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, isHeartbeat);
+    AppendEntriesRequestProto request = read(callId, isHeartbeat);
     if (request == null) {
       return null;
     }

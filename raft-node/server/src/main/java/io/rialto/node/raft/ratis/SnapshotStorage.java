@@ -107,6 +107,13 @@ public final class SnapshotStorage implements StateMachineStorage {
     latest = describe(snapshot);
   }
 
+  /** The reverse of what Ratis was told. */
+  public static StoredSnapshot stored(SnapshotInfo snapshot) {
+    List<Path> files = snapshot.getFiles().stream().map(FileInfo::getPath).toList();
+    return new StoredSnapshot(
+        snapshot.getTerm(), snapshot.getIndex(), files.get(0).getParent(), files);
+  }
+
   private static SnapshotInfo describe(StoredSnapshot snapshot) {
     List<FileInfo> files = new ArrayList<>();
     // Without a digest of ours the engine makes one while it reads, and checks it on the other

@@ -1,14 +1,19 @@
 package io.rialto.node.raft.ratis;
 
 import io.rialto.files.DurableFiles;
+import io.rialto.node.ops.Member;
+import io.rialto.node.ops.Membership;
 import io.rialto.node.raft.RaftNode;
+import io.rialto.node.raft.membership.Configuration;
 import io.rialto.node.store.Directories;
+import io.rialto.ratis.StoredConfiguration;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
@@ -19,6 +24,7 @@ import java.util.Set;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /**
  * The log and the snapshots that a stopped node has on its disk.
@@ -68,8 +74,21 @@ public record StoredReplica(
   public static List<String> members(Path group) throws IOException {
     Path configuration = group.resolve("current").resolve("raft-meta.conf");
     return Files.exists(configuration)
-        ? voters(LogEntryProto.parseFrom(Files.readAllBytes(configuration)))
+        ? voters(StoredConfiguration.parse(Files.readAllBytes(configuration)))
         : List.of();
+  }
+
+  /** The other voters in the stored configuration; none if that is missing or damaged. */
+  public static List<Member> otherVoters(Path group, Membership configured) throws IOException {
+    Membership stored =
+        Membership.ofNewcomer(configured.clusterId(), configured.self(), configured.members());
+    try {
+      byte[] bytes = Files.readAllBytes(group.resolve("current").resolve(StoredConfiguration.FILE));
+      Configuration.read(StoredConfiguration.parse(bytes).getConfigurationEntry(), stored);
+      return stored.others();
+    } catch (NoSuchFileException | InvalidProtocolBufferException unusable) {
+      return List.of();
+    }
   }
 
   /** What the node had stored and has lost since, given the last index of its log and state. */
@@ -81,6 +100,7 @@ public record StoredReplica(
     if (end.hadConfiguration() && !hasMembers) {
       losses.add(RaftSafety.MEMBERS_LOST);
     }
+    LogRecovery.voteFault(group.resolve("current"), 0).ifPresent(losses::add);
     return losses;
   }
 

@@ -159,7 +159,7 @@ public final class VoteFloor implements AutoCloseable {
       TermIndex best = Collections.max(ends);
       if (floor.getIndex() == Long.MAX_VALUE && best.compareTo(floor) < 0) {
         LOG.warn(
-            "the most complete log{} ends at entry {}. Any later entry that this node had is lost for good (found at {})",
+            "the most complete log{} ends at entry {}, and this node recovers everything up to there. If it had later entries, they are lost (found at {})",
             unanswered.isEmpty() ? "" : " without " + silent,
             best.getIndex(),
             reason);

@@ -59,7 +59,9 @@ public final class SnapshotScheduler implements AutoCloseable {
         return;
       }
       boolean snapshot =
-          upkeep.isSnapshotDue() && (upkeep.isSnapshotOverdue() || !stragglers.needLog());
+          upkeep.isSnapshotDue()
+              && !host.isStateDamaged()
+              && (upkeep.isSnapshotOverdue() || !stragglers.needLog());
       if (snapshot || upkeep.isFlushDue()) {
         upkeep.flushBegins();
         host.flush();
@@ -106,6 +108,9 @@ public final class SnapshotScheduler implements AutoCloseable {
   private void makeSnapshot() {
     host.flush();
     host.makeSnapshot();
+    if (host.isStateDamaged()) {
+      throw new IllegalStateException("this node's database is damaged, so it takes no snapshot");
+    }
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.rialto.node.raft.safety;
 
 import io.rialto.node.raft.ratis.SegmentScan;
+import io.rialto.ratis.StoredConfiguration;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Comparator;
@@ -53,7 +54,7 @@ record DurableState(
         metadata.getProperty("votedFor", ""),
         log,
         newestSnapshot(group),
-        LogEntryProto.parseFrom(current.child("raft-meta.conf").syncedBytes));
+        StoredConfiguration.parse(current.child("raft-meta.conf").syncedBytes));
   }
 
   /** During an install, the previous snapshots are in a directory whose name starts with "sm". */

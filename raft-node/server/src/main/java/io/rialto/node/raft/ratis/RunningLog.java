@@ -1,0 +1,155 @@
+package io.rialto.node.raft.ratis;
+
+import io.rialto.node.ops.Reasons;
+import io.rialto.node.store.Corruption;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.Lock;
+import java.util.function.LongConsumer;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
+
+/** Verifies and purges the segments of a log that Ratis is writing. Any thread; the calls block. */
+public final class RunningLog {
+  /** Ratis renames a segment when it is full or truncated, so one failed read proves nothing. */
+  private static final int READS_MAX = 3;
+
+  private final RaftServer.Division server;
+  private final RaftLog log;
+  private final Path directory;
+
+  public RunningLog(RaftServer.Division server) {
+    this.server = server;
+    log = server.getRaftLog();
+    directory = server.getRaftStorage().getStorageDir().getCurrentDir().toPath();
+  }
+
+  /** A stretch of the log that ends at an index, and what is wrong with its file. */
+  public record Stretch(long lastIndex, Optional<String> fault) {}
+
+  /**
+   * Reads all committed entries from the disk.
+   *
+   * @param reading is told the size of each segment that was read, and may block
+   * @return the damaged stretches, oldest first
+   */
+  public List<Stretch> verify(LongConsumer reading) throws IOException {
+    List<Stretch> damaged = new ArrayList<>();
+    long last = Math.min(log.getLastCommittedIndex(), log.getFlushIndex());
+    long next = log.getStartIndex();
+    while (next >= 0 && next <= last) {
+      Stretch stretch = read(next, last, reading);
+      for (int reads = 1; reads < READS_MAX && stretch.fault().isPresent(); reads++) {
+        stretch = read(next, last, reading);
+      }
+      if (stretch.fault().isPresent() && log.getTermIndex(next) != null) {
+        damaged.add(stretch);
+      }
+      next = Math.max(stretch.lastIndex() + 1, log.getStartIndex());
+    }
+    return damaged;
+  }
+
+  private Stretch read(long first, long last, LongConsumer reading) throws IOException {
+    Optional<LogSegment> found =
+        LogSegment.in(directory).stream().filter(segment -> segment.start() >= first).findFirst();
+    if (found.isEmpty() || found.get().start() > first) {
+      long end = found.map(following -> Math.min(following.start() - 1, last)).orElse(last);
+      return new Stretch(
+          end,
+          Optional.of(
+              directory
+                  + ": the segment that begins with entry "
+                  + first
+                  + " is missing or empty"));
+    }
+    LogSegment segment = found.get();
+    long end = segment.open() ? last : Math.min(segment.end(), last);
+    return new Stretch(end, fault(segment, end, reading));
+  }
+
+  /** Empty if a segment holds all of its entries up to an index. */
+  public static Optional<String> fault(LogSegment segment, long lastIndex, LongConsumer reading)
+      throws IOException {
+    try {
+      SegmentScan scan = SegmentScan.read(segment.file(), segment.start());
+      reading.accept(scan.end());
+      return scan.lastIndex() >= lastIndex
+          ? Optional.empty()
+          : Optional.of(
+              segment.file()
+                  + ": entry "
+                  + (scan.lastIndex() + 1)
+                  + " at byte "
+                  + scan.end()
+                  + " is damaged or missing");
+    } catch (IOException e) {
+      if (e instanceof NoSuchFileException || Corruption.isUnreadable(e)) {
+        return Optional.of(segment.file() + ": " + Reasons.of(e));
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * Makes the next entry begin a new segment, so that the open one can be purged.
+   *
+   * @return that entry's index
+   */
+  public long closeSegment() throws IOException {
+    synchronized (server) {
+      return fillSegment();
+    }
+  }
+
+  private long fillSegment() throws IOException {
+    Lock lock = RatisInternals.logLock(log).writeLock();
+    lock.lock();
+    try {
+      OptionalLong start = RatisInternals.fillOpenSegment(log);
+      if (start.isPresent() && start.getAsLong() <= log.getFlushIndex()) {
+        // Ratis halts if the file that it is about to rename has vanished.
+        Files.write(
+            directory.resolve("log_inprogress_" + start.getAsLong()),
+            new byte[0],
+            StandardOpenOption.CREATE,
+            StandardOpenOption.APPEND);
+      }
+      return log.getNextIndex();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * Deletes the closed segments up to the one that holds an index, as far as the snapshot covers
+   * them.
+   */
+  public void purgeThrough(long index, long snapshotIndex) throws IOException {
+    long following =
+        LogSegment.in(directory).stream()
+            .mapToLong(LogSegment::start)
+            .filter(start -> start > index)
+            .min()
+            .orElse(Long.MAX_VALUE);
+    CompletableFuture<?> purged;
+    synchronized (server) {
+      // After a restart, the apply thread may still have entries to pass.
+      long covered = Math.min(snapshotIndex, server.getInfo().getLastAppliedIndex());
+      purged = RatisInternals.purge(log, Math.min(following - 1, covered));
+    }
+    purged.join();
+  }
+
+  public boolean hasClosedSegments() throws IOException {
+    return LogSegment.in(directory).stream().anyMatch(segment -> !segment.open());
+  }
+}

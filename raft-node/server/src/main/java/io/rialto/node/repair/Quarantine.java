@@ -1,0 +1,148 @@
+package io.rialto.node.repair;
+
+import io.rialto.files.DurableFiles;
+import io.rialto.node.ops.Advice;
+import io.rialto.node.ops.Member;
+import io.rialto.node.store.Directories;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Keeps what a repair replaces in {@code before-repair/}, until the repaired node has been
+ * verified. That lies inside the data directory, which may be a mount point.
+ *
+ * <p>A rebuild is decided by writing the file {@code REBUILDING}. Whatever is killed after that,
+ * the next start finishes the move and goes on.
+ */
+final class Quarantine {
+  /** The log and the vote come last: a directory with state but without them is refused. */
+  private static final List<String> REPLICA =
+      List.of(
+          "live",
+          "takeovers",
+          "machine-progress",
+          "machine-jar",
+          "LOG_INCOMPLETE",
+          "DAMAGED",
+          "raft");
+
+  private static final String IDENTITY = "identity.properties";
+  private static final String MOVING_TO = "moving-to";
+
+  private final Path directory;
+  private final Path root;
+  private final Path mark;
+
+  Quarantine(Path dataDirectory) {
+    directory = dataDirectory;
+    root = directory.resolve("before-repair");
+    mark = directory.resolve("REBUILDING");
+  }
+
+  Path root() {
+    return root;
+  }
+
+  boolean isEmpty() {
+    return !Files.exists(root) && !isRebuilding();
+  }
+
+  boolean isRebuilding() {
+    return Files.exists(mark);
+  }
+
+  /** Whether a repair that is still unverified has replaced the database already. */
+  boolean holdsState() {
+    return IntStream.iterate(1, number -> Files.exists(folder(number)), number -> number + 1)
+        .anyMatch(number -> Files.exists(folder(number).resolve("live")));
+  }
+
+  /** Moves files or directories of the data directory here, in order. */
+  void take(List<Path> paths) throws IOException {
+    move(paths, folder(nextNumber()));
+  }
+
+  /** Empties the data directory of log, vote and state. */
+  void beginRebuild(RebuildGate.Barrier barrier) throws IOException {
+    Properties record = new Properties();
+    record.setProperty(MOVING_TO, Integer.toString(nextNumber()));
+    record.setProperty("log-index", Long.toString(barrier.logIndex()));
+    record.setProperty("incarnation", Long.toString(barrier.incarnation()));
+    record.setProperty(
+        "voters",
+        barrier.voters().stream()
+            .map(voter -> voter.id() + "=" + voter.raft() + "/" + voter.service())
+            .collect(Collectors.joining(",")));
+    write(record);
+    resumeRebuild();
+  }
+
+  /**
+   * Finishes an interrupted move. Returns the barrier of the rebuild in progress, if there is one.
+   */
+  Optional<RebuildGate.Barrier> resumeRebuild() throws IOException {
+    if (!isRebuilding()) {
+      return Optional.empty();
+    }
+    Properties record = new Properties();
+    try {
+      record.load(new ByteArrayInputStream(Files.readAllBytes(mark)));
+      RebuildGate.Barrier barrier =
+          new RebuildGate.Barrier(
+              Long.parseLong(record.getProperty("log-index")),
+              Long.parseLong(record.getProperty("incarnation")),
+              Member.parseAll(record.getProperty("voters", "")));
+      if (record.remove(MOVING_TO) instanceof String number) {
+        Path folder = folder(Integer.parseInt(number));
+        // With the identity, `inspect` and `cluster recover` accept the folder as a data directory.
+        DurableFiles.write(
+            folder.resolve(IDENTITY), out -> Files.copy(directory.resolve(IDENTITY), out));
+        move(REPLICA.stream().map(directory::resolve).toList(), folder);
+        write(record);
+      }
+      return Optional.of(barrier);
+    } catch (IllegalArgumentException e) {
+      throw new IOException(mark + " cannot be read. " + Advice.REBUILD_OR_RECOVER, e);
+    }
+  }
+
+  /** The repaired node has been verified. */
+  void discard() throws IOException {
+    Directories.deleteFully(root);
+    DurableFiles.delete(mark);
+  }
+
+  private void write(Properties record) throws IOException {
+    DurableFiles.write(mark, record, "This node is being rebuilt from the others");
+  }
+
+  private void move(List<Path> paths, Path folder) throws IOException {
+    for (Path path : paths) {
+      if (Files.exists(path)) {
+        Path target = folder.resolve(directory.relativize(path));
+        DurableFiles.createDirectories(target.getParent());
+        DurableFiles.move(path, target);
+        DurableFiles.sync(path.getParent());
+      }
+    }
+  }
+
+  private int nextNumber() {
+    int number = 1;
+    while (Files.exists(folder(number))) {
+      number++;
+    }
+    return number;
+  }
+
+  private Path folder(int number) {
+    return root.resolve(Integer.toString(number));
+  }
+}

@@ -1,0 +1,194 @@
+package io.rialto.node.repair;
+
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.rialto.node.bootstrap.JoinRecord;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Member;
+import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.Transport;
+import io.rialto.proto.cluster.BarrierReply;
+import io.rialto.proto.cluster.BarrierRequest;
+import io.rialto.proto.cluster.ClusterGrpc;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.PeersGrpc;
+import io.rialto.proto.cluster.ReserveRepairReply;
+import io.rialto.proto.cluster.ReserveRepairRequest;
+import io.rialto.proto.cluster.StatusRequest;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks the other voters whether this node may give up its data. It needs the {@link
+ * RepairReservation} of a quorum; two quorums overlap, so two nodes never pass at once. For one
+ * thread; the calls block.
+ */
+final class RebuildGate {
+  private static final Logger LOG = LoggerFactory.getLogger(RebuildGate.class);
+
+  private final Membership membership;
+  private final Transport transport;
+  private final Map<String, Member> known = new TreeMap<>();
+  private final Map<Member, ManagedChannel> channels = new HashMap<>();
+
+  /**
+   * Why the gate is closed.
+   *
+   * @param isPassing whether the others are at work on something after which it opens
+   */
+  record Objection(String reason, boolean isPassing) {}
+
+  /** An entry that these voters have committed without this node. */
+  record Barrier(long logIndex, long incarnation, List<Member> voters) {}
+
+  RebuildGate(Membership membership, Transport transport) {
+    this.membership = membership;
+    this.transport = transport;
+  }
+
+  /** Adds voters that the command line may not name. */
+  void meet(List<Member> voters) {
+    for (Member voter : voters) {
+      if (!voter.id().equals(membership.nodeId())) {
+        known.putIfAbsent(voter.id(), voter);
+        membership.meet(voter);
+      }
+    }
+  }
+
+  /** False if the cluster has too few voters ever to have a quorum without this one. */
+  boolean canOpen() {
+    meet(membership.others());
+    return known.size() >= (membership.isReadReplica() ? 1 : 2);
+  }
+
+  /** Asks once, and takes or renews the reservations. Empty if the gate is open. */
+  Optional<Objection> objection() {
+    if (!canOpen()) {
+      return Optional.of(
+          new Objection("a rebuild needs a cluster of at least three voters", false));
+    }
+    RebuildRule rule = survey();
+    return rule.objection()
+        .map(reason -> new Objection(reason, false))
+        .or(() -> rule.otherRepair().map(RebuildGate::waitingFor))
+        .or(() -> reserve(rule.sources()));
+  }
+
+  private static Objection waitingFor(String other) {
+    return new Objection(other + " is being repaired first", true);
+  }
+
+  /**
+   * In order of id, and no further than the first refusal, so that two nodes cannot block each
+   * other.
+   */
+  private Optional<Objection> reserve(List<String> sources) {
+    List<String> unverified = new ArrayList<>();
+    for (String source : sources) {
+      try {
+        ReserveRepairReply reply = calls(source).reserveRepair(request().build());
+        if (!reply.getReservedFor().equals(membership.nodeId())) {
+          return Optional.of(waitingFor(reply.getReservedFor()));
+        }
+        if (!reply.getVerified()) {
+          unverified.add(source);
+        }
+      } catch (StatusRuntimeException e) {
+        String why =
+            e.getStatus().getCode() == Status.Code.UNIMPLEMENTED
+                ? "its version has no scrub"
+                : e.getMessage();
+        return Optional.of(new Objection(source + " cannot verify its files: " + why, false));
+      }
+    }
+    return unverified.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Objection("waiting for the scrub of " + String.join(" and ", unverified), true));
+  }
+
+  /**
+   * Has the leader commit an entry; only while this node's Ratis is not running. A quorum without
+   * this node then holds all that it ever acknowledged, and no vote that it forgets can elect
+   * anybody.
+   */
+  Optional<Barrier> commitBarrier() {
+    RebuildRule rule = survey();
+    try {
+      return rule.leader()
+          .filter(any -> rule.objection().isEmpty())
+          .map(
+              leader -> {
+                BarrierReply reply =
+                    PeersGrpc.newBlockingStub(channel(leader.getNodeId()))
+                        .withDeadlineAfter(Limits.REPAIR_CALL_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                        .barrier(BarrierRequest.getDefaultInstance());
+                return new Barrier(reply.getLogIndex(), reply.getClusterLife(), voters(leader));
+              });
+    } catch (StatusRuntimeException e) {
+      LOG.warn("the leader committed no barrier: {}", e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  /** Lets the next node begin, and closes the connections. */
+  void release() {
+    meet(membership.others());
+    for (String voter : membership.otherIds()) {
+      try {
+        calls(voter).reserveRepair(request().setRelease(true).build());
+      } catch (StatusRuntimeException e) {
+        LOG.debug("the reservation of {} expires by itself", voter, e);
+      }
+    }
+    channels.values().forEach(ManagedChannel::shutdownNow);
+    channels.clear();
+  }
+
+  private RebuildRule survey() {
+    List<NodeStatus> statuses = new ArrayList<>();
+    for (String id : List.copyOf(known.keySet())) {
+      try {
+        NodeStatus status = calls(id).status(StatusRequest.getDefaultInstance());
+        if (status.getClusterId().equals(membership.clusterId()) && status.getNodeId().equals(id)) {
+          statuses.add(status);
+          meet(voters(status));
+        }
+      } catch (StatusRuntimeException e) {
+        LOG.debug("{} does not answer", id, e);
+      }
+    }
+    return new RebuildRule(membership.nodeId(), statuses);
+  }
+
+  private static List<Member> voters(NodeStatus status) {
+    return status.getMembersList().stream().map(JoinRecord::member).toList();
+  }
+
+  private ReserveRepairRequest.Builder request() {
+    return ReserveRepairRequest.newBuilder().setNodeId(membership.nodeId());
+  }
+
+  private ClusterGrpc.ClusterBlockingStub calls(String id) {
+    return ClusterGrpc.newBlockingStub(channel(id))
+        .withDeadlineAfter(Limits.REPAIR_CALL_MILLIS_MAX, TimeUnit.MILLISECONDS);
+  }
+
+  private ManagedChannel channel(String id) {
+    ManagedChannel channel =
+        channels.computeIfAbsent(
+            known.get(id),
+            voter -> transport.to(voter.service().toString()).directExecutor().build());
+    channel.resetConnectBackoff();
+    return channel;
+  }
+}

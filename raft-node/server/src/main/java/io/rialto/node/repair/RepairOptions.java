@@ -1,0 +1,45 @@
+package io.rialto.node.repair;
+
+import io.rialto.node.ops.Limits;
+import picocli.CommandLine.Option;
+
+/** A node's options for scrub and repair. The environment sets them for a whole local cluster. */
+public final class RepairOptions {
+  @Option(
+      names = "--scrub-interval-seconds",
+      defaultValue = "${env:RIALTO_SCRUB_INTERVAL_SECONDS:-86400}",
+      paramLabel = "N",
+      description =
+          "Time between background verifications of this node's files; 0 for none. Default: ${DEFAULT-VALUE}.")
+  int scrubIntervalSeconds;
+
+  @Option(
+      names = "--scrub-bytes-per-second",
+      defaultValue = "${env:RIALTO_SCRUB_BYTES_PER_SECOND:-32000000}",
+      paramLabel = "N",
+      description = "The rate at which a scrub reads. Default: ${DEFAULT-VALUE}.")
+  long scrubBytesPerSecond;
+
+  @Option(
+      names = "--repairs-per-day",
+      defaultValue = "${env:RIALTO_REPAIRS_PER_DAY:-3}",
+      paramLabel = "N",
+      description =
+          "How often in 24 hours this node may restart to repair itself. 0 switches all automatic repair off. Default: ${DEFAULT-VALUE}.")
+  int repairsPerDay;
+
+  /** Throws {@link IllegalArgumentException}, which names the option, if one is out of range. */
+  public void check() {
+    if (scrubIntervalSeconds < 0) {
+      throw new IllegalArgumentException("--scrub-interval-seconds must not be negative");
+    }
+    if (scrubBytesPerSecond < Limits.SCRUB_BYTES_PER_SECOND_MIN) {
+      throw new IllegalArgumentException(
+          "--scrub-bytes-per-second must be at least " + Limits.SCRUB_BYTES_PER_SECOND_MIN);
+    }
+    if (repairsPerDay < 0 || repairsPerDay > Limits.REPAIRS_PER_DAY_MAX) {
+      throw new IllegalArgumentException(
+          "--repairs-per-day must be 0 to " + Limits.REPAIRS_PER_DAY_MAX);
+    }
+  }
+}

@@ -1,0 +1,281 @@
+package io.rialto.node.repair;
+
+import com.google.common.base.Throwables;
+import io.rialto.node.ops.Advice;
+import io.rialto.node.ops.DamageRecord;
+import io.rialto.node.ops.DiskGuard;
+import io.rialto.node.ops.ExitCode;
+import io.rialto.node.ops.Finding;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.Reasons;
+import io.rialto.node.ops.Transport;
+import io.rialto.node.raft.LogDamagedException;
+import io.rialto.node.raft.ratis.StoredReplica;
+import io.rialto.node.store.Corruption;
+import io.rialto.node.store.DamagedFileException;
+import io.rialto.node.store.Directories;
+import io.rialto.node.store.SnapshotDamagedException;
+import io.rialto.node.store.StoreException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The repairs that need closed files: it restarts the process for them, and carries them out before
+ * Ratis starts. It prefers the node's own snapshot and log to a rebuild from the other nodes.
+ */
+public final class RestartRepair {
+  private static final Logger LOG = LoggerFactory.getLogger(RestartRepair.class);
+
+  /** The purposes of a restart. A node that cannot run gives the name of its exit code instead. */
+  private static final String REPAIR = "repair";
+
+  private static final String REOPEN = "reopen";
+
+  private final Path directory;
+  private final Path group;
+  private final Membership membership;
+  private final DiskGuard.Thresholds thresholds;
+  private final RepairBudget budget;
+  private final Quarantine quarantine;
+  private final RebuildGate gate;
+  private Optional<RebuildGate.Barrier> rebuild = Optional.empty();
+  private volatile boolean mayReopen;
+  private boolean startsDamaged;
+
+  /** The node cannot run on its data, and cannot be repaired now. */
+  public static final class UnrepairedException extends IOException {
+    private static final long serialVersionUID = 1L;
+    private final ExitCode code;
+
+    UnrepairedException(ExitCode code, String damage, String objection) {
+      super(
+          damage
+              + ". It is not repaired: "
+              + objection
+              + ". The next start tries again. "
+              + Advice.REBUILD_OR_RECOVER);
+      this.code = code;
+    }
+
+    public ExitCode code() {
+      return code;
+    }
+  }
+
+  /** Only for a directory that is known to be this node's, and neither diverged nor removed. */
+  public RestartRepair(
+      Path directory,
+      Membership membership,
+      Transport transport,
+      RepairOptions options,
+      DiskGuard.Thresholds thresholds) {
+    this.directory = directory;
+    this.membership = membership;
+    this.thresholds = thresholds;
+    group = StoredReplica.group(directory, membership.clusterId());
+    budget = new RepairBudget(directory, options.repairsPerDay, InstantSource.system());
+    quarantine = new Quarantine(directory);
+    gate = new RebuildGate(membership, transport);
+  }
+
+  /** Whether a rebuild has emptied the directory, so that the node may start without a vote. */
+  public static boolean isRebuilding(Path directory) {
+    return new Quarantine(directory).isRebuilding();
+  }
+
+  /** Whether {@link #beforeStart} has anything to do. */
+  public boolean isDue() throws IOException {
+    return quarantine.isRebuilding() || !new DamageRecord(directory).isEmpty();
+  }
+
+  /**
+   * Repairs recorded damage if that is safe. Blocks while it waits for the other nodes. The caller
+   * keeps other processes from starting on the directory.
+   */
+  public void beforeStart() throws IOException, InterruptedException {
+    if (StoredReplica.isInUse(group)) {
+      throw new IOException("another node is running on " + directory);
+    }
+    quarantine.resumeRebuild().ifPresent(earlier -> gate.meet(earlier.voters()));
+    DamageRecord damage = new DamageRecord(directory);
+    if (!damage.isEmpty()) {
+      String purpose = ProcessRestart.purpose().orElse(REOPEN);
+      Optional<ExitCode> halt =
+          Arrays.stream(ExitCode.values()).filter(code -> code.name().equals(purpose)).findAny();
+      Optional<String> objection = budget.objection();
+      if (objection.isEmpty() && !repairLocally(damage) && !purpose.equals(REOPEN)) {
+        objection = rebuild(halt.isPresent());
+      }
+      if (objection.isPresent() && halt.isPresent()) {
+        throw new UnrepairedException(halt.get(), damage.summary().orElseThrow(), objection.get());
+      }
+    }
+    rebuild = quarantine.resumeRebuild();
+    startsDamaged = new DamageRecord(directory).has(Finding.Part.STATE);
+  }
+
+  private boolean repairLocally(DamageRecord damage) throws IOException {
+    boolean replacesState = damage.has(Finding.Part.STATE);
+    List<Path> replaced =
+        replacesState && quarantine.holdsState()
+            ? List.of()
+            : new LocalRepair(directory, group).dispensable(replacesState);
+    if (replaced.isEmpty()) {
+      return false;
+    }
+    LOG.warn(
+        "repairing this node from its own snapshot and log; the damaged files move to {}",
+        quarantine.root());
+    budget.spend();
+    quarantine.take(replaced);
+    damage.replace(List.of());
+    return true;
+  }
+
+  /**
+   * Empty if the directory has been emptied. A node that can run does not keep the others waiting.
+   */
+  private Optional<String> rebuild(boolean cannotRun) throws IOException, InterruptedException {
+    gate.meet(StoredReplica.otherVoters(group, membership));
+    long patience =
+        TimeUnit.MILLISECONDS.toNanos(
+            cannotRun ? Limits.REPAIR_WAIT_MILLIS_MAX : Limits.REPAIR_CALL_MILLIS_MAX);
+    long since = System.nanoTime();
+    String reason = "";
+    do {
+      Optional<RebuildGate.Objection> objection = objection();
+      Optional<RebuildGate.Barrier> barrier =
+          objection.isEmpty() ? gate.commitBarrier() : Optional.empty();
+      if (barrier.isPresent()) {
+        LOG.warn("rebuilding this node from the others; its data moves to {}", quarantine.root());
+        budget.spend();
+        quarantine.beginRebuild(barrier.get());
+        return Optional.empty();
+      }
+      String before = reason;
+      reason =
+          objection.map(RebuildGate.Objection::reason).orElse("the other voters commit nothing");
+      if (!reason.equals(before)) {
+        LOG.warn("the rebuild cannot begin yet: {}", reason);
+      }
+      if (before.isEmpty()
+          || (cannotRun && objection.filter(RebuildGate.Objection::isPassing).isPresent())) {
+        since = System.nanoTime();
+      }
+      TimeUnit.MILLISECONDS.sleep(Limits.REPAIR_LOOK_MILLIS);
+    } while (gate.canOpen() && System.nanoTime() - since < patience);
+    if (!cannotRun) {
+      // Restarts in vain must end too.
+      budget.spend();
+    }
+    return Optional.of(reason);
+  }
+
+  /** Why this node may not restart for a repair now. Blocks. */
+  Optional<RebuildGate.Objection> objection() throws IOException {
+    Optional<String> own = budget.objection();
+    if (own.isEmpty() && gate.canOpen()) {
+      own = lackOfRoom();
+    }
+    return own.map(reason -> new RebuildGate.Objection(reason, false)).or(gate::objection);
+  }
+
+  private Optional<String> lackOfRoom() throws IOException {
+    DiskGuard.Space space = DiskGuard.Disk.of(directory).space();
+    long needed =
+        Directories.bytesIn(directory.resolve("live"))
+            + Directories.bytesIn(group.resolve("current"))
+            + thresholds.bytes(space);
+    return space.freeBytes() >= needed
+        ? Optional.empty()
+        : Optional.of(
+            "a second copy of the data needs "
+                + (needed / 1_000_000 + 1)
+                + " MB of free disk space");
+  }
+
+  /** Restarts a node that could go on running. Returns only if that fails. */
+  void restart() {
+    LOG.warn("restarting to repair this node");
+    ProcessRestart.now(REPAIR, directory.resolve("native"));
+  }
+
+  /**
+   * The state has been opened. If a compaction stops it, it can be reopened without compactions.
+   */
+  void running() {
+    mayReopen = !startsDamaged;
+  }
+
+  /**
+   * Restarts the process instead of letting it halt, if the cause is damage that a restart can deal
+   * with. Any thread.
+   *
+   * @param cause may be null
+   */
+  public synchronized void restartIfDamage(ExitCode code, Throwable cause) {
+    Optional<Finding> finding = Optional.ofNullable(cause).flatMap(RestartRepair::damageIn);
+    if (finding.isEmpty()) {
+      return;
+    }
+    try {
+      new DamageRecord(directory).add(finding.get());
+      // Without the record, the next start would fail and restart in the same way.
+      boolean isRecorded = new DamageRecord(directory).has(finding.get().part());
+      boolean reopens = mayReopen && finding.get().part() == Finding.Part.STATE;
+      Optional<String> objection = reopens ? Optional.empty() : budget.objection();
+      objection.ifPresent(reason -> LOG.error("the damage is not repaired: {}", reason));
+      if (isRecorded && objection.isEmpty()) {
+        LOG.warn(
+            "restarting, because this node cannot go on with the damage: {}",
+            finding.get().detail());
+        ProcessRestart.now(reopens ? REOPEN : code.name(), directory.resolve("native"));
+      }
+    } catch (IOException e) {
+      LOG.error("cannot record the damage", e);
+    }
+  }
+
+  private static Optional<Finding> damageIn(Throwable failure) {
+    for (Throwable cause : Throwables.getCausalChain(failure)) {
+      if (cause instanceof LogDamagedException) {
+        return Optional.of(new Finding(Finding.Part.LOG, cause.getMessage()));
+      }
+      Finding.Part part = partOf(cause);
+      if (part != null && Corruption.caused(cause)) {
+        return Optional.of(new Finding(part, Reasons.of(cause)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Finding.Part partOf(Throwable cause) {
+    if (cause instanceof SnapshotDamagedException) {
+      return Finding.Part.SNAPSHOT;
+    }
+    if (cause instanceof StoreException) {
+      return Finding.Part.STATE;
+    }
+    return cause instanceof DamagedFileException ? Finding.Part.METADATA : null;
+  }
+
+  /** The barrier of the rebuild with which this process started. */
+  Optional<RebuildGate.Barrier> barrier() {
+    return rebuild;
+  }
+
+  /** The repaired node has caught up, and a scrub found no damage. */
+  void verified() throws IOException {
+    quarantine.discard();
+    gate.release();
+    LOG.info("the repair is verified, and the damaged files are deleted");
+  }
+}
