@@ -103,6 +103,23 @@ class BookstoreIT {
   }
 
   @Test
+  void aScrubNamesDamageAndANodeThatJoinedIsRebuiltUnderItsOwnId() throws Exception {
+    Files.delete(directory.resolve("n1/machine-jar"));
+    LinkedCheckout.Ended found = checkout.run("rialto", "cluster", "scrub");
+    assertThat(found.exitCode()).isOne();
+    assertThat(found.words())
+        .contains("n1: damage found and repaired", "machine-jar", "n2: no damage");
+
+    rialto("cluster replace n3");
+    rialto("cluster kill n3.2");
+    Rebuilds.damageVote(directory.resolve("n3.2"));
+    rialto("cluster restart n3.2");
+
+    Rebuilds.awaitRebuilt(directory.resolve("n3.2.log"));
+    assertThat(rialto("cluster scrub n3.2 --json")).contains("\"clean\":true");
+  }
+
+  @Test
   void aGatewayServesItsMethods() throws IOException, InterruptedException {
     try (ConsoleServer gateway =
         new ConsoleServer(

@@ -105,7 +105,7 @@ class ReadReplicaIT {
 
   @Test
   @Order(4)
-  void whileItIsDownCommandsGoOnAndAnUpgradeIsRefused() throws Exception {
+  void whileItIsDownCommandsGoOnAndAnUpgradeIsRefusedAndItReturnsEvenDamaged() throws Exception {
     cli.ok("cluster", "kill", "n2");
     try (RialtoClient client =
         RialtoClient.connect(cluster.clientOptions(), ReadPreference.READ_REPLICAS)) {
@@ -118,7 +118,9 @@ class ReadReplicaIT {
     assertThat(checkout.run("rialto", "cluster", "restart", "n2").words())
         .contains("cluster replace n2");
     Files.move(checkout.path("n2.lost"), checkout.path("cluster/n2.read-replica"));
+    Rebuilds.damageVote(checkout.path("cluster/n2.read-replica"));
     checkout.ok("rialto", "cluster", "restart", "n2");
+    Rebuilds.awaitRebuilt(checkout.path("cluster/n2.log"));
     assertThat(cli.ok("cluster", "status")).containsPattern("n2 +REPLICA +yes");
   }
 

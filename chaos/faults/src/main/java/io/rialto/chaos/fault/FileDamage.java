@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** What disks and deaths do to files of a node that does not run. */
+/** What disks and deaths do to files of a node that is down or paused. */
 final class FileDamage {
 
   /** The most that a torn entry leaves. */

@@ -1,6 +1,11 @@
 package io.rialto.chaos.fault;
 
 import io.rialto.admin.cluster.Cluster;
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.MemberWait;
+import io.rialto.admin.cluster.NodeOrders;
+import io.rialto.admin.cluster.NodeStatuses;
+import io.rialto.proto.cluster.NodeStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,28 +15,24 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A node's files are damaged while it is down, and it is started: it must refuse, or halt before it
- * answers from them. Mended by the runbook: an empty directory.
+ * A node's files are damaged, while it runs or while it is down. The node must repair itself:
+ * healing only asks for the scrub that would otherwise come within a day.
  */
 abstract class RottenFilesBreak implements Break {
 
-  private static final int STORE = 31;
-  private static final int SNAPSHOT = 34;
-  private static final int LOG_DAMAGED = 36;
+  private static final Set<String> UNREPAIRED = Set.of("damaged", "rebuilding");
 
   private final Cluster cluster;
   private final long seed;
-  private final Set<Integer> exitCodes;
 
-  private RottenFilesBreak(Cluster cluster, long seed, Set<Integer> exitCodes) {
+  private RottenFilesBreak(Cluster cluster, long seed) {
     this.cluster = cluster;
     this.seed = seed;
-    this.exitCodes = exitCodes;
   }
 
   /** One bit of the log. */
   static RottenFilesBreak ofLog(Cluster cluster, long seed) {
-    return new RottenFilesBreak(cluster, seed, Set.of(LOG_DAMAGED)) {
+    return new RottenFilesBreak(cluster, seed) {
       @Override
       void damage(Path data, Random random) throws IOException {
         FileDamage.flipInLog(LogFiles.below(data), random);
@@ -44,7 +45,7 @@ abstract class RottenFilesBreak implements Break {
    * half is gone.
    */
   static RottenFilesBreak ofState(Cluster cluster, long seed) {
-    return new RottenFilesBreak(cluster, seed, Set.of(STORE, SNAPSHOT)) {
+    return new RottenFilesBreak(cluster, seed) {
       @Override
       void damage(Path data, Random random) throws IOException {
         boolean torn = random.nextBoolean();
@@ -68,19 +69,56 @@ abstract class RottenFilesBreak implements Break {
     for (String node : members) {
       // A young node's state is in its log alone: a snapshot puts it into tables.
       NodeOrder.takeSnapshot(cluster).inject(List.of(node));
-      Members.kill(cluster, node);
-      damage(cluster.dataDirectory(node), new Random(seed));
-      cluster.launch(node);
-      Members.awaitHalt(cluster, node, exitCodes, "its files are damaged");
+      Path data = cluster.dataDirectory(node);
+      // A run damages a disk more often than the daily limit of repairs allows for.
+      Files.deleteIfExists(data.resolve("repairs"));
+      Random random = new Random(seed);
+      if (random.nextBoolean()) {
+        Members.kill(cluster, node);
+        try {
+          damage(data, random);
+        } finally {
+          cluster.launch(node);
+        }
+      } else {
+        // Only so that no file is renamed or deleted meanwhile.
+        cluster.pause(node);
+        try {
+          damage(data, random);
+        } finally {
+          cluster.resume(node);
+        }
+      }
     }
   }
 
   @Override
   public void heal(List<String> members) throws IOException, InterruptedException {
-    for (String node : members) {
-      NodeReplacement replacement = new NodeReplacement(cluster, node);
-      replacement.clear();
-      replacement.bringBack();
+    try (NodeOrders orders = new NodeOrders(cluster.file());
+        NodeStatuses statuses = new NodeStatuses(cluster.file())) {
+      for (String node : members) {
+        new MemberWait(cluster)
+            .await(
+                node + " to repair itself",
+                List.of(node),
+                () ->
+                    statuses.of(node).filter(RottenFilesBreak::seemsWhole).isPresent()
+                        && scrubsClean(orders, node));
+      }
+    }
+  }
+
+  private static boolean seemsWhole(NodeStatus status) {
+    return status.getReady()
+        && status.getProblemsList().stream()
+            .noneMatch(problem -> UNREPAIRED.contains(problem.getCause()));
+  }
+
+  private static boolean scrubsClean(NodeOrders orders, String node) throws InterruptedException {
+    try {
+      return orders.scrub(node).getDamageCount() == 0;
+    } catch (ClusterException restarting) {
+      return false;
     }
   }
 }

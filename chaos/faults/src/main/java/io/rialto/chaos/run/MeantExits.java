@@ -17,7 +17,7 @@ final class MeantExits {
   private static final int LOG = 32;
   private static final int ENGINE = 33;
   private static final int SNAPSHOT = 34;
-  private static final int LOG_DAMAGED = 36;
+
   private static final int DISK_FULL = 37;
 
   private MeantExits() {}
@@ -33,9 +33,7 @@ final class MeantExits {
       case FAILING_SYNC -> Set.of(LOG);
       case FULL_DISK -> Set.of(SIGKILL, IDENTITY, STORE, LOG, ENGINE, SNAPSHOT, DISK_FULL);
       case POWER_CUT -> Set.of(SIGKILL, STORE, LOG, ENGINE, SNAPSHOT);
-      case FLIPPED_LOG -> Set.of(SIGKILL, LOG_DAMAGED);
-      case FLIPPED_STATE -> Set.of(SIGKILL, STORE, SNAPSHOT);
-      case BLANK_NODE, DISKS_LOST -> Set.of(SIGKILL);
+      case FLIPPED_LOG, FLIPPED_STATE, BLANK_NODE, DISKS_LOST -> Set.of(SIGKILL);
       case SLOW_DISK,
           HUNG_DISK,
           SHORT_PAUSE,

@@ -12,6 +12,7 @@ import io.rialto.admin.cluster.ClusterPlan;
 import io.rialto.admin.cluster.HashComparison;
 import io.rialto.admin.cluster.NodeStatuses;
 import io.rialto.chaos.BuiltPrograms;
+import io.rialto.chaos.Rebuilds;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.trading.Command;
@@ -89,8 +90,10 @@ class ContainerClusterIT {
       assertThat(cluster.isRunning(killed)).isFalse();
       assertThat(cluster.exitCode(killed)).hasValue(KILLED);
       add(client);
+      Rebuilds.damageVote(cluster.dataDirectory(killed));
       cluster.launch(killed);
       cluster.awaitReady(killed);
+      Rebuilds.awaitRebuilt(cluster.log(killed));
       assertThat(cluster.file().endpoints()).isEqualTo(endpoints);
 
       String paused = leader(statuses);

@@ -126,6 +126,9 @@ class FaultsIT {
       fault.heal();
     }
     requireHealed(fault, before);
+    if (fault.kind() == FaultKind.FLIPPED_LOG || fault.kind() == FaultKind.FLIPPED_STATE) {
+      assertThat(cluster.log(fault.members().get(0))).content().contains("found damage");
+    }
     awaitWhole();
     assertThat(load.lost()).as("lost").isZero();
     assertThat(load.invented()).as("invented").isZero();
@@ -157,8 +160,7 @@ class FaultsIT {
       }
       case DISKS_LOST -> soon().until(this::nobodyIsReady);
       case FAILING_SYNC -> requireEnded(fault, 32);
-      case FLIPPED_LOG -> requireEnded(fault, 36);
-      case FLIPPED_STATE -> assertThat(cluster.isRunning(first)).isFalse();
+      case FLIPPED_LOG, FLIPPED_STATE -> requireAnswers();
       case FULL_DISK ->
           assertThat(Files.getFileStore(cluster.dataDirectory(first)).getUsableSpace())
               .isLessThan(FaultLimits.BALLAST_BYTES_MIN);
