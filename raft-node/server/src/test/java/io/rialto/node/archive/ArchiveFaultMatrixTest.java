@@ -1,6 +1,5 @@
 package io.rialto.node.archive;
 
-import org.junit.jupiter.api.AfterEach;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -14,8 +13,10 @@ import io.rialto.node.ops.Limits;
 import io.rialto.node.store.FragileDisk;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -113,7 +114,12 @@ class ArchiveFaultMatrixTest {
         continue;
       }
       int cases = 0;
-      while (strikes(real, procedure, fault, format, fault.ordinal() % stride + cases * stride)) {
+      while (strikes(
+          real,
+          procedure,
+          fault,
+          format,
+          List.of(Fault.values()).indexOf(fault) % stride + cases * stride)) {
         cases++;
       }
       assertThat(cases).isPositive();
