@@ -39,6 +39,10 @@ public enum Scenario {
       60,
       of(FaultKind.POWER_CUT)),
   FULL_DISK("A node's disk is full, and has room again.", 60, of(FaultKind.FULL_DISK)),
+  SICK_DISK(
+      "A node's files are damaged, or its disk is slow; the cluster heals itself.",
+      120,
+      of(FaultKind.FLIPPED_LOG, FaultKind.FLIPPED_STATE, FaultKind.SLOW_DISK)),
   CLOCK_JUMP(
       "A node's clock jumps forward or back, the leader's too.",
       60,
