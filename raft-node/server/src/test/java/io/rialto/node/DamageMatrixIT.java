@@ -226,8 +226,13 @@ class DamageMatrixIT {
                   .collect(Collectors.toMap(Path::getFileName, file -> file, (one, link) -> one))
                   .values());
     }
-    boolean isOldest = kind == Kind.OLD_SNAPSHOT_READY || kind == Kind.CLOSED_SEGMENT;
-    return kind == Kind.INCIDENTAL ? files : List.of(isOldest ? files.get(0) : newest(files));
+    return switch (kind) {
+      case INCIDENTAL -> files;
+      case OLD_SNAPSHOT_READY -> List.of(files.get(0));
+      // The oldest may be being purged, and the snapshot may not cover the newest.
+      case CLOSED_SEGMENT -> List.of(files.get(Math.max(0, files.size() - 2)));
+      default -> List.of(newest(files));
+    };
   }
 
   private static Path newest(List<Path> files) {

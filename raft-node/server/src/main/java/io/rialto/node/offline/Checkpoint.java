@@ -10,6 +10,9 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * All rows after one entry, as files of RocksDB: a snapshot, a live database, or a checkpoint in a
@@ -19,6 +22,9 @@ import java.util.Map;
  * @param files by the names that RocksDB knows them under
  */
 public record Checkpoint(String name, long term, long index, Map<String, Path> files) {
+
+  private static final Pattern COPIED_FILE =
+      Pattern.compile("\\S*/(?:checkpoint-\\d+|state-\\d+/db-\\d+)/([\\w.-]*\\w)");
 
   /** The state before the first entry. */
   static final Checkpoint EMPTY = new Checkpoint("the start of the log", 0, 0, Map.of());
@@ -58,9 +64,8 @@ public record Checkpoint(String name, long term, long index, Map<String, Path> f
    * @throws IOException if they are damaged
    */
   public StateStore open(Path work) throws IOException {
-    Path copy = layOut(work);
     try {
-      StateStore store = StateStore.open(copy, StoreOptions.standard());
+      StateStore store = StateStore.open(layOut(work), StoreOptions.standard());
       try {
         store.verify();
       } catch (StoreException e) {
@@ -69,16 +74,17 @@ public record Checkpoint(String name, long term, long index, Map<String, Path> f
       }
       return store;
     } catch (StoreException e) {
-      throw new IOException(withOwnPaths(Reasons.of(e), copy));
+      throw new IOException(reason(e));
     }
   }
 
-  /** RocksDB names the files of the temporary copy. */
-  String withOwnPaths(String message, Path copy) {
-    String named = message;
-    for (Map.Entry<String, Path> file : files.entrySet()) {
-      named = named.replace(copy.resolve(file.getKey()).toString(), file.getValue().toString());
-    }
-    return named.replace(copy.toString(), name);
+  /** Why it cannot be used, with the original of each file. RocksDB names the temporary copy. */
+  String reason(Exception failure) {
+    return COPIED_FILE
+        .matcher(Reasons.of(failure))
+        .replaceAll(
+            copy ->
+                Matcher.quoteReplacement(
+                    Objects.toString(files.get(copy.group(1)), copy.group(1))));
   }
 }

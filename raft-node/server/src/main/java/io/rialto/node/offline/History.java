@@ -255,7 +255,7 @@ public final class History {
   /** Notes that a checkpoint is of no use. */
   public void discard(Checkpoint checkpoint, Exception why) {
     checkpoints.remove(checkpoint);
-    damage.add(checkpoint.name() + " cannot be used: " + Reasons.of(why));
+    damage.add(checkpoint.name() + " cannot be used: " + checkpoint.reason(why));
   }
 
   /**

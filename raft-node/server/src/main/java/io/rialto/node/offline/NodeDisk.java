@@ -152,12 +152,13 @@ public record NodeDisk(
 
   /** What the node had flushed. That may be well ahead of its newest snapshot. */
   private static Optional<Checkpoint> liveRows(Path live, Path work, List<String> damage) {
+    Map<String, Path> files = Map.of();
     try {
       Path database = new LiveDirectory(live).current();
       if (database == null) {
         return Optional.empty();
       }
-      Map<String, Path> files = byName(BackupFolder.inside(database));
+      files = byName(BackupFolder.inside(database));
       AppliedMark mark = CheckpointMark.read(new Checkpoint("", 0, 0, files).layOut(work));
       return mark.index() == 0
           ? Optional.empty()
@@ -165,7 +166,11 @@ public record NodeDisk(
               new Checkpoint(
                   "the live database at " + mark.index(), mark.term(), mark.index(), files));
     } catch (IOException | StoreException | IllegalArgumentException e) {
-      damage.add("the live database in " + live + " cannot be used: " + Reasons.of(e));
+      damage.add(
+          "the live database in "
+              + live
+              + " cannot be used: "
+              + new Checkpoint("", 0, 0, files).reason(e));
       return Optional.empty();
     }
   }

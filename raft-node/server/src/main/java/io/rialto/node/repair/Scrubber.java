@@ -71,7 +71,9 @@ public final class Scrubber implements AutoCloseable {
       Path directory,
       RepairOptions options,
       RestartRepair restart,
-      Supplier<String> shortage) {
+      Supplier<String> shortage)
+      throws IOException {
+    Directories.deleteFully(Scrub.scratch(directory));
     this.node = node;
     this.directory = directory;
     this.options = options;
@@ -89,7 +91,7 @@ public final class Scrubber implements AutoCloseable {
   /** Comes after the node's start. */
   public void start() throws IOException {
     restart.running();
-    Directories.deleteFully(Scrub.scratch(directory));
+
     for (String name : FIXED_FILES) {
       fixedFiles.add(new KnownFile(directory.resolve(name)));
     }
@@ -248,6 +250,11 @@ public final class Scrubber implements AutoCloseable {
   private boolean isIntact(StoredSnapshot snapshot) {
     try {
       List<String> faults = Scrub.unthrottled(directory).faults(snapshot);
+      if (Files.notExists(snapshot.directory())) {
+        // Usually a newer one has replaced it.
+        node.damage().suspect();
+        return false;
+      }
       if (!faults.isEmpty()) {
         node.damage().add(new Finding(Finding.Part.SNAPSHOT, faults.get(0)));
       }

@@ -66,7 +66,10 @@ public final class LiveDirectory {
       }
     }
     try {
-      CheckpointVerifier.requireManifest(next);
+      // The offline tools replay from the start of the log through a snapshot without files.
+      if (snapshot.index() > 0 || !snapshot.files().isEmpty()) {
+        CheckpointVerifier.requireManifest(next);
+      }
     } catch (StoreException | DamagedFileException e) {
       throw new SnapshotDamagedException(snapshot.directory(), e.getMessage(), e);
     }

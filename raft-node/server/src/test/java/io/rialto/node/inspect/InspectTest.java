@@ -136,7 +136,9 @@ class InspectTest {
       }
     }
     assertThat(inspect(1, node, "--checksums", "--at=2"))
-        .contains("DAMAGE          the snapshot at 2 cannot be used", "the start of the log");
+        .contains("DAMAGE          the snapshot at 2 cannot be used", "the start of the log")
+        .containsPattern("/sm/\\d+_2/\\d+\\.sst")
+        .doesNotContainPattern("checkpoint-\\d+/");
   }
 
   /** Both report equal hashes after entry 2; n2 errs in entry 4; both report after entry 6. */
