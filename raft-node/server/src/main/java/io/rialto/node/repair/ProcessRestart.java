@@ -3,6 +3,8 @@ package io.rialto.node.repair;
 import com.google.common.base.Splitter;
 import com.sun.jna.Library;
 import com.sun.jna.Native;
+import com.sun.jna.NativeLibrary;
+import com.sun.jna.Pointer;
 import io.rialto.node.ops.Reasons;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +26,7 @@ public final class ProcessRestart {
   private static final int F_SETFD = 2;
   private static final int FD_CLOEXEC = 1;
   private static final int STANDARD_ERROR = 2;
+  private static final int SIGABRT = 6;
 
   private static volatile boolean ownsProcess;
 
@@ -32,6 +35,8 @@ public final class ProcessRestart {
   /** The functions of the C library that a restart needs. */
   interface Posix extends Library {
     int fcntl(int descriptor, int command, Object... argument);
+
+    Pointer signal(int number, Pointer handler);
 
     int setenv(String name, String value, int overwrite);
 
@@ -70,8 +75,12 @@ public final class ProcessRestart {
       closeOnExec(posix);
       // Throws once SIGTERM has arrived, which the new JVM would not know of.
       Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+      // While execv runs, Linux refuses new threads, and RocksDB aborts the process if it gets
+      // none. The aborting thread pauses instead, until execv ends it.
+      Pointer usual = posix.signal(SIGABRT, NativeLibrary.getInstance("c").getFunction("pause"));
       posix.execv(java, arguments);
       LOG.error("cannot restart {}: errno {}", java, Native.getLastError());
+      posix.signal(SIGABRT, usual);
     } catch (IOException | IllegalStateException | LinkageError e) {
       LOG.error("cannot restart this process: {}", Reasons.of(e));
     }
