@@ -106,10 +106,18 @@ public final class NodeMain implements Callable<Integer> {
     // authors.
     java.util.logging.Logger.getLogger("").setLevel(java.util.logging.Level.WARNING);
     int status =
-        new CommandLine(new NodeMain()).execute(SavedText.withOptionFiles(withoutVerb(arguments)));
+        new CommandLine(new NodeMain())
+            .setParameterExceptionHandler(NodeMain::refuseOptions)
+            .execute(SavedText.withOptionFiles(withoutVerb(arguments)));
     if (status != ExitCode.OK.number()) {
       System.exit(status);
     }
+  }
+
+  /** Without the long usage text, because supervisors show only the last lines of a log. */
+  private static int refuseOptions(CommandLine.ParameterException wrong, String[] arguments) {
+    wrong.getCommandLine().getErr().println(wrong.getMessage() + ". See `rialto node --help`");
+    return ExitCode.USAGE.number();
   }
 
   /** The launcher passes its verb on. */

@@ -84,7 +84,7 @@ class UnsafeRepairIT {
 
       soon().until(() -> cluster.log("n1").contains("the repair is verified"));
       assertThat(cluster.log("n1"))
-          .contains("from its own snapshot and log")
+          .contains("by replaying its own log")
           .doesNotContain("restarting");
       cluster.assertNothingLost("n1");
     }

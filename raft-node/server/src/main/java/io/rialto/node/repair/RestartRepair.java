@@ -132,7 +132,7 @@ public final class RestartRepair {
       return false;
     }
     LOG.warn(
-        "repairing this node from its own snapshot and log; the damaged files move to {}",
+        "repairing this node by replaying its own log; the damaged files move to {}",
         quarantine.root());
     budget.spend();
     quarantine.take(replaced);
@@ -203,7 +203,7 @@ public final class RestartRepair {
   }
 
   /** Restarts a node that could go on running. Returns only if that fails. */
-  void restart() {
+  synchronized void restart() {
     LOG.warn("restarting to repair this node");
     ProcessRestart.now(REPAIR, directory.resolve("native"));
   }

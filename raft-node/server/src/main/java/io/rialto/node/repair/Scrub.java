@@ -43,7 +43,7 @@ final class Scrub {
   private final Set<Path> damagedSnapshots = new HashSet<>();
   private final List<LogSegment> damagedRetained = new ArrayList<>();
   private long logDamagedThrough = -1;
-  private long newSegmentIndex;
+
   private long bytes;
 
   private Scrub(RaftNode node, Path directory, long bytesPerSecond) throws IOException {
@@ -147,7 +147,7 @@ final class Scrub {
     if (logDamagedThrough >= 0) {
       // Even without repair: no further entry may be acknowledged behind the damage in the same
       // file.
-      newSegmentIndex = storage.log().closeSegment();
+      storage.log().closeSegment();
     }
     verifyRetainedLog();
   }
@@ -200,9 +200,7 @@ final class Scrub {
       file.restore();
     }
     if (takesSnapshot) {
-      node.whenApplied(Math.max(newSegmentIndex, node.lastLogIndex()) + 1)
-          .orTimeout(Limits.REPAIR_WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)
-          .join();
+
       long index = takeVerifiedSnapshot(node, directory);
       storage.snapshots().deleteBefore(index, damagedSnapshots::contains);
       if (logDamagedThrough >= 0) {
@@ -219,6 +217,11 @@ final class Scrub {
 
   /** Returns its index, up to which older snapshots and the log can go. */
   static long takeVerifiedSnapshot(RaftNode node, Path directory) throws IOException {
+    // After a new entry, the snapshot gets a new name, and a segment that was to be closed is
+    // closed.
+    node.whenApplied(node.lastLogIndex() + 1)
+        .orTimeout(Limits.REPAIR_WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        .join();
     node.takeSnapshot().join();
     StoredSnapshot taken = node.storage().publishedSnapshot().orElseThrow();
     List<String> faults = unthrottled(directory).faults(taken);

@@ -24,6 +24,9 @@ import org.slf4j.LoggerFactory;
 final class SpaceReclaim {
   private static final Logger LOG = LoggerFactory.getLogger(SpaceReclaim.class);
 
+  /** The room that it takes to begin a new log segment, with a margin. */
+  private static final long NEW_SEGMENT_BYTES = 4 << 20;
+
   private final RaftNode node;
   private final Path directory;
   private final Supplier<String> shortage;
@@ -67,7 +70,11 @@ final class SpaceReclaim {
                 file ->
                     file.toString().endsWith(".sst")
                         && Files.notExists(database.resolve(file.getFileName())));
-    if (keepsDeletedTables || snapshots.size() > 1 || storage.log().hasClosedSegments()) {
+    boolean purgesLog = storage.log().isWorthPurging();
+    if (purgesLog && DiskGuard.Disk.of(directory).space().freeBytes() > NEW_SEGMENT_BYTES) {
+      storage.log().closeSegment();
+    }
+    if (keepsDeletedTables || snapshots.size() > 1 || purgesLog) {
       long index = Scrub.takeVerifiedSnapshot(node, directory);
       storage.snapshots().deleteBefore(index, any -> true);
       storage.log().purgeThrough(index, index);

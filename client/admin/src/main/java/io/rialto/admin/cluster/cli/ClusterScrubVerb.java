@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.admin.ExitCodes;
 import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.NodeOrders;
+import io.rialto.client.cli.Reason;
 import io.rialto.proto.cluster.ScrubReply;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -62,7 +63,7 @@ final class ClusterScrubVerb implements Callable<Integer> {
       }
       if (json) {
         ClusterChoice.say(spec.commandLine().getOut(), report.put("clean", isClean).toString());
-      } else if (!isClean) {
+      } else if (nodes.findValues("damage").stream().anyMatch(damage -> !damage.isEmpty())) {
         say(
             "Next: ./rialto cluster status"
                 + byHand.words()
@@ -72,7 +73,7 @@ final class ClusterScrubVerb implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), e.getMessage(), e);
     } catch (IOException e) {
-      error.println("cluster scrub: " + e.getMessage());
+      error.println("cluster scrub: " + Reason.of(e));
       return ExitCodes.FAILED;
     }
   }

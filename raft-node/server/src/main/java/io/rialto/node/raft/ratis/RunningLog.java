@@ -2,6 +2,7 @@ package io.rialto.node.raft.ratis;
 
 import io.rialto.node.ops.Reasons;
 import io.rialto.node.store.Corruption;
+import io.rialto.node.store.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -21,6 +22,8 @@ import org.apache.ratis.server.raftlog.RaftLog;
 public final class RunningLog {
   /** Ratis renames a segment when it is full or truncated, so one failed read proves nothing. */
   private static final int READS_MAX = 3;
+
+  private static final long PREALLOCATED_BYTES = 1 << 20;
 
   private final RaftServer.Division server;
   private final RaftLog log;
@@ -99,18 +102,14 @@ public final class RunningLog {
     }
   }
 
-  /**
-   * Makes the next entry begin a new segment, so that the open one can be purged.
-   *
-   * @return that entry's index
-   */
-  public long closeSegment() throws IOException {
+  /** Makes the next entry begin a new segment, so that the open one can be purged. */
+  public void closeSegment() throws IOException {
     synchronized (server) {
-      return fillSegment();
+      fillSegment();
     }
   }
 
-  private long fillSegment() throws IOException {
+  private void fillSegment() throws IOException {
     Lock lock = RatisInternals.logLock(log).writeLock();
     lock.lock();
     try {
@@ -123,7 +122,7 @@ public final class RunningLog {
             StandardOpenOption.CREATE,
             StandardOpenOption.APPEND);
       }
-      return log.getNextIndex();
+
     } finally {
       lock.unlock();
     }
@@ -149,7 +148,9 @@ public final class RunningLog {
     purged.join();
   }
 
-  public boolean hasClosedSegments() throws IOException {
-    return LogSegment.in(directory).stream().anyMatch(segment -> !segment.open());
+  /** Whether closing and purging segments would free more than Ratis preallocates for a new one. */
+  public boolean isWorthPurging() throws IOException {
+    return LogSegment.in(directory).size() > 1
+        || Directories.bytesIn(directory) > 2 * PREALLOCATED_BYTES;
   }
 }
