@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Damages each kind of file in a data directory, on real processes that share one cluster. */
-@Tag("P1")
+@Tag("P7")
 @Tag("full")
 class DamageMatrixIT {
   private static final int KEPT_ENTRIES = 50;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** While a rebuild is unsafe, a damaged node keeps its data and its vote. Real processes. */
-@Tag("P1")
+@Tag("P7")
 @Tag("full")
 class UnsafeRepairIT {
   @Test

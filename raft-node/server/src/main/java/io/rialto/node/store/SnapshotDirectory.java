@@ -27,6 +27,10 @@ import java.util.stream.Stream;
 public final class SnapshotDirectory {
   static final String READY = "READY";
   private static final String FORMAT = "format 1";
+
+  /** Refused, never repaired. Without 3, 5 and 9, which are one flipped bit away from 1. */
+  private static final String LATER_FORMAT = "format ([24678]|\\d{2,})";
+
   private static final String UNFINISHED = ".unfinished-";
   private static final String DIGEST_SUFFIX = ".md5";
   private static final String NEEDED = "\\d+\\.sst|CURRENT|MANIFEST-\\d+";
@@ -256,9 +260,12 @@ public final class SnapshotDirectory {
     Path ready = directory.resolve(READY);
     List<String> lines = Files.readAllLines(ready, StandardCharsets.ISO_8859_1);
     String format = lines.isEmpty() ? "none" : lines.get(0);
+    if (format.matches(LATER_FORMAT)) {
+      throw new IOException(
+          "snapshot " + directory + " has '" + format + "', this version reads '" + FORMAT + "'");
+    }
     if (!format.equals(FORMAT)) {
-      throw new SnapshotDamagedException(
-          directory, "it has '" + format + "', this version reads '" + FORMAT + "'", null);
+      throw new SnapshotDamagedException(directory, "its list of files has no header", null);
     }
     List<Path> files = new ArrayList<>();
     for (String line : lines.subList(1, lines.size())) {

@@ -1,5 +1,7 @@
 package io.rialto.node.store;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
@@ -73,9 +75,9 @@ class SnapshotDirectoryTest {
     Path ready = snapshot.directory().resolve(SnapshotDirectory.READY);
     Files.writeString(ready, Files.readString(ready).replace("format 1", "format 2"));
 
-    assertThat(snapshots.list()).isEmpty();
-    assertThat(snapshots.unusable().get(snapshot.directory()))
-        .contains("1_9", "has 'format 2', this version reads 'format 1'");
+    assertThatThrownBy(snapshots::list)
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("1_9 has 'format 2', this version reads 'format 1'");
   }
 
   @Test
