@@ -1,8 +1,7 @@
 package io.rialto.node.store;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
 import java.io.IOException;

@@ -91,11 +91,12 @@ public final class ArchiveReporter implements ArchivePeers {
 
   /** Puts a member's note into the log if this node leads; false if it is malformed. */
   public boolean accept(ArchiveNote note) {
+    boolean needsFormatSeven = note.hasFinding() || note.hasMoveProgress();
     if (!leaders.isMember(note.getNodeId())
-        || note.getNoteCase() == ArchiveNote.NoteCase.NOTE_NOT_SET
+        || (note.getNoteCase() == ArchiveNote.NoteCase.NOTE_NOT_SET && !needsFormatSeven)
         || note.getSerializedSize() > NOTE_BYTES_MAX
         || machine.standing().rowForm()
-            < (note.hasFinding() || note.hasMoveProgress() ? Rows.SEVENTH_FORM : Rows.SIXTH_FORM)) {
+            < (needsFormatSeven ? Rows.SEVENTH_FORM : Rows.SIXTH_FORM)) {
       return false;
     }
     ArchiveNote.Builder logged = note.toBuilder();

@@ -33,6 +33,15 @@ final class ArchiveDecoder {
   }
 
   static Operation note(io.rialto.proto.archive.ArchiveNote logged) {
+    if (logged.hasFinding()) {
+      return new ArchiveNote.Finding(
+          logged.getFinding().getStore(),
+          range(logged.getFinding().getRange()),
+          logged.getFinding().getIsHeld());
+    }
+    if (logged.hasMoveProgress()) {
+      return new ArchiveNote.MoveProgress(move(logged.getMoveProgress()));
+    }
     return switch (logged.getNoteCase()) {
       case PROPOSE -> new ArchiveNote.Propose(segment(logged.getPropose()));
       case CONFIRM ->
@@ -45,12 +54,6 @@ final class ArchiveDecoder {
       case REQUEST_RESTORE -> new ArchiveNote.RequestRestore(restore(logged.getRequestRestore()));
       case RESTORE_PROGRESS ->
           new ArchiveNote.RestoreProgress(restore(logged.getRestoreProgress()));
-      case FINDING ->
-          new ArchiveNote.Finding(
-              logged.getFinding().getStore(),
-              range(logged.getFinding().getRange()),
-              logged.getFinding().getIsHeld());
-      case MOVE_PROGRESS -> new ArchiveNote.MoveProgress(move(logged.getMoveProgress()));
       case NOTE_NOT_SET -> throw new IllegalArgumentException("an archive note without content");
     };
   }
