@@ -23,6 +23,8 @@
     <module>raft-node/api</module>
     <module>raft-node/parent</module>
     <module>raft-node/ratis</module>
+    <module>raft-node/runtime</module>
+    <module>raft-node/trading</module>
     <module>raft-node/server</module>
     <module>quote-proxy</module>
     <module>examples/bookstore</module>
@@ -121,6 +123,16 @@
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>machine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rialto</groupId>
+        <artifactId>runtime</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rialto</groupId>
+        <artifactId>trading</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

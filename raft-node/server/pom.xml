@@ -10,7 +10,7 @@
   </parent>
   <artifactId>raft-node</artifactId>
   <name>raft-node</name>
-  <description>The server: the trading machine, its store, Raft, the quote desk and the gRPC services.</description>
+  <description>The server: Raft, storage, the sequencer, the gRPC services and an adapter for each kind of state machine.</description>
 
   <properties>
     <commit.package>io/rialto/node/ingress/admin</commit.package>
@@ -38,6 +38,14 @@
     <dependency>
       <groupId>io.rialto</groupId>
       <artifactId>machine</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>runtime</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>trading</artifactId>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
@@ -173,4 +181,32 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- A build that skips compiling tests has no test jars. -->
+    <profile>
+      <id>test-support</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.rialto</groupId>
+          <artifactId>runtime</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.rialto</groupId>
+          <artifactId>trading</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

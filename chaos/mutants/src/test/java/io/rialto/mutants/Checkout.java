@@ -26,6 +26,8 @@ final class Checkout {
           "common/net",
           "raft-node/api",
           "raft-node/ratis",
+          "raft-node/runtime",
+          "raft-node/trading",
           "raft-node/server",
           "client/scripted-node",
           "client/sdk");

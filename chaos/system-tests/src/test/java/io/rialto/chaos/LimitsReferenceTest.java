@@ -28,7 +28,13 @@ class LimitsReferenceTest {
   /** Where all modules' classes are; their programs are built before this module's tests. */
   private static final List<String> MODULES =
       List.of(
-          "proto", "raft-node/server", "client/sdk", "client/console", "workloads", "client/admin");
+          "proto",
+          "raft-node/runtime",
+          "raft-node/server",
+          "client/sdk",
+          "client/console",
+          "workloads",
+          "client/admin");
 
   /** The class that holds each section's limits. */
   private static final Map<String, String> CLASSES =
