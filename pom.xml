@@ -70,6 +70,7 @@
     <assertj.version>3.27.7</assertj.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <archunit.version>1.5.0</archunit.version>
     <!-- The last one that runs on JDK 17. -->
     <error-prone.version>2.42.0</error-prone.version>
@@ -88,7 +89,9 @@
     <hostJvm/>
     <!-- Tests end before C2 pays, and load thousands of classes that javac has just checked. -->
     <quickJvm>${hostJvm} -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</quickJvm>
-    <testJvm>${quickJvm} -XX:+UseSerialGC</testJvm>
+    <!-- Set by the coverage profile. -->
+    <coverageJvm/>
+    <testJvm>${quickJvm} ${coverageJvm} -XX:+UseSerialGC</testJvm>
     <!-- For the nodes and other programs that tests start: C1 leaves start-up code alone, the heap and the class data
          archive are not read in advance, and Netty does not load the flight recorder. -->
     <testProgramJvm>${quickJvm} -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=5000 -XX:-VerifySharedSpaces -Dio.netty.jfr.enabled=false -Dorg.apache.ratis.thirdparty.io.netty.jfr.enabled=false</testProgramJvm>
@@ -630,8 +633,8 @@
               <AWS_SECRET_ACCESS_KEY>rialto-test-secret</AWS_SECRET_ACCESS_KEY>
               <AWS_REGION>us-east-1</AWS_REGION>
               <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
-              <RIALTO_JVM_OPTIONS>${testProgramJvm}</RIALTO_JVM_OPTIONS>
-              <RIALTO_CLUSTER_JVM_OPTIONS>${testProgramJvm}</RIALTO_CLUSTER_JVM_OPTIONS>
+              <RIALTO_JVM_OPTIONS>${testProgramJvm} ${coverageJvm}</RIALTO_JVM_OPTIONS>
+              <RIALTO_CLUSTER_JVM_OPTIONS>${testProgramJvm} ${coverageJvm}</RIALTO_CLUSTER_JVM_OPTIONS>
             </environmentVariables>
             <properties>
               <configurationParameters>${testPatience}</configurationParameters>
@@ -787,6 +790,52 @@
         <skipTests>true</skipTests>
         <skipMutants>false</skipMutants>
       </properties>
+    </profile>
+    <!-- Measures the coverage of tests and of the programs that they start: docs/coding/tests.md. The agents are not
+         passed in JAVA_TOOL_OPTIONS, which a JVM announces on standard error. -->
+    <profile>
+      <id>coverage</id>
+      <properties>
+        <coverage>${maven.multiModuleProjectDirectory}/target/coverage</coverage>
+        <coverageJvm>-javaagent:${coverage}/jacoco.jar=output=none,includes=io.rialto.*,excludes=io.rialto.proto.* -javaagent:${coverage}/writer.jar=${coverage}/data</coverageJvm>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <inherited>false</inherited>
+            <dependencies>
+              <dependency>
+                <groupId>org.jacoco</groupId>
+                <artifactId>org.jacoco.ant</artifactId>
+                <version>${jacoco.version}</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <id>agents</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <ant antfile=".ci/coverage/build.xml" target="agents"/>
+                  </target>
+                </configuration>
+              </execution>
+              <execution>
+                <id>report</id>
+                <configuration>
+                  <target>
+                    <ant antfile=".ci/coverage/build.xml" target="report"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- Has Error Prone look at the code while it is compiled. It works on the compiler's own classes, to which .ci/lint
          gives Maven access; that says what is found in new code. -->

@@ -91,6 +91,11 @@
             </goals>
             <configuration>
               <skipITs>${skipSeparateITs}</skipITs>
+              <!-- Without the coverage agents, whose files are not in the containers. -->
+              <environmentVariables>
+                <RIALTO_JVM_OPTIONS>${testProgramJvm}</RIALTO_JVM_OPTIONS>
+                <RIALTO_CLUSTER_JVM_OPTIONS>${testProgramJvm}</RIALTO_CLUSTER_JVM_OPTIONS>
+              </environmentVariables>
               <includes>
                 <include>Container*IT</include>
                 <include>io/rialto/distribution/*IT</include>

@@ -1,5 +1,6 @@
 package io.rialto.quoteproxy;
 
+import java.lang.management.ManagementFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.ManagedChannel;
@@ -52,6 +53,11 @@ class QuoteProgramsIT {
                 "-XX:+UseSerialGC",
                 "-jar",
                 JAR.toString()));
+    command.addAll(
+        1,
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+            .filter(option -> option.startsWith("-javaagent:"))
+            .toList());
     command.addAll(List.of(arguments));
     Path log = Path.of("target", "quote-programs-" + arguments[0] + ".log");
     Process process =

@@ -131,6 +131,10 @@ final class NodeProcesses implements AutoCloseable {
                 "@../../distribution/jvm/common.flags",
                 "@../../distribution/jvm/server.flags"));
     command.addAll(JVM_OPTIONS);
+    if (classes.stream().anyMatch(option -> option.startsWith("-XX:ArchiveClassesAtExit"))) {
+      // A JVM records no class data archive under an agent, such as that of the coverage profile.
+      command.removeIf(option -> option.startsWith("-javaagent:"));
+    }
     command.addAll(classes);
     command.addAll(
         List.of(
