@@ -103,6 +103,7 @@
       junit.jupiter.execution.timeout.threaddump.enabled = true
       junit.jupiter.execution.timeout.mode = disabled_on_debug
     </testPatience>
+    <testReports/>
   </properties>
 
   <dependencyManagement>
@@ -612,6 +613,7 @@
                 junit.jupiter.execution.parallel.config.strategy = fixed
                 junit.jupiter.execution.parallel.config.fixed.parallelism = 8
                 ${testPatience}
+                ${testReports}
               </configurationParameters>
             </properties>
             <!-- In raft-node and chaos, the long ones come first so. -->
@@ -637,7 +639,10 @@
               <RIALTO_CLUSTER_JVM_OPTIONS>${testProgramJvm} ${coverageJvm}</RIALTO_CLUSTER_JVM_OPTIONS>
             </environmentVariables>
             <properties>
-              <configurationParameters>${testPatience}</configurationParameters>
+              <configurationParameters>
+                ${testPatience}
+                ${testReports}
+              </configurationParameters>
             </properties>
             <runOrder>reversealphabetical</runOrder>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -790,6 +795,23 @@
         <skipTests>true</skipTests>
         <skipMutants>false</skipMutants>
       </properties>
+    </profile>
+    <!-- Has JUnit write its own reports, for .ci/check-skips. -->
+    <profile>
+      <id>junit-reports</id>
+      <properties>
+        <testReports>
+          junit.platform.reporting.open.xml.enabled = true
+          junit.platform.reporting.output.dir = target/junit-reports/{uniqueNumber}
+        </testReports>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-reporting</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
     </profile>
     <!-- Measures the coverage of tests and of the programs that they start: docs/coding/tests.md. The agents are not
          passed in JAVA_TOOL_OPTIONS, which a JVM announces on standard error. -->

@@ -13,6 +13,9 @@ import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.netty.NettyChannelBuilder;
 import io.rialto.client.cli.ClusterFile;
+import io.rialto.client.sdk.ClientOptions;
+import io.rialto.client.sdk.CommandResult;
+import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.cluster.ClockRequest;
 import io.rialto.proto.cluster.PeersGrpc;
 import io.rialto.tls.NodeCertificates;
@@ -64,8 +67,18 @@ class SecureClusterIT {
     String own = made.strip().substring(made.strip().lastIndexOf(' ') + 1);
     cli.ok("login", "alice", "--certificate", own);
     cli.ok("add", "alice", "5", "--as", "alice");
+    requireCertificateOfAliceOnly(ClientOptions.of(cluster.endpoints()).withTls(Path.of(own)));
     String endpoints = String.join(",", cluster.endpoints());
     cli.ok("cluster", "status", "--endpoints", endpoints, "--tls", tls.path().toString());
+  }
+
+  private static void requireCertificateOfAliceOnly(ClientOptions options) {
+    try (RialtoClient alice = RialtoClient.connect(options.withCertificateOf("alice"));
+        RialtoClient impostor = RialtoClient.connect(options.withCertificateOf("root"))) {
+      assertThat(alice.add("alice", 1_00).kind()).isEqualTo(CommandResult.Kind.DONE);
+      assertThat(alice.add("bob", 1_00).kind()).isEqualTo(CommandResult.Kind.REJECTED);
+      assertThat(impostor.add("alice", 1_00).kind()).isEqualTo(CommandResult.Kind.REJECTED);
+    }
   }
 
   @Test

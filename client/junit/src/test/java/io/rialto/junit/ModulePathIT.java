@@ -2,6 +2,7 @@ package io.rialto.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.client.sdk.CommandResult;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -28,7 +29,15 @@ class ModulePathIT {
   private static final Pattern FOR_TESTS =
       Pattern.compile(".*/(junit|assertj|awaitility|byte-buddy|hamcrest|opentest4j|apiguardian).*");
 
-  @RegisterExtension static final RialtoCluster CLUSTER = new RialtoCluster();
+  @RegisterExtension
+  static final RialtoCluster CLUSTER = new RialtoCluster(1).withExchangeSymbols();
+
+  /** Here, to save a cluster: that of {@code RialtoClusterIT} has the defaults. */
+  @Test
+  void aClusterTakesItsSizeAndSymbolsFromItsOptions() {
+    assertThat(CLUSTER.endpoints()).hasSize(1);
+    assertThat(CLUSTER.client().quote("carol", "AAPL").kind()).isEqualTo(CommandResult.Kind.DONE);
+  }
 
   @Test
   void theExampleOfTheDocsRunsOnTheModulePath(@TempDir Path folder) throws Exception {

@@ -1,9 +1,8 @@
 package io.rialto.node.offline;
 
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
+import io.rialto.node.Unprivileged;
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.trading.MachineLimits;
@@ -215,12 +214,15 @@ public final class TestDisk implements AutoCloseable {
     return all;
   }
 
-  /** Takes all permissions away until closed. Skips the test for root, who reads anyway. */
+  /** Takes all permissions away until closed. On this thread, that binds root too. */
   public static AutoCloseable deny(Path path) throws IOException {
     Set<PosixFilePermission> before = Files.getPosixFilePermissions(path);
     Files.setPosixFilePermissions(path, Set.of());
-    assumeFalse(Files.isReadable(path), "this user may read everything");
-    return () -> Files.setPosixFilePermissions(path, before);
+    AutoCloseable unprivileged = Unprivileged.enter();
+    return () -> {
+      unprivileged.close();
+      Files.setPosixFilePermissions(path, before);
+    };
   }
 
   /** Runs a program in this process. */

@@ -1,9 +1,9 @@
 package io.rialto.node.plugged;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.rialto.machine.plugin.MachineJar;
+import io.rialto.node.Unprivileged;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,13 +31,15 @@ class MachineJarTest {
   }
 
   @Test
-  void anUnreadableJarIsNamedAsSuch() throws IOException {
+  void anUnreadableJarIsNamedAsSuch() throws Exception {
     Path jar = Files.write(directory.resolve("board.jar"), JAR);
     Files.setPosixFilePermissions(jar, Set.of());
-    assumeFalse(Files.isReadable(jar), "root reads every file");
 
-    assertThatThrownBy(() -> MachineJar.load(jar.toString()))
-        .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage(jar + " cannot be read: permission denied");
+    AutoCloseable unprivileged = Unprivileged.enter();
+    try (unprivileged) {
+      assertThatThrownBy(() -> MachineJar.load(jar.toString()))
+          .isInstanceOf(IllegalArgumentException.class)
+          .hasMessage(jar + " cannot be read: permission denied");
+    }
   }
 }

@@ -19,10 +19,8 @@ import org.junit.jupiter.api.Test;
 class MachineAgreesWithTheNaiveModelTest {
 
   private static final int ENTRIES_PER_SEED = 300;
-  private static final int SEEDS = 120;
-
-  /** With other tests on the machine, fewer seeds rather than a slow build. */
-  private static final long TIME_MAX_NANOS = 20_000_000_000L;
+  private static final int SEEDS = 20;
+  private static final int FULL_SEEDS = 120;
 
   private record Failure(Throwable cause) {
 
@@ -43,15 +41,20 @@ class MachineAgreesWithTheNaiveModelTest {
       run(only);
       return;
     }
-    int seeds = Integer.getInteger("rialto.model.seeds", SEEDS);
-    boolean bounded = System.getProperty("rialto.model.seeds") == null;
-    long start = System.nanoTime();
-    for (long seed = 1; seed <= seeds; seed++) {
+    runAll(1, Integer.getInteger("rialto.model.seeds", SEEDS));
+  }
+
+  @Tag("full")
+  @Test
+  void soDoAHundredMore() {
+    runAll(SEEDS + 1, FULL_SEEDS);
+  }
+
+  private static void runAll(long firstSeed, long lastSeed) {
+    for (long seed = firstSeed; seed <= lastSeed; seed++) {
       run(seed);
-      if (bounded && System.nanoTime() - start > TIME_MAX_NANOS) {
-        return;
-      }
     }
+    System.out.println("seeds " + firstSeed + " to " + lastSeed + " agree with the model");
   }
 
   private static void run(long seed) {
@@ -76,13 +79,14 @@ class MachineAgreesWithTheNaiveModelTest {
         Entry entry = random.next();
         entries.add(entry);
         EntryResult result = both.apply(entry);
-        both.checkAccounts();
+        both.checkSummaries();
         both.checkConservation();
         result.results().stream()
             .map(each -> each.reply().session())
             .filter(session -> session > 0)
             .forEach(random::sessionOpened);
       }
+      both.checkAccounts();
       both.checkRows();
       return null;
     } catch (AssertionError | RuntimeException cause) {
@@ -95,9 +99,10 @@ class MachineAgreesWithTheNaiveModelTest {
     try {
       for (Entry entry : entries) {
         both.apply(entry);
-        both.checkAccounts();
+        both.checkSummaries();
         both.checkConservation();
       }
+      both.checkAccounts();
       both.checkRows();
       return null;
     } catch (AssertionError | RuntimeException cause) {

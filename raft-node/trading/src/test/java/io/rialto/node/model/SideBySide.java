@@ -245,6 +245,11 @@ public final class SideBySide {
   /** Compares every user's account and own log, and that there are no more of them. */
   public void checkAccounts() {
     checkEventsByUser();
+    checkSummaries();
+  }
+
+  /** Compares every account, without reading the whole audit log for each. */
+  void checkSummaries() {
     List<String> actual = new ArrayList<>();
     AccountReader.users(rows, actual::add);
     check("users", new ArrayList<>(model.users()), actual);

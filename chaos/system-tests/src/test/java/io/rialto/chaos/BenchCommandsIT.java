@@ -1,0 +1,94 @@
+package io.rialto.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Short benchmarks through the launcher. Their figures must be there, however slow the host. */
+@Tag("full")
+class BenchCommandsIT {
+  private static final String SMALL = " --accounts=200 --warm-up=200 --rate=50";
+
+  private LinkedCheckout checkout;
+
+  @BeforeEach
+  void linkCheckout() throws IOException, InterruptedException {
+    checkout = LinkedCheckout.make();
+  }
+
+  @Tag("extended")
+  @Test
+  void restartTimesOneNodeAndTheWholeCluster() throws Exception {
+    JsonNode figures = successful("restart" + SMALL);
+
+    requirePositive(figures, "acknowledged", "timeToServeMillis", "clusterTimeToServeMillis");
+    requireZero(figures, "lost", "duplicated");
+  }
+
+  @Tag("extended")
+  @Test
+  void snapshotTimesTheInstallOnAnEmptyNode() throws Exception {
+    JsonNode figures = successful("snapshot" + SMALL);
+
+    requirePositive(figures, "acknowledged", "snapshots", "snapshotBytes", "installMillis");
+    requireZero(figures, "lost", "duplicated");
+  }
+
+  @Tag("extended")
+  @Test
+  void refusalsServesTheTraderAndNobodyElse() throws Exception {
+    JsonNode figures = successful("refusals --rate=20 --refused=50 --rounds=1 --warmup=5");
+
+    requirePositive(figures, "refusedPerSecond");
+    requireZero(figures, "served");
+  }
+
+  @Tag("extended")
+  @Test
+  void scaleAddsAGatewayKillsTheLeaderAndKeepsEveryBalance() throws Exception {
+    LinkedCheckout.Ended ended = bench("scale --users=20 --gateways=3 --seconds=10");
+    assumeFalse(ended.words().matches("(?s).*(is not installed|CPU quotas need).*"), ended.words());
+    JsonNode figures = figures(ended);
+
+    requirePositive(figures, "served", "writes");
+    requireZero(figures, "failed", "wrongReads", "wrongBalances");
+    assertThat(figures.at("/scaled/gateways").asInt()).isEqualTo(3);
+    assertThat(figures.get("killed").asText()).isIn("n1", "n2", "n3");
+    assertThat(checkout.read("reports/scale.svg")).contains("<svg");
+    // Whether two gateways saturate depends on the host.
+    assertThat(ended.exitCode()).isEqualTo(figures.get("controlSaturated").asBoolean() ? 0 : 1);
+  }
+
+  private LinkedCheckout.Ended bench(String arguments) throws IOException, InterruptedException {
+    return checkout.run("rialto", ("bench " + arguments + " --json").split(" ", -1));
+  }
+
+  private JsonNode successful(String arguments) throws IOException, InterruptedException {
+    LinkedCheckout.Ended ended = bench(arguments);
+    assertThat(ended.exitCode()).as(ended.words()).isZero();
+    return figures(ended);
+  }
+
+  private static JsonNode figures(LinkedCheckout.Ended ended) throws IOException {
+    assertThat(ended.words()).contains("\n{");
+    return new ObjectMapper().readTree(ended.words().substring(ended.words().indexOf("\n{")));
+  }
+
+  private static void requirePositive(JsonNode figures, String... names) {
+    for (String name : names) {
+      assertThat(figures.required(name).asLong()).as("%s in %s", name, figures).isPositive();
+    }
+  }
+
+  private static void requireZero(JsonNode figures, String... names) {
+    for (String name : names) {
+      assertThat(figures.required(name).asLong()).as("%s in %s", name, figures).isZero();
+    }
+  }
+}
