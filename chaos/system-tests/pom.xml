@@ -77,6 +77,7 @@
               <excludes>
                 <exclude>Container*IT</exclude>
                 <exclude>io/rialto/distribution/*IT</exclude>
+                <exclude>BenchCommandsIT</exclude>
                 <exclude>CapacityIT</exclude>
                 <exclude>FailoverIT</exclude>
                 <exclude>LoadIT</exclude>
@@ -112,6 +113,7 @@
               <skipITs>${skipSeparateITs}</skipITs>
               <forkCount>1</forkCount>
               <includes>
+                <include>BenchCommandsIT</include>
                 <include>CapacityIT</include>
                 <include>FailoverIT</include>
                 <include>LoadIT</include>

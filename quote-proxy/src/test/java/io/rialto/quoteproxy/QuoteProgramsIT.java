@@ -21,12 +21,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The packaged programs as processes: started, asked, and told to stop. */
 @Timeout(300)
+@Tag("full")
 class QuoteProgramsIT {
 
   private static final Path JAR = Path.of("target", "quote-proxy.jar");

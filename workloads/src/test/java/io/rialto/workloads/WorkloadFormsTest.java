@@ -78,6 +78,7 @@ class WorkloadFormsTest {
     }
   }
 
+  @Tag("full")
   @Test
   void damagedFilesAreReadToTheirEndOrRefused() {
     for (long seed = 0; seed < DAMAGED; seed++) {

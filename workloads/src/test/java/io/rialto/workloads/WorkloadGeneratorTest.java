@@ -20,6 +20,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WorkloadGeneratorTest {
@@ -122,6 +123,7 @@ class WorkloadGeneratorTest {
         .hasSize(40);
   }
 
+  @Tag("full")
   @Test
   void allSymbolsAndAMillionUsersAreDifferent() {
     List<Command> commands = generate(new GeneratorOptions(3, 400_000, 1, 17_576));

@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every patch still fits the code: it applies, and what comes out compiles. */
+@Tag("full")
 class PatchesTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent().getParent();
 

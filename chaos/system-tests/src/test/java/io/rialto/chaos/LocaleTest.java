@@ -8,9 +8,11 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.time.format.DateTimeFormatter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Digits and separators are the same on every machine: what programs and people read is too. */
+@Tag("full")
 class LocaleTest {
 
   @Test

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ten things that price providers have done to their users, each with its upstream requests. */
+@Tag("full")
 class PriceFeedCasesTest extends HttpProxyTrial {
   private static final Script ZEROS =
       reply(200, "{'c':0,'d':null,'dp':null,'h':0,'l':0,'o':0,'pc':0,'t':0}");

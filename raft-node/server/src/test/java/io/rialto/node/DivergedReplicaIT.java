@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Three real processes; the database of one is changed while it is down. */
 @Tag("P3")
+@Tag("full")
 class DivergedReplicaIT {
   private static final String CHANGED = "n3";
 

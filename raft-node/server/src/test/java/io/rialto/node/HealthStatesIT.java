@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** What a supervisor sees of real processes, over HTTP and over gRPC, in each state of a node. */
 @Tag("P7")
+@Tag("full")
 class HealthStatesIT {
   private static final String[] FREQUENT_SNAPSHOTS = {
     "--snapshot-entries=20", "--log-entries-kept=0", "--log-segment-bytes=2048"
@@ -40,7 +41,6 @@ class HealthStatesIT {
     }
   }
 
-  @Tag("full")
   @Test
   void oneOfThreeIsNotReadyUntilAnotherComesAndAllAreOnceAllAreThere() throws Exception {
     nodes = new NodeProcesses(directory, NodeProcesses.NO_ENVIRONMENT);
@@ -71,7 +71,6 @@ class HealthStatesIT {
     nodes.awaitAdded("n3", "through-the-node-without-room");
   }
 
-  @Tag("full")
   @Test
   void aNewLeaderIsNotReadyBeforeItHasAppliedAnEntryOfItsOwnTerm() throws Exception {
     FaultyDisk disk = FaultyDisk.in(directory);
@@ -101,7 +100,6 @@ class HealthStatesIT {
     awaitServing(others.get(1));
   }
 
-  @Tag("full")
   @Test
   void aNodeThatInstallsASnapshotIsNotReadyUntilItHasIt() throws Exception {
     FaultyDisk disk = FaultyDisk.in(directory);

@@ -12,9 +12,11 @@ import io.rialto.node.raft.ServingCluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("full")
 class LeadershipTransferTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
 

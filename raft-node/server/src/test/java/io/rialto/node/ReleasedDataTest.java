@@ -82,6 +82,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What 9b0dc7b and 7d54067 stored opens whole, and their logs give the same hashes as there. */
 @Tag("P3")
+@Tag("full")
 class ReleasedDataTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Trading TRADING = new Trading(MachineLimits.standard());

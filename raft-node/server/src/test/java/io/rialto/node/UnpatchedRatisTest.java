@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("P1")
+@Tag("full")
 class UnpatchedRatisTest {
 
   /** The check is in RaftNode's constructor, so it covers every way to start a node. */

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -26,6 +27,7 @@ class BadHistoriesTest {
   /** By seed; each test damages a copy. */
   private static final Map<Long, WrittenRun> RUNS = new ConcurrentHashMap<>();
 
+  @Tag("full")
   @ParameterizedTest(name = "{0}, seed {1}")
   @MethodSource
   void whatIsWrongIsFoundAndNamed(Damage damage, long seed, @TempDir Path folder)

@@ -11,6 +11,7 @@ import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ class GoodHistoriesTest {
 
   private static final int OPERATIONS = 3_000;
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void aRandomRunAgainstAFaultlessServicePasses(long seed, @TempDir Path folder)
@@ -37,6 +39,7 @@ class GoodHistoriesTest {
     assertThat(outcome.figures().quotes()).isPositive();
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void aRandomRunAgainstAServiceThatSettlesLittleAtATimePasses(long seed, @TempDir Path folder)

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What cannot be judged is not passed, and the outcome says why. */
+@Tag("full")
 class UnsettledHistoriesTest {
 
   private static final int OPERATIONS = 1_500;

@@ -24,11 +24,13 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Real sockets over real links: n1 calls n2, and n2 answers. */
 @Timeout(120)
+@Tag("full")
 class TcpLinksTest {
 
   /** Long enough to see that nothing arrives, on any machine: only a pass can come too early. */

@@ -19,10 +19,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What Prometheus gets of real programs. */
+@Tag("full")
 class MetricsIT {
   /** Cold programs on a slow and busy machine. */
   private static final Duration PATIENCE = Duration.ofMinutes(2);

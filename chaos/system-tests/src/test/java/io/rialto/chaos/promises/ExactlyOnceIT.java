@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("P1")
 @Tag("P2")
+@Tag("full")
 class ExactlyOnceIT {
 
   /** A cluster keeps 10,000. */
@@ -74,7 +75,6 @@ class ExactlyOnceIT {
     }
   }
 
-  @Tag("full")
   @Test
   void whatIsSentAgainGetsItsFirstReplyAfterTheDeathOfAll()
       throws IOException, InterruptedException {
@@ -168,7 +168,6 @@ class ExactlyOnceIT {
     return calls.send(List.of(command)).get(0).getCode();
   }
 
-  @Tag("full")
   @Test
   void whoeverEndsASessionMakesRoomHoweverManyCome() throws Exception {
     NodeCalls leader = cluster.node(cluster.leader());
@@ -190,7 +189,6 @@ class ExactlyOnceIT {
     }
   }
 
-  @Tag("full")
   @Test
   void aRequestThatIsSentTwiceAroundTheLeadersDeathIsAppliedOnce()
       throws IOException, InterruptedException {
@@ -229,7 +227,6 @@ class ExactlyOnceIT {
         && underWay.join().getCode() == ResultCode.OK;
   }
 
-  @Tag("full")
   @Test
   void eachUsersCommandsKeepTheirOrderAndNoneIsLostOrDoubledWhileLeadersDie()
       throws IOException, InterruptedException {

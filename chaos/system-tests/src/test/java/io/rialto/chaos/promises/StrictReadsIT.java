@@ -20,6 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** P4, and what the weaker reads promise, on nodes whose engines can be cut off from each other. */
 @Tag("P4")
+@Tag("full")
 class StrictReadsIT {
 
   private static final int READS = 300;
@@ -35,7 +36,6 @@ class StrictReadsIT {
     cluster = shared.get();
   }
 
-  @Tag("full")
   @Test
   void aLeaderThatWasStoppedForAWhileNeverAnswersOldData() throws Exception {
     String old = cluster.leader();
@@ -122,7 +122,6 @@ class StrictReadsIT {
     assertThat((double) READS / entries).as("reads per log entry").isGreaterThan(2);
   }
 
-  @Tag("full")
   @Test
   void aSessionReadOfAnyNodeSeesWhatItsClientHasSeen() throws Exception {
     String user = "session";

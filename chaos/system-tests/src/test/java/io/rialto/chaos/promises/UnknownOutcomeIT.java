@@ -34,6 +34,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** P6: a command ends as done, rejected, retry or unknown, and each of them is the truth. */
 @Tag("P6")
+@Tag("full")
 class UnknownOutcomeIT {
 
   private static final int COMMANDS = 20;
@@ -170,7 +171,6 @@ class UnknownOutcomeIT {
             result -> result.kind() != Kind.UNKNOWN);
   }
 
-  @Tag("full")
   @Test
   void commandsParkedForAPriceAreSentBackAtALeaderChangeAndNeverSubmittedLater()
       throws IOException, InterruptedException {

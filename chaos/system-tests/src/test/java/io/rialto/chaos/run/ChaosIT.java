@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A short run on real processes. */
+@Tag("full")
 class ChaosIT {
 
   private static final Pattern PROCESS = Pattern.compile("started .*process (\\d+)");
@@ -28,7 +29,6 @@ class ChaosIT {
     assertThat(started(run.events())).hasSizeGreaterThanOrEqualTo(5).noneMatch(ChaosIT::isRunning);
   }
 
-  @Tag("full")
   @Tag("extended")
   @Test
   void clientsOfAClusterThatIsMadeAnewGoOnInItsNextLife() throws IOException, InterruptedException {
@@ -38,7 +38,6 @@ class ChaosIT {
     run.requirePass(run.run(Scenario.MADE_ANEW, 7, directory, Optional.empty()), directory);
   }
 
-  @Tag("full")
   @Tag("extended")
   @Test
   void longTickersFromAFailingHttpSourcePassTheChecker() throws IOException, InterruptedException {
@@ -48,7 +47,6 @@ class ChaosIT {
     assertThat(directory.resolve("cluster/quote-proxy.log")).content().contains("price source");
   }
 
-  @Tag("full")
   @Tag("extended")
   @Test
   void aNodeIsKilledWhileArchivingToAStoreThatReturnsWrongBytes()

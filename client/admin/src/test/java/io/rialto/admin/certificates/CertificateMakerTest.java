@@ -38,6 +38,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSession;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -170,6 +171,7 @@ class CertificateMakerTest {
     assertThat(seen).containsExactly("alice false", "CN=root+x\\\" false", " true", " false");
   }
 
+  @Tag("full")
   @Test
   void certificatesAreReplacedWhileTheyAreUsed() throws IOException {
     Queue<String> alarms = new ConcurrentLinkedQueue<>();

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ class LaunchTest {
   @TempDir private Path folder;
 
   /** The system tells of an end before this program's Java has read how it came. */
+  @Tag("full")
   @RepeatedTest(200)
   void theExitCodeIsKnownAsSoonAsTheProcessDoesNotRun() throws Exception {
     Process process = start("exit 36");

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,6 +112,7 @@ class DumplogVerbTest {
     assertThat(run.error()).startsWith("dumplog: cannot write " + file + ": ");
   }
 
+  @Tag("full")
   @Test
   void aDashIsStandardOutputWhichThenHoldsNothingButTheLog() throws Exception {
     Process rialto =

@@ -32,6 +32,7 @@ import org.slf4j.LoggerFactory;
  * that is held up raises the alarm. Afterwards the work ends without an operator, and the dump is
  * whole.
  */
+@Tag("full")
 class ArchiveFaultMatrixTest {
   private static final Logger LOG = LoggerFactory.getLogger(ArchiveFaultMatrixTest.class);
   private static final String SEAWEED = System.getenv("RIALTO_TEST_S3");
@@ -65,7 +66,6 @@ class ArchiveFaultMatrixTest {
     }
   }
 
-  @Tag("full")
   @Test
   void someStepsInABucket() throws IOException {
     try (ObjectStore bucket = bucket()) {
@@ -73,7 +73,6 @@ class ArchiveFaultMatrixTest {
     }
   }
 
-  @Tag("full")
   @Tag("extended")
   @ParameterizedTest
   @EnumSource(Fault.class)
@@ -82,7 +81,6 @@ class ArchiveFaultMatrixTest {
     eachStep(new FolderStore(work.resolve("store")), fault, Rows.SEVENTH_FORM, 1);
   }
 
-  @Tag("full")
   @Tag("extended")
   @ParameterizedTest
   @EnumSource(Fault.class)

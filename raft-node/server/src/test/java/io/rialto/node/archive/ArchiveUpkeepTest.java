@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,7 @@ class ArchiveUpkeepTest {
         .containsExactly(ArchiveMessages.of(middle.range()));
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(ints = {6, 7})
   void aMoveCompletesAndCorrectsACopyThatWasMadeByHand(int format) throws IOException {

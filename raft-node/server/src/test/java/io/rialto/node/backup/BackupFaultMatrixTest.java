@@ -42,6 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * 240. RocksDB's own writes, which go to work directories only, are not steps.
  */
 @Tag("P7")
+@Tag("full")
 class BackupFaultMatrixTest {
   private static final long END = 240;
   private static final long NEXT = 250;
@@ -132,7 +133,6 @@ class BackupFaultMatrixTest {
   }
 
   /** {@code MirrorTest} has the steps. */
-  @Tag("full")
   @TestFactory
   Stream<DynamicTest> eachObjectOfABucket() throws IOException {
     return eachFileOf(whole.asBucket());

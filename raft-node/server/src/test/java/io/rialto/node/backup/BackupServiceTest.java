@@ -39,6 +39,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +50,7 @@ import picocli.CommandLine;
  * backup, so authentication is enabled and its storage format is 5.
  */
 @Timeout(120)
+@Tag("full")
 class BackupServiceTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Collection<String> HALTS = new ConcurrentLinkedQueue<>();

@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Storage format 5 holds no jar, so a backup replays old log with the jar that it is given. */
+@Tag("full")
 class ChangedJarBackupTest {
   private static final Plugged FIRST = Plugged.of(jar(Edition.First.class, 0));
   private static final Plugged TIGHTER = Plugged.of(jar(Edition.Tighter.class, 0));

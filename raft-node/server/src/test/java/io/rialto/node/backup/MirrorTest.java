@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +73,7 @@ class MirrorTest {
     }
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void noFailedWriteHarmsAnEarlierBackupOrTheNext(boolean isFull) throws IOException {
@@ -94,6 +96,7 @@ class MirrorTest {
     }
   }
 
+  @Tag("full")
   @ParameterizedTest
   @CsvSource({"false,false", "false,true", "true,false", "true,true"})
   void noFailedWriteOfAFirstOrARepairingBackupHarmsTheNext(boolean repairs, boolean isFull)

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Backups of a real node before, while and after its log time is a year ahead. */
 @Tag("P7")
+@Tag("full")
 class WrongTimeBackupTest {
   private static final Duration YEAR = Duration.ofDays(365);
 

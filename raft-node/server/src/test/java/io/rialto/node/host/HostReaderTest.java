@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -154,6 +155,7 @@ class HostReaderTest {
   }
 
   /** A failure names its seed; {@code -Drialto.seed} repeats it. */
+  @Tag("full")
   @RepeatedTest(50)
   void filesThatAreCutOffOrMadeUpLeaveFiguresOut() throws IOException {
     long seed = Long.getLong("rialto.seed", System.nanoTime());

@@ -331,6 +331,7 @@ class BadInputTest {
     }
   }
 
+  @Tag("full")
   @Test
   void aHundredThousandBadCommandsLeaveNothingBehind() {
     List<SessionCommand> bad = new ArrayList<>();

@@ -169,6 +169,7 @@ class LeadershipTest {
     assertThat(stream.ended().getDescription()).contains("stopping");
   }
 
+  @Tag("full")
   @Test
   void moreThanANodeTakesIsRefusedWithAHintWhenToComeAgain() {
     node.machine.hold();

@@ -33,6 +33,7 @@ class StoredJarTest {
   private static final Code FIRST = jar(Edition.First.class, 1_200_000);
   private static final Code TIGHTER = jar(Edition.Tighter.class, 600_000);
 
+  @Tag("full")
   @Test
   void anotherJarReplaysNothingAndCountsOnlyFromTheUpgradeOn() {
     List<LogEntry> log = logOf(FIRST, "old sale");

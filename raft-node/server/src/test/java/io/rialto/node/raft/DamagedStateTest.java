@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Damages a follower's files, sees it refuse or halt, and brings it back as the runbook says. */
 @Tag("P7")
+@Tag("full")
 class DamagedStateTest {
   private static final RaftSettings FREQUENT_SNAPSHOTS =
       new RaftSettings(

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A real directory in which one thing is newer than this version: the node says what, and halts.
  */
 @Tag("P7")
+@Tag("full")
 class NewerFormatsTest {
   private static final byte[] FORMAT_KEY = {2};
 

@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.ratis.util.ExitUtils;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +56,7 @@ class NodeHealthTest {
     }
   }
 
+  @Tag("full")
   @Test
   void theLastOfThreeIsNotReadyButLives() throws Exception {
     try (InProcessCluster cluster = new InProcessCluster(directory, RaftSettings.standard())) {

@@ -27,10 +27,12 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node's two ports with one CA in both CA files. A caller that passes gets UNIMPLEMENTED. */
+@Tag("full")
 class PeerAuthenticationTest {
   private static final String HERE = "127.0.0.1";
   private static final List<Member> N4 = Member.parseAll("n4=n4.example:1/n4.example:2");

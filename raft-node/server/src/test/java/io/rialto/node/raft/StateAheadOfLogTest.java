@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("P1")
+@Tag("full")
 class StateAheadOfLogTest {
 
   /** A new entry with an index that the database already has would never be applied. */

@@ -57,6 +57,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A new cluster from one disk. Every recovery here also shows that the source stays unchanged. */
 @Tag("P1")
+@Tag("full")
 class RecoverTest {
   @TempDir Path work;
 

@@ -12,10 +12,12 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restarts a real JVM, again and again. */
+@Tag("full")
 class ProcessRestartTest {
   private static final int RESTARTS = 4;
   private static final String ARGUMENT = "two words " + "x".repeat(5_000);

@@ -44,6 +44,7 @@ final class SimulationTest {
     SequencerLog.unmute();
   }
 
+  @Tag("full")
   @Test
   @Timeout(value = 1, unit = TimeUnit.DAYS)
   void noPromiseIsBrokenAndOnceFaultsAreOverEverythingCompletes() throws IOException {
@@ -103,6 +104,7 @@ final class SimulationTest {
     assertEquals(inMemory.traceHash(), onDisk.traceHash());
   }
 
+  @Tag("full")
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
   void aPlantedFaultIsFound(PlantedFault fault) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * disk in turn, and then started again: what is there is whole, and nothing else is there.
  */
 @Tag("P1")
+@Tag("full")
 class KilledAtEveryStepTest {
   private static final byte[] ROW = "alice".getBytes(UTF_8);
   private static final int STEPS_MAX = 1_000;

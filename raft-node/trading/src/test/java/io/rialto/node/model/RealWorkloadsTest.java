@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("P3")
 @Tag("P5")
+@Tag("full")
 class RealWorkloadsTest {
 
   private static final long START_MILLIS = 1_700_000_000_000L;

@@ -19,6 +19,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.util.Callback;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ class AgentTest {
 
   private static final long NOW = 1_800_000_000_000L;
 
+  @Tag("full")
   @Test
   void aMachineIsSeenWithinSecondsAndMissedOnceItsKeyIsRevoked(@TempDir Path folder)
       throws Exception {

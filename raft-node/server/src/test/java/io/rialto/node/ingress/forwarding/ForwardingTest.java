@@ -50,9 +50,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A follower takes any call and passes it on. Each node here has a machine of its own. */
+@Tag("full")
 class ForwardingTest {
   private final Map<String, String> endpoints = new ConcurrentHashMap<>();
   private final List<ManagedChannel> callers = new ArrayList<>();

@@ -63,6 +63,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Tag("P7")
 @Isolated("it measures the heap, and a term must not end for lack of a processor")
+@Tag("full")
 class EveryRpcPropertyTest {
   private static final int ROUNDS = Integer.getInteger("rialto.rpc.rounds", 8);
   private static final List<String> NODES = List.of("n1", "n2", "n3");

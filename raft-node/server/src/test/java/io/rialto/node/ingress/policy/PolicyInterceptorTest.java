@@ -52,9 +52,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a caller without rights, or a greedy one, gets at a node with authentication enabled. */
+@Tag("full")
 class PolicyInterceptorTest {
   private static TestNode node;
   private static Callers callers;

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What real nodes with TLS and authentication tell a node on an empty directory. */
 @Tag("P1")
+@Tag("full")
 class QuorumProbeTest {
   @TempDir private Path work;
   private ServingCluster cluster;

@@ -26,6 +26,7 @@ import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -163,6 +164,7 @@ class WatchTest {
   }
 
   /** Two accounts take one reply, some thousands several. */
+  @Tag("full")
   @Test
   void muchComesInPartsOfOneLogIndex() throws Exception {
     int users = 5 * Limits.WATCH_AT_ONCE_MAX;

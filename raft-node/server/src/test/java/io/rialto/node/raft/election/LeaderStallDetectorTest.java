@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.util.ExitUtils;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ class LeaderStallDetectorTest {
     ExitUtils.disableSystemExit();
   }
 
+  @Tag("full")
   @Test
   void aLeaderWhoseApplyThreadIsHeldGivesLeadershipUpAndCatchesUpLater(@TempDir Path directory)
       throws Exception {

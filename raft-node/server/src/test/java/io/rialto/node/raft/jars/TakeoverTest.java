@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A fixed jar takes over on real nodes, and whoever replays that entry later uses it too. */
 @Tag("P3")
+@Tag("full")
 class TakeoverTest {
   private static final Code FIRST = jar(Edition.First.class, 0);
   private static final Code TIGHTER = jar(Edition.Tighter.class, 1_200_000);

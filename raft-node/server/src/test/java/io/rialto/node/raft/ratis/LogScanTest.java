@@ -41,6 +41,7 @@ import picocli.CommandLine;
  * in many places.
  */
 @Tag("P7")
+@Tag("full")
 class LogScanTest {
   /** Small files, so that there are several; no snapshots, so that none is purged. */
   private static final RaftSettings SMALL_FILES =

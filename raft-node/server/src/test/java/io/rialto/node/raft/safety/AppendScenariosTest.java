@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AppendScenariosTest extends Scenario {
@@ -88,6 +89,7 @@ class AppendScenariosTest extends Scenario {
     assertReached(RareState.HALT_AFTER_FAILED_WRITE);
   }
 
+  @Tag("full")
   @Test
   void aCrashAtAnyStepOfATruncationLeavesALogThatOpens() {
     crashAtEveryStep(

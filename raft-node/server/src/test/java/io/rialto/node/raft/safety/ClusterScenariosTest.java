@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Directed tests of real clusters. Each ends by checking every acknowledged deposit. */
 @Tag("P1")
+@Tag("full")
 class ClusterScenariosTest {
   /** Several election timeouts. */
   private static final Duration LONG_ENOUGH_TO_ELECT = Duration.ofSeconds(2);

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rialto.files.DurableFiles;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.store.Directories;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One node loses the tail of its log, and no other voter says where its own log ends. */
+@Tag("full")
 class DamageScenariosTest extends Scenario {
 
   @ParameterizedTest

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Tag("P1")
 @Timeout(value = 7, unit = TimeUnit.DAYS)
+@Tag("full")
 class RaftSearchTest {
   private static final long SECONDS = Long.getLong("rialto.raft.seconds", 0);
   private static final long FIRST_SEED =

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SnapshotScenariosTest extends Scenario {
@@ -49,6 +50,7 @@ class SnapshotScenariosTest extends Scenario {
   }
 
   /** The stored configuration then has the index of one in the deposed leader's log. */
+  @Tag("full")
   @Test
   void aCrashAtAnyStepOfAnInstallLeavesANodeThatCatchesUp() {
     crashAtEveryStep(

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -116,6 +117,7 @@ class PackedAccountsTest {
    *
    * @param count of users, fewer than there are chains, or twice as many
    */
+  @Tag("full")
   @ParameterizedTest
   @CsvSource({"2, 3000", "1, 16000"})
   void whatIsWantedStaysWhileMemoryIsUsedAgain(int chunks, int count) {

@@ -53,6 +53,7 @@ class PropertiesTest {
     }
   }
 
+  @Tag("full")
   @RepeatedTest(30)
   void whatIsHeldAndReservedIsExactlyWhatOrdersNeed() {
     for (Entry entry : log) {

@@ -22,6 +22,7 @@ import io.rialto.node.machine.chassis.Table;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -129,6 +130,7 @@ class QuotasTest {
     assertThat(floor.cash("tom")).isEqualTo(USER_REPLIES_MAX + 2);
   }
 
+  @Tag("full")
   @Test
   void aTraderHasAShareOfTheRequestIdsUntilTheyExpireStepByStep() {
     many(floor, "tom", USER_REQUESTS_MAX, i -> request("tom", i));

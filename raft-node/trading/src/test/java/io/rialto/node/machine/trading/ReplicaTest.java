@@ -71,6 +71,7 @@ class ReplicaTest {
   }
 
   /** A chunk is too small for 30,000 accounts: when it is full, those in it are given up. */
+  @Tag("full")
   @Test
   void accountsThatWereGivenUpComeBackFromTheirRows() {
     RandomLog random = new RandomLog(seed, 30_000);
