@@ -26,6 +26,7 @@
     <module>raft-node/runtime</module>
     <module>raft-node/trading</module>
     <module>raft-node/server</module>
+    <module>raft-node/tools</module>
     <module>quote-proxy</module>
     <module>examples/bookstore</module>
     <module>client</module>
@@ -222,6 +223,11 @@
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>raft-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rialto</groupId>
+        <artifactId>node-tools</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

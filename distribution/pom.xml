@@ -79,6 +79,11 @@
     </dependency>
     <dependency>
       <groupId>io.rialto</groupId>
+      <artifactId>node-tools</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.rialto</groupId>
       <artifactId>quote-proxy</artifactId>
       <scope>provided</scope>
     </dependency>

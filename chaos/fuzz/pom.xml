@@ -28,6 +28,11 @@
     </dependency>
     <dependency>
       <groupId>io.rialto</groupId>
+      <artifactId>node-tools</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.rialto</groupId>
       <artifactId>quote-proxy</artifactId>
       <scope>test</scope>
     </dependency>

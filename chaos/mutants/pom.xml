@@ -27,6 +27,10 @@
     </dependency>
     <dependency>
       <groupId>io.rialto</groupId>
+      <artifactId>node-tools</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rialto</groupId>
       <artifactId>client</artifactId>
     </dependency>
     <!-- Runs clusters of broken nodes. -->

@@ -178,6 +178,20 @@
             </manifestEntries>
           </archive>
         </configuration>
+        <executions>
+          <!-- Test support for the tools. -->
+          <execution>
+            <id>test-support</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration combine.self="override">
+              <includes>
+                <include>io/**</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

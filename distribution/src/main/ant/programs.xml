@@ -10,6 +10,7 @@
     <copy todir="${programs}" flatten="true">
       <fileset file="target/rialto.jar"/>
       <fileset file="../raft-node/server/target/raft-node.jar"/>
+      <fileset file="../raft-node/tools/target/node-tools.jar"/>
       <fileset file="../quote-proxy/target/quote-proxy.jar"/>
       <fileset file="../client/console/target/console.jar"/>
     </copy>

@@ -29,6 +29,7 @@ final class Checkout {
           "raft-node/runtime",
           "raft-node/trading",
           "raft-node/server",
+          "raft-node/tools",
           "client/scripted-node",
           "client/sdk");
 

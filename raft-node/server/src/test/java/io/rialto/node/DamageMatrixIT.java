@@ -3,11 +3,8 @@ package io.rialto.node;
 import static io.rialto.node.DamagedCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.backup.BackupMain;
 import io.rialto.node.ops.ExitCode;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,7 +14,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,38 +90,6 @@ class DamageMatrixIT {
       Kind kind, FileFault fault, boolean onLeader, boolean isRunning, Outcome expected)
       throws IOException {
     assertThat(outcome(kind, fault, onLeader, isRunning)).isEqualTo(expected);
-  }
-
-  @Test
-  void aBackupNamesADamagedNodeUsesAnotherAndHasTheFirstRepaired() throws IOException {
-    String node = cluster.followers().get(0);
-    cluster.snapshot(node);
-    FileFault.FLIP.hit(victims(node, Kind.SNAPSHOT_MANIFEST, FileFault.FLIP).get(0));
-    int logged = cluster.log(node).length();
-
-    assertThat(backUp(node, "first")).contains("skipped " + node);
-
-    soon().until(() -> cluster.log(node).substring(logged).contains("the damage is repaired"));
-    FileFault.FLIP.hit(newest(cluster.files(node, "raft/*/sm/*/*.sst")));
-
-    assertThat(backUp(node, "second")).contains("skipped " + node).doesNotContain("rialto-work");
-
-    soon().until(() -> cluster.log(node).substring(logged).contains("the repair is verified"));
-    cluster.awaitWhole(node);
-  }
-
-  private static String backUp(String node, String folder) {
-    StringWriter said = new StringWriter();
-    int exitCode =
-        BackupMain.commandLine()
-            .setOut(new PrintWriter(said))
-            .setErr(new PrintWriter(said))
-            .execute(
-                "backup",
-                cluster.directory.resolve(folder).toString(),
-                "--endpoints=" + cluster.nodes.serviceAddress(node));
-    assertThat(exitCode).as(said.toString()).isZero();
-    return said.toString();
   }
 
   /** {@code -Ddamage=REGEX} chooses among names such as "SST FLIP leader running". */

@@ -63,6 +63,7 @@ class MachinePurityTest {
     machine =
         new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+            .withImportOption(location -> !location.contains("-tests.jar"))
             .importPackages("io.rialto.node.machine");
   }
 

@@ -9,11 +9,14 @@ import java.util.stream.Stream;
 
 /** Where the nodes of tests load their classes from, as the end of a JVM's command line. */
 final class NodeClasses {
-  static final Path JAR = Path.of("target", "raft-node.jar").toAbsolutePath();
+  /** The server's module, also when a module beside it uses its test support. */
+  static final Path MODULE = Path.of("").toAbsolutePath().resolveSibling("server");
+
+  static final Path JAR = MODULE.resolve("target/raft-node.jar");
 
   private static final List<String> PATH =
       Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-          .filter(entry -> !entry.endsWith("test-classes"))
+          .filter(entry -> !entry.endsWith("test-classes") && !entry.endsWith("-tests.jar"))
           .toList();
 
   /** So under Failsafe; an IDE runs the classes that it has just compiled. */

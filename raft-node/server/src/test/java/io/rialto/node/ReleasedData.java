@@ -2,7 +2,6 @@ package io.rialto.node;
 
 import io.rialto.node.raft.Archive;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 
 /** The files that a release wrote, by default 9b0dc7b; a README beside them says how. */
@@ -14,11 +13,9 @@ public final class ReleasedData {
   }
 
   static Path file(String release, String name) throws IOException {
-    try {
-      return Path.of(ReleasedData.class.getResource("/released/" + release + "/" + name).toURI());
-    } catch (URISyntaxException e) {
-      throw new IOException(e);
-    }
+    return NodeClasses.MODULE
+        .resolve("src/test/resources/released/" + release + "/" + name)
+        .toRealPath();
   }
 
   /** Unpacks an archive into a directory, and returns that directory. */

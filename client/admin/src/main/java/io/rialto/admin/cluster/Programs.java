@@ -3,6 +3,7 @@ package io.rialto.admin.cluster;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.machine.plugin.MachineJar;
 import io.rialto.proto.quotes.SpeedPolicy;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -167,18 +168,22 @@ public final class Programs {
   }
 
   /** What makes data directories for a new life of a cluster; the arguments are its own. */
-  public List<String> recovery(List<String> arguments) {
+  public List<String> recovery(List<String> arguments) throws ClusterException {
     return offline("io.rialto.node.recovery.RecoverMain", arguments);
   }
 
   /** What shows a stopped node's data or a backup; the arguments are its own. */
-  public List<String> inspection(List<String> arguments) {
+  public List<String> inspection(List<String> arguments) throws ClusterException {
     return offline("io.rialto.node.inspect.InspectMain", arguments);
   }
 
   /** It replays the log as a node does, so it may need a node's heap. */
-  private List<String> offline(String mainClass, List<String> arguments) {
+  private List<String> offline(String mainClass, List<String> arguments) throws ClusterException {
     List<String> command = java.nodeCommand(NodeRuntime.lasting(), nodeJar, mainClass);
+    // The node's jar comes first, or its class data archive would not fit.
+    command.set(
+        command.indexOf("-cp") + 1,
+        nodeJar + File.pathSeparator + installation().jar("node-tools"));
     command.add(command.indexOf("-cp"), "--enable-native-access=ALL-UNNAMED");
     JavaRuntime.addVerbOptions(command);
     command.addAll(arguments);
@@ -186,7 +191,7 @@ public final class Programs {
   }
 
   /** What takes backups and restores them; the arguments are its own. */
-  public List<String> backup(List<String> arguments) {
+  public List<String> backup(List<String> arguments) throws ClusterException {
     return offline("io.rialto.node.backup.BackupMain", arguments);
   }
 

@@ -1,6 +1,5 @@
 package io.rialto.node.offline;
 
-import io.rialto.node.backup.BackupFolder;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.ops.DamageRecord;
 import io.rialto.node.ops.DirectoryMark;
@@ -11,6 +10,7 @@ import io.rialto.node.plugged.Takeovers;
 import io.rialto.node.raft.ratis.StoredLog;
 import io.rialto.node.raft.ratis.StoredReplica;
 import io.rialto.node.store.CheckpointMark;
+import io.rialto.node.store.Directories;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.SnapshotDirectory;
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
@@ -129,7 +129,7 @@ public record NodeDisk(
 
   /** A log that belongs to another user is neither short nor damaged. */
   private static void requireReadable(Path log) throws IOException {
-    for (Path file : BackupFolder.inside(log)) {
+    for (Path file : Directories.inside(log)) {
       if (!Files.isReadable(file) && Files.exists(file)) {
         throw new AccessDeniedException(file.toString());
       }
@@ -137,7 +137,7 @@ public record NodeDisk(
   }
 
   private static Optional<Path> onlyGroup(Path directory) throws IOException {
-    List<Path> groups = BackupFolder.inside(directory.resolve("raft"));
+    List<Path> groups = Directories.inside(directory.resolve("raft"));
     return groups.size() == 1 ? Optional.of(groups.get(0)) : Optional.empty();
   }
 
@@ -158,7 +158,7 @@ public record NodeDisk(
       if (database == null) {
         return Optional.empty();
       }
-      files = byName(BackupFolder.inside(database));
+      files = byName(Directories.inside(database));
       AppliedMark mark = CheckpointMark.read(new Checkpoint("", 0, 0, files).layOut(work));
       return mark.index() == 0
           ? Optional.empty()

@@ -1,6 +1,5 @@
 package io.rialto.node.offline;
 
-import io.rialto.node.backup.NativeCode;
 import io.rialto.node.store.Directories;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package io.rialto.node.store;
 import io.rialto.files.DurableFiles;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -10,6 +11,8 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** What the JDK lacks for directories that must survive a power cut. */
 public final class Directories {
@@ -28,6 +31,26 @@ public final class Directories {
     } catch (FileSystemException | UnsupportedOperationException noLinks) {
       Files.copy(existing, link);
       sync(link);
+    }
+  }
+
+  /**
+   * In order; nothing if there is no such directory.
+   *
+   * @throws AccessDeniedException if this user may not look: that must not pass for "no data"
+   */
+  public static List<Path> inside(Path directory) throws IOException {
+    try {
+      if (!Files.readAttributes(directory, BasicFileAttributes.class).isDirectory()) {
+        return List.of();
+      }
+    } catch (AccessDeniedException denied) {
+      throw denied;
+    } catch (FileSystemException absent) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.sorted().toList();
     }
   }
 

@@ -8,13 +8,11 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.RialtoClient;
-import io.rialto.node.backup.BackupMain;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.machine.chassis.Keys;
 import io.rialto.node.machine.chassis.Table;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Trading;
-import io.rialto.node.offline.TestDisk;
 import io.rialto.node.raft.ServingCluster;
 import io.rialto.node.raft.StateView;
 import io.rialto.proto.access.AccessGrpc;
@@ -214,35 +212,6 @@ class ArchiveClusterTest {
           .findFirst()
           .orElseThrow();
     }
-  }
-
-  @Test
-  void aBackupWhoseArchivedObjectIsGoneFailsVerification() throws IOException {
-    await().atMost(PATIENCE).until(() -> NODES.stream().allMatch(id -> cluster.node(id).ready()));
-    assertThat(backup("--endpoints", cluster.endpoint("n1")).exitCode()).isZero();
-
-    Path object = oldestEvents();
-    // Or a node might copy it back from an earlier store.
-    assertThat(set("").getCode()).isEqualTo(ResultCode.OK);
-    await()
-        .atMost(PATIENCE)
-        .until(
-            () ->
-                NODES.stream()
-                    .allMatch(id -> cluster.ingress(id).archive().state().afterMillis() == 0));
-    Path aside = Files.move(object, work.resolve("aside"));
-    TestDisk.Said without = backup("--verify", "--json");
-    Files.move(aside, object);
-    archiveTo(object.getParent().getParent().toString());
-
-    assertThat(without.exitCode()).as(without.text()).isOne();
-    assertThat(without.text()).contains(object + " is missing");
-    assertThat(backup("--verify", "--json").exitCode()).isZero();
-  }
-
-  private TestDisk.Said backup(String option, String more) {
-    return TestDisk.run(
-        BackupMain.commandLine().getCommand(), "backup", work.resolve("backup"), option, more);
   }
 
   @Test

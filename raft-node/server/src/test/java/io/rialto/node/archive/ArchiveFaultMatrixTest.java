@@ -3,8 +3,8 @@ package io.rialto.node.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rialto.node.InMemoryTempDir;
 import io.rialto.node.archive.FailingStores.Fault;
-import io.rialto.node.backup.TestFolder;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.objects.FolderStore;
 import io.rialto.node.objects.ObjectStore;
@@ -37,7 +37,7 @@ class ArchiveFaultMatrixTest {
   private static final Logger LOG = LoggerFactory.getLogger(ArchiveFaultMatrixTest.class);
   private static final String SEAWEED = System.getenv("RIALTO_TEST_S3");
 
-  @TempDir(factory = TestFolder.InMemory.class)
+  @TempDir(factory = InMemoryTempDir.class)
   private Path work;
 
   private enum Procedure {

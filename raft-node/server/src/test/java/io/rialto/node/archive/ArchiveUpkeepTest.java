@@ -3,7 +3,7 @@ package io.rialto.node.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rialto.node.backup.TestFolder;
+import io.rialto.node.InMemoryTempDir;
 import io.rialto.node.machine.chassis.LogRanges;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Outcome;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Moves, losses and restores of an archive that has three segments in the folder "old". */
 class ArchiveUpkeepTest {
-  @TempDir(factory = TestFolder.InMemory.class)
+  @TempDir(factory = InMemoryTempDir.class)
   private Path work;
 
   private SteppedCluster cluster;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.reflect.Reflection;
+import io.rialto.node.InMemoryTempDir;
 import io.rialto.node.objects.FolderStore;
 import io.rialto.node.objects.ObjectStore;
 import java.io.IOException;
@@ -27,7 +28,7 @@ class MirrorTest {
   private static final Map<String, String> FOREIGN =
       Map.of("log/log_2-3", "mine", "backups/README.txt", "mine");
 
-  @TempDir(factory = TestFolder.InMemory.class)
+  @TempDir(factory = InMemoryTempDir.class)
   static Path directory;
 
   private static RecordedCluster cluster;

@@ -24,7 +24,7 @@ final class MirrorDirectory {
   static Path create() throws IOException {
     Path own = Files.createTempDirectory(PREFIX + ProcessHandle.current().pid() + "-");
     Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(own), "delete-copy"));
-    for (Path other : BackupFolder.inside(own.getParent())) {
+    for (Path other : Directories.inside(own.getParent())) {
       Matcher name = NAME.matcher(other.getFileName().toString());
       if (name.matches()
           && ProcessHandle.of(Long.parseLong(name.group(1))).isEmpty()

@@ -5,6 +5,7 @@ import static io.rialto.node.backup.RecordedCluster.SNAPSHOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rialto.node.InMemoryTempDir;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.FragileDisk;
 import io.rialto.proto.cluster.BackupContents;
@@ -41,12 +42,12 @@ class BackupFolderTest {
   private TestFolder folder;
 
   @BeforeAll
-  static void replay(@TempDir(factory = TestFolder.InMemory.class) Path work) throws IOException {
+  static void replay(@TempDir(factory = InMemoryTempDir.class) Path work) throws IOException {
     cluster = new RecordedCluster(work);
   }
 
   @BeforeEach
-  void prepare(@TempDir(factory = TestFolder.InMemory.class) Path work) {
+  void prepare(@TempDir(factory = InMemoryTempDir.class) Path work) {
     root = work.resolve("folder");
     folder = new TestFolder(root);
   }
@@ -62,7 +63,7 @@ class BackupFolderTest {
   }
 
   private List<String> names(String directory) throws IOException {
-    return BackupFolder.inside(root.resolve(directory)).stream()
+    return Directories.inside(root.resolve(directory)).stream()
         .map(file -> file.getFileName().toString())
         .toList();
   }

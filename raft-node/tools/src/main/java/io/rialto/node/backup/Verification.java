@@ -3,6 +3,7 @@ package io.rialto.node.backup;
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.StoredCode;
+import io.rialto.node.offline.NativeCode;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.backup.ReplayedState;

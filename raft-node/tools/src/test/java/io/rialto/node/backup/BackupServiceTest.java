@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.rialto.node.FreePorts;
+import io.rialto.node.InMemoryTempDir;
 import io.rialto.node.ReleasedData;
 import io.rialto.node.bootstrap.Bootstrap;
 import io.rialto.node.host.HostReader;
@@ -21,6 +22,7 @@ import io.rialto.node.ops.Transport;
 import io.rialto.node.quotes.QuoteKeys;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.RaftSettings;
+import io.rialto.node.store.Directories;
 import io.rialto.node.store.StoreOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -55,7 +57,7 @@ class BackupServiceTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Collection<String> HALTS = new ConcurrentLinkedQueue<>();
 
-  @TempDir(factory = TestFolder.InMemory.class)
+  @TempDir(factory = InMemoryTempDir.class)
   static Path work;
 
   private static Path released;
@@ -146,8 +148,8 @@ class BackupServiceTest {
     Path folder = work.resolve("healed");
     assertThat(asRoot(folder)).as("%s", output).isZero();
     assertThat(asRoot(folder)).as("%s", output).isZero();
-    Files.delete(BackupFolder.inside(folder.resolve("log")).get(0));
-    Files.writeString(BackupFolder.inside(folder.resolve("files")).get(0), "rot");
+    Files.delete(Directories.inside(folder.resolve("log")).get(0));
+    Files.writeString(Directories.inside(folder.resolve("files")).get(0), "rot");
     assertThat(asRoot(folder, "--verify")).isEqualTo(1);
 
     assertThat(asRoot(folder)).as("%s", output).isZero();

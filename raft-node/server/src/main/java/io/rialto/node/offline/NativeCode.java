@@ -1,4 +1,4 @@
-package io.rialto.node.backup;
+package io.rialto.node.offline;
 
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.NativeLibrary;

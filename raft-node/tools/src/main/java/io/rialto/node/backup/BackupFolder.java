@@ -1,6 +1,7 @@
 package io.rialto.node.backup;
 
 import io.rialto.node.raft.ratis.LogSegment;
+import io.rialto.node.store.Directories;
 import io.rialto.node.store.PrivateFiles;
 import io.rialto.proto.cluster.BackupFile;
 import io.rialto.proto.cluster.BackupRecord;
@@ -8,12 +9,9 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -24,7 +22,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The layout of a folder with backups of one cluster. {@code files} holds the files of checkpoints,
@@ -153,7 +150,7 @@ public final class BackupFolder {
   Records records(String suffix) throws IOException {
     List<BackupRecord> good = new ArrayList<>();
     Map<Path, String> damaged = new TreeMap<>();
-    for (Path file : inside(recordDirectory())) {
+    for (Path file : Directories.inside(recordDirectory())) {
       if (RecordFile.isNamed(file, suffix) && Files.isRegularFile(file)) {
         try {
           good.add(RecordFile.read(file));
@@ -168,7 +165,7 @@ public final class BackupFolder {
   /** Files that are named like pieces of the log, by their first entries. Not all need be ours. */
   List<LogSegment> logFiles() throws IOException {
     List<LogSegment> segments = new ArrayList<>();
-    for (Path file : inside(log())) {
+    for (Path file : Directories.inside(log())) {
       Matcher name = LOG_FILE.matcher(file.getFileName().toString());
       if (name.matches() && Files.isRegularFile(file)) {
         long start = Long.parseLong(name.group(1));
@@ -189,28 +186,8 @@ public final class BackupFolder {
 
   /** The directories that {@link #work} has made. */
   List<Path> workDirectories() throws IOException {
-    return inside(root).stream()
+    return Directories.inside(root).stream()
         .filter(file -> file.getFileName().toString().matches(Pattern.quote(WORK) + "\\d+"))
         .toList();
-  }
-
-  /**
-   * In order; nothing if there is no such directory.
-   *
-   * @throws AccessDeniedException if this user may not look: that must not pass for "no data"
-   */
-  public static List<Path> inside(Path directory) throws IOException {
-    try {
-      if (!Files.readAttributes(directory, BasicFileAttributes.class).isDirectory()) {
-        return List.of();
-      }
-    } catch (AccessDeniedException denied) {
-      throw denied;
-    } catch (FileSystemException absent) {
-      return List.of();
-    }
-    try (Stream<Path> files = Files.list(directory)) {
-      return files.sorted().toList();
-    }
   }
 }

@@ -41,7 +41,7 @@ final class RestoreTarget {
       throw new IOException(data + " is not a directory");
     }
     List<String> names =
-        BackupFolder.inside(data).stream()
+        Directories.inside(data).stream()
             .map(file -> file.getFileName().toString())
             .filter(name -> !name.equals("lost+found"))
             .toList();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.rialto.node.InMemoryTempDir;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.store.Directories;
@@ -66,7 +67,7 @@ class BackupFaultMatrixTest {
   /** Outcomes whose aftermath has been checked. */
   private static final Set<List<Object>> CHECKED = new HashSet<>();
 
-  @TempDir(factory = TestFolder.InMemory.class)
+  @TempDir(factory = InMemoryTempDir.class)
   static Path directory;
 
   private static RecordedCluster cluster;
@@ -323,7 +324,7 @@ class BackupFaultMatrixTest {
                 .fill(folder.on(disk).restoration(), moment),
         (folder, hasSucceeded) -> {
           Path data = folder.root.resolve("restored");
-          List<Path> inside = BackupFolder.inside(data);
+          List<Path> inside = Directories.inside(data);
           if (inside.stream().anyMatch(file -> file.toString().contains("/.restore-"))) {
             assertThat(fault).isEqualTo(StepFault.CRASH);
             assertThatThrownBy(() -> new RestoreTarget(data)).hasMessageContaining("not finished");

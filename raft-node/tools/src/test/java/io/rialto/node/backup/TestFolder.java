@@ -21,12 +21,9 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.extension.AnnotatedElementContext;
-import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.io.TempDirFactory;
 
 /** A backup folder, and what the subcommands do with it. */
-public final class TestFolder {
+final class TestFolder {
   /** After the released backups. A backup at entry n is taken n days later. */
   private static final Instant EPOCH = Instant.parse("2027-01-01T00:00:00Z");
 
@@ -64,18 +61,6 @@ public final class TestFolder {
     Mirror mirror = mirror();
     mirror.pull();
     return new BackupFolder(mirror);
-  }
-
-  /** In memory where there is such a place: thousands of fsyncs prove nothing here. */
-  public static final class InMemory implements TempDirFactory {
-    @Override
-    public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext context)
-        throws IOException {
-      Path memory = Path.of("/dev/shm");
-      return Files.isWritable(memory) && Files.getFileStore(memory).getUsableSpace() > (1L << 30)
-          ? Files.createTempDirectory(memory, "junit-")
-          : Files.createTempDirectory("junit-");
-    }
   }
 
   /** As release 9b0dc7b left it after its backups up to 55 and 151. */

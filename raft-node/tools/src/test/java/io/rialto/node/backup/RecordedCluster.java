@@ -5,6 +5,7 @@ import io.grpc.Status;
 import io.rialto.node.ReleasedData;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.offline.NativeCode;
 import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.raft.backup.ReplayedState;
 import io.rialto.node.raft.ratis.LogPiece;
