@@ -819,13 +819,13 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- Measures the coverage of tests and of the programs that they start: docs/coding/tests.md. The agents are not
+    <!-- Measures the coverage of tests and of the programs that they start: docs/coding/tests.md. The agent is not
          passed in JAVA_TOOL_OPTIONS, which a JVM announces on standard error. -->
     <profile>
       <id>coverage</id>
       <properties>
         <coverage>${maven.multiModuleProjectDirectory}/target/coverage</coverage>
-        <coverageJvm>-javaagent:${coverage}/jacoco.jar=output=none,includes=io.rialto.*,excludes=io.rialto.proto.* -javaagent:${coverage}/writer.jar=${coverage}/data</coverageJvm>
+        <coverageJvm>-javaagent:${coverage}/writer.jar=${coverage}</coverageJvm>
       </properties>
       <build>
         <plugins>
@@ -841,14 +841,14 @@
             </dependencies>
             <executions>
               <execution>
-                <id>agents</id>
+                <id>agent</id>
                 <phase>initialize</phase>
                 <goals>
                   <goal>run</goal>
                 </goals>
                 <configuration>
                   <target>
-                    <ant antfile=".ci/coverage/build.xml" target="agents"/>
+                    <ant antfile=".ci/coverage/build.xml" target="agent"/>
                   </target>
                 </configuration>
               </execution>

@@ -1,17 +1,18 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- The steps of the root pom's coverage profile, which sets the properties. -->
 <project xmlns:jacoco="antlib:org.jacoco.ant">
-  <target name="agents">
+  <target name="agent">
     <mkdir dir="${coverage}/data"/>
     <mkdir dir="${coverage}/writer"/>
-    <copy tofile="${coverage}/jacoco.jar">
+    <copy tofile="${coverage}/jacocoagent.jar">
       <javaresource name="jacocoagent.jar"/>
     </copy>
-    <javac srcdir=".ci/coverage" destdir="${coverage}/writer" classpath="${coverage}/jacoco.jar"
+    <javac srcdir=".ci/coverage" destdir="${coverage}/writer" classpath="${coverage}/jacocoagent.jar"
            release="${maven.compiler.release}" includeantruntime="false" fork="true"/>
     <jar destfile="${coverage}/writer.jar" basedir="${coverage}/writer">
       <manifest>
         <attribute name="Premain-Class" value="CoverageWriter"/>
+        <attribute name="Class-Path" value="jacocoagent.jar"/>
       </manifest>
     </jar>
   </target>

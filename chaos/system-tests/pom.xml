@@ -92,7 +92,7 @@
             </goals>
             <configuration>
               <skipITs>${skipSeparateITs}</skipITs>
-              <!-- Without the coverage agents, whose files are not in the containers. -->
+              <!-- Without the coverage agent, whose files are not in the containers. -->
               <environmentVariables>
                 <RIALTO_JVM_OPTIONS>${testProgramJvm}</RIALTO_JVM_OPTIONS>
                 <RIALTO_CLUSTER_JVM_OPTIONS>${testProgramJvm}</RIALTO_CLUSTER_JVM_OPTIONS>

@@ -1,9 +1,6 @@
 package io.rialto.chaos.cluster;
 
-import org.junit.jupiter.api.Tag;
-
 /** Links in this program, on any machine and for any user. */
-@Tag("full")
 class LinkedNetworkIT extends NetworkTrial {
 
   @Override

@@ -1,9 +1,6 @@
 package io.rialto.chaos.cluster;
 
-import org.junit.jupiter.api.Tag;
-
 /** Namespaces and a switch for packets, where this machine and this user can have them. */
-@Tag("full")
 class NamespacesNetworkIT extends NetworkTrial {
 
   @Override

@@ -68,7 +68,9 @@ class RestoredMomentsIT {
     @Override
     public void ends() {
       int before = backups();
-      await().atMost(Duration.ofMinutes(2)).until(() -> backups() >= before + 2);
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .untilAsserted(() -> assertThat(backups()).as("%s", said).isGreaterThan(before + 1));
       // A later one would hold moments that the run's audit logs do not reach.
       over.countDown();
     }
