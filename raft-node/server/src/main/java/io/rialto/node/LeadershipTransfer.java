@@ -24,13 +24,14 @@ final class LeadershipTransfer {
    * @param others the voters but this node
    */
   static void beforeStop(RaftNode node, Ingress ingress, List<String> others) {
-    if (!node.leadership().leading()) {
+    if (!node.machine().leadership().leading()) {
       return;
     }
     try {
-      Optional<String> successor = ingress.successors().among(others);
+      Optional<String> successor = ingress.peers().successors().among(others);
       if (successor.isPresent()) {
-        node.transferLeadership(successor.get())
+        node.leader()
+            .transferLeadership(successor.get())
             .get(Limits.STOP_TRANSFER_MILLIS_MAX, TimeUnit.MILLISECONDS);
         LOG.info("transferred leadership to {} before stopping", successor.get());
       }

@@ -9,12 +9,12 @@ import io.rialto.node.bootstrap.JoinRecord;
 import io.rialto.node.bootstrap.JoinRequester;
 import io.rialto.node.bootstrap.ReplicaRequester;
 import io.rialto.node.host.HostReader;
+import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.ingress.Ingress;
 import io.rialto.node.ingress.IngressOptions;
 import io.rialto.node.ingress.admin.ClusterService;
 import io.rialto.node.ingress.admin.MemberProtos;
 import io.rialto.node.ingress.admin.MembershipService;
-import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.metrics.NodeMetrics;
 import io.rialto.node.metrics.PlaintextAlarm;
 import io.rialto.node.metrics.ScrubMetrics;
@@ -38,9 +38,6 @@ import io.rialto.node.ops.NodeOptions;
 import io.rialto.node.ops.Reasons;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.plugged.MachineOption;
-import io.rialto.node.plugged.Plugged;
-import io.rialto.node.plugged.RuleWatch;
-import io.rialto.node.quotes.QuoteKeys;
 import io.rialto.node.raft.LogDamagedException;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.RaftSettings;
@@ -53,6 +50,8 @@ import io.rialto.node.store.NativeLibrary;
 import io.rialto.node.store.PrivateFiles;
 import io.rialto.node.store.StoreException;
 import io.rialto.node.store.StoreOptions;
+import io.rialto.node.trading.TradingOptions;
+import io.rialto.node.trading.quotes.QuoteKeys;
 import io.rialto.proto.shape.SavedText;
 import io.rialto.ratis.Patch;
 import java.io.IOException;
@@ -209,7 +208,7 @@ public final class NodeMain implements Callable<Integer> {
           InterruptedException {
     options.check();
     repairOptions.check();
-    Blueprint blueprint = machine.blueprint();
+    HostedMachine blueprint = machine.blueprint();
     QuoteKeys named = quoteKeys(Optional.ofNullable(options.quoteKeys()));
     Transport transport = transport();
     Path directory = options.dataDirectory().toAbsolutePath();
@@ -249,15 +248,15 @@ public final class NodeMain implements Callable<Integer> {
             directory, membership, transport, repairOptions, options.diskThresholds());
     repairIfDue(membership.self());
     boolean isRebuilding = RestartRepair.isRebuilding(directory);
-    if (blueprint instanceof Plugged plugged) {
+    if (blueprint.code().isPresent()) {
       Optional<String> unfit =
           Identity.isUnused(directory) && joined.isEmpty() && !isRebuilding
-              ? plugged.whyUnfitFor(plugged.mark())
+              ? blueprint.whyUnfitFor(blueprint.mark())
               : Optional.empty();
       if (unfit.isPresent()) {
         throw new IllegalArgumentException("--machine: " + unfit.get());
       }
-      JarAdoption.require(directory, plugged);
+      JarAdoption.require(directory, blueprint);
     }
     RaftNode node =
         new RaftNode(
@@ -272,38 +271,45 @@ public final class NodeMain implements Callable<Integer> {
             this::halt,
             UnaryOperator.identity());
     if (isFirstStart()) {
-      node.voteFloor().riskDataLossWithout(options.riskDataLossWithout());
+      node.storage().voteFloor().riskDataLossWithout(options.riskDataLossWithout());
     }
     Bootstrap bootstrap = new Bootstrap(membership, options.without(), transport);
     JoinRequester joining =
         new JoinRequester(
-            membership, MemberProtos.of(membership.self()), node::appliedIndex, transport);
+            membership,
+            MemberProtos.of(membership.self()),
+            node.monitor()::appliedIndex,
+            transport);
     ReplicaRequester replicating =
         new ReplicaRequester(
             directory,
             membership,
             MemberProtos.of(membership.self()),
             transport,
-            node::ready,
+            node.monitor()::ready,
             node::haltAsRemoved);
     Supplier<String> notAdmitted =
         membership.isReadReplica() ? replicating::reason : joining::reason;
     Supplier<String> waits =
         () ->
-            node.takeoverGate()
+            node.machine()
+                .takeoverGate()
                 .map(TakeoverGate::waits)
-                .or(() -> node.voteFloor().waits(membership.nodeId()))
+                .or(() -> node.storage().voteFloor().waits(membership.nodeId()))
                 .orElseGet(
                     () -> bootstrap.reason() == null ? notAdmitted.get() : bootstrap.reason());
     ClusterService status =
         new ClusterService(node, membership, bootstrap, waits, new HostReader(directory));
     MembershipService members =
         new MembershipService(node, membership, transport, quoteProxies, quoteKeys);
+    IngressOptions serving = ingressOptions(membership, identity, transport);
+    TradingOptions trading = new TradingOptions(quoteProxies, keys, options.symbols());
     Ingress ingress =
         new Ingress(
-            node,
-            ingressOptions(membership, quoteProxies, keys, identity, transport),
-            node::stepDown,
+            node.machine(),
+            Adapters.of(node.machine(), serving, trading),
+            serving,
+            node.leader()::stepDown,
             this::halt,
             List.of(status, members));
     status.serves(ingress);
@@ -311,14 +317,14 @@ public final class NodeMain implements Callable<Integer> {
         new DiskGuard(
             options.diskThresholds(),
             disk,
-            node::giveWay,
+            node.leader()::giveWay,
             reason -> FailStop.process().halt(ExitCode.DISK_FULL, reason, null));
     Supplier<Health> health =
-        () -> node.health().andNotReady(waits.get()).andNotReady(guard.refusal());
-    ingress.gate(guard::refusal);
+        () -> node.monitor().health().andNotReady(waits.get()).andNotReady(guard.refusal());
+    ingress.sequencer().gate(guard::refusal);
     Scrubber scrubber = new Scrubber(node, directory, repairOptions, repair, guard::refusal);
-    ingress.health().setStatus("", ServingStatus.NOT_SERVING);
-    PlaintextAlarm plaintext = new PlaintextAlarm(transport.isPrivate(), node::briefView);
+    ingress.port().health().setStatus("", ServingStatus.NOT_SERVING);
+    PlaintextAlarm plaintext = new PlaintextAlarm(transport.isPrivate(), node.machine()::briefView);
     serveHealth(
         health,
         NodeMetrics.of(node, ingress, transport, directory, health)
@@ -337,11 +343,12 @@ public final class NodeMain implements Callable<Integer> {
       if (!isNew) {
         serve(ingress, membership.self());
       }
-      node.onReadiness(
-          ignored -> {
-            ingress.health().setStatus("", health(health.get().ready()));
-            plaintext.check();
-          });
+      node.monitor()
+          .onReadiness(
+              ignored -> {
+                ingress.port().health().setStatus("", health(health.get().ready()));
+                plaintext.check();
+              });
       bootstrap.started(() -> hasDataAndNoLeader(node));
       if (membership.isReadReplica()) {
         replicating.start();
@@ -398,7 +405,7 @@ public final class NodeMain implements Callable<Integer> {
 
   private static boolean hasDataAndNoLeader(RaftNode node) {
     try {
-      return node.leadership().leaderId() == null && !node.isBlank();
+      return node.machine().leadership().leaderId() == null && !node.monitor().isBlank();
     } catch (IOException | IllegalStateException stopping) {
       LOG.debug("this node is stopping", stopping);
       return false;
@@ -516,24 +523,16 @@ public final class NodeMain implements Callable<Integer> {
   }
 
   private IngressOptions ingressOptions(
-      Membership membership,
-      List<String> quoteProxies,
-      QuoteKeys keys,
-      Identity identity,
-      Transport transport)
-      throws IOException {
+      Membership membership, Identity identity, Transport transport) throws IOException {
     Member self = membership.self();
     return new IngressOptions(
         self.id(),
         new InetSocketAddress(self.service().host(), self.service().port()),
         membership.endpoints(),
-        quoteProxies,
-        keys,
         NodeClock.SYSTEM,
         identity.life(),
         transport,
         isFirstStart() ? options.recoveryPassword() : Optional.empty(),
-        options.symbols(),
         options.dataDirectory().toAbsolutePath());
   }
 
@@ -548,9 +547,7 @@ public final class NodeMain implements Callable<Integer> {
         .addShutdownHook(
             new Thread(
                 () -> {
-                  if (node.blueprint() instanceof Plugged plugged) {
-                    haltOnceARuleHangs(plugged.watch());
-                  }
+                  haltOnceARuleHangs(node.machine().blueprint());
                   bootstrap.close();
                   scrubber.close();
                   LeadershipTransfer.beforeStop(node, ingress, membership.otherIds());
@@ -567,11 +564,11 @@ public final class NodeMain implements Callable<Integer> {
   }
 
   /** Entries are applied during a stop too, and the stop would wait for such a rule for ever. */
-  private static void haltOnceARuleHangs(RuleWatch watch) {
+  private static void haltOnceARuleHangs(HostedMachine machine) {
     Executors.newSingleThreadScheduledExecutor()
         .scheduleWithFixedDelay(
             () -> {
-              if (watch.blocksTheLog()) {
+              if (machine.blocksTheLog()) {
                 FailStop.process()
                     .halt(ExitCode.APPLY, "a rule hangs, so the node cannot stop cleanly", null);
               }

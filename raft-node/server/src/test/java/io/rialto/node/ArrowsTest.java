@@ -6,15 +6,25 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.rialto.node.ingress.adapter.PluggedAdapter;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Changes;
+import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.MergedScan;
 import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.plugged.MachineOption;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.server.RaftServerRpcWithProxy;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
@@ -56,6 +66,80 @@ class ArrowsTest {
         .onlyDependOnClassesThat()
         .resideInAnyPackage("java..", "io.rialto.node.machine.chassis")
         .check(node);
+  }
+
+  @Test
+  void onlyItsAdapterImportsTrading() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages("io.rialto.node.machine.trading", "io.rialto.node.trading")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("io.rialto.node.machine.trading")
+        .check(node);
+  }
+
+  @Test
+  void onlyTheStartOfAProgramChoosesTheTradingAdapter() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages("io.rialto.node", "io.rialto.node.trading..")
+        .and(not(belongToAnyOf(MachineOption.class)))
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("io.rialto.node.trading..")
+        .check(node);
+  }
+
+  @Test
+  void aRunningNodeKnowsCustomStateMachinesThroughTheirAdapterOnly() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(
+            "io.rialto.node", "io.rialto.node.plugged", "io.rialto.node.offline")
+        .and(not(belongToAnyOf(PluggedAdapter.class)))
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("io.rialto.node.plugged")
+        .check(node);
+  }
+
+  @Test
+  void raftStorageAndTheSequencerKnowNoQuoteAndNoAccount() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(
+            "io.rialto.node.raft..", "io.rialto.node.store", "io.rialto.node.sequencer")
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching("io.rialto.proto.*(Quote|Summary|RejectionDetail|OrderTerms).*")
+        .orShould()
+        .accessField(MachineMark.class, "BUILT_IN")
+        .check(node);
+  }
+
+  @Test
+  void noImportsFormACycle() {
+    Map<String, Set<String>> imports = new TreeMap<>();
+    for (JavaClass type : node) {
+      for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
+        if (!dependency.getTargetClass().getPackageName().equals(type.getPackageName())) {
+          imports
+              .computeIfAbsent(fileOf(type), file -> new TreeSet<>())
+              .add(fileOf(dependency.getTargetClass()));
+        }
+      }
+    }
+    boolean shrinks = true;
+    while (shrinks) {
+      imports.values().forEach(imported -> imported.retainAll(imports.keySet()));
+      shrinks = imports.values().removeIf(Set::isEmpty);
+    }
+    assertThat(imports).as("files that lead into a cycle").isEmpty();
+  }
+
+  private static String fileOf(JavaClass type) {
+    return type.getName().replaceFirst("\\$.*", "");
   }
 
   @Test
@@ -102,7 +186,7 @@ class ArrowsTest {
         .resideInAnyPackage(
             "io.rialto.node",
             "io.rialto.node.raft..",
-            "io.rialto.node.quotes..",
+            "io.rialto.node.trading..",
             "io.rialto.node.sequencer..",
             "io.rialto.node.ingress..",
             "io.rialto.node.ops..",
@@ -118,7 +202,7 @@ class ArrowsTest {
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(
-            "io.rialto.node.quotes..", "io.rialto.node.sequencer..", "io.rialto.node.ingress..")
+            "io.rialto.node.trading..", "io.rialto.node.sequencer..", "io.rialto.node.ingress..")
         .check(node);
   }
 

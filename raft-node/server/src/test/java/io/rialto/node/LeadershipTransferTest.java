@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.machine.trading.MachineLimits;
-import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.ops.Problem;
 import io.rialto.node.ops.Problem.Cause;
 import io.rialto.node.raft.ServingCluster;
+import io.rialto.node.trading.HostedTrading;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -24,22 +24,23 @@ class LeadershipTransferTest {
   void aLeaderThatStopsHandsOverUnlessNoQuorumWouldRemain(@TempDir Path work) throws Exception {
     try (ServingCluster cluster = new ServingCluster(work, NODES.toArray(String[]::new))) {
       for (String id : NODES) {
-        cluster.start(id, new Trading(MachineLimits.standard()));
+        cluster.start(id, new HostedTrading(MachineLimits.standard()));
       }
       cluster.execute(TestNode.add("alice", 1));
       String first = cluster.leader();
       await()
           .atMost(TestNode.PATIENCE)
-          .until(() -> cluster.ingress(first).successors().among(others(first)).isPresent());
+          .until(
+              () -> cluster.ingress(first).peers().successors().among(others(first)).isPresent());
 
       LeadershipTransfer.beforeStop(cluster.node(first), cluster.ingress(first), others(first));
 
-      assertThat(cluster.node(first).leadership().leading()).isFalse();
+      assertThat(cluster.node(first).machine().leadership().leading()).isFalse();
       cluster.stop(first);
       String second = cluster.leader();
-      assertThat(cluster.ingress(second).successors().among(others(second))).isEmpty();
+      assertThat(cluster.ingress(second).peers().successors().among(others(second))).isEmpty();
       LeadershipTransfer.beforeStop(cluster.node(second), cluster.ingress(second), others(second));
-      assertThat(cluster.node(second).leadership().leading()).isTrue();
+      assertThat(cluster.node(second).machine().leadership().leading()).isTrue();
     }
   }
 
@@ -48,7 +49,7 @@ class LeadershipTransferTest {
       throws Exception {
     try (ServingCluster cluster = new ServingCluster(work, NODES.toArray(String[]::new))) {
       for (String id : NODES) {
-        cluster.start(id, new Trading(MachineLimits.standard()));
+        cluster.start(id, new HostedTrading(MachineLimits.standard()));
       }
       String damaged = cluster.leader();
       String healthy = others(damaged).get(1);
@@ -58,13 +59,13 @@ class LeadershipTransferTest {
 
       await().atMost(TestNode.PATIENCE).until(cluster::leader, healthy::equals);
 
-      assertThat(cluster.node(damaged).fitness().getUnfitToLead()).isTrue();
+      assertThat(cluster.node(damaged).machine().fitness().getUnfitToLead()).isTrue();
       await().atMost(TestNode.PATIENCE).until(() -> cluster.status(damaged).getReady());
     }
   }
 
   private static void report(ServingCluster cluster, String id, Cause cause) {
-    cluster.node(id).problems().add(() -> Optional.of(new Problem(cause, "in a test")));
+    cluster.node(id).monitor().problems().add(() -> Optional.of(new Problem(cause, "in a test")));
   }
 
   private static List<String> others(String id) {

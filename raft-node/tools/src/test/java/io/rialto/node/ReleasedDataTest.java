@@ -18,12 +18,12 @@ import io.rialto.machine.plugin.MachineJar;
 import io.rialto.node.backup.BackupMain;
 import io.rialto.node.bootstrap.JoinRecord;
 import io.rialto.node.bootstrap.ReplicaRequester;
+import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.ingress.Ingress;
 import io.rialto.node.ingress.IngressOptions;
 import io.rialto.node.ingress.admin.MemberProtos;
 import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.Answer;
-import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Role;
 import io.rialto.node.machine.chassis.StoredCode;
@@ -31,7 +31,6 @@ import io.rialto.node.machine.chassis.User;
 import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Summary;
-import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.offline.JarAdoption;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Identity;
@@ -41,13 +40,15 @@ import io.rialto.node.ops.NodeClock;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.plugged.PluggedReply;
-import io.rialto.node.quotes.QuoteKeys;
 import io.rialto.node.raft.Archive;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.RaftSettings;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.StoreOptions;
+import io.rialto.node.trading.HostedTrading;
+import io.rialto.node.trading.TradingOptions;
+import io.rialto.node.trading.quotes.QuoteKeys;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.LogInRequest;
 import io.rialto.proto.archive.ArchiveGrpc;
@@ -85,7 +86,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 class ReleasedDataTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
-  private static final Trading TRADING = new Trading(MachineLimits.standard());
+  private static final HostedTrading TRADING = new HostedTrading(MachineLimits.standard());
 
   private static final String HASH_AT_90 =
       "dfd673edc49f868aa2f82bf6aac42e0e968722d8d59d9b7c4414b7e7a3becc12";
@@ -115,11 +116,11 @@ class ReleasedDataTest {
 
     try (RaftNode node = start(directory, membership, TRADING)) {
       assertThat(membership.ids()).containsExactly("n1.2");
-      assertThat(node.withMachine(Chassis::rowForm)).isEqualTo(5);
-      assertThat(hex(node.withMachine(Chassis::applied).hash()))
+      assertThat(node.machine().withMachine(Chassis::rowForm)).isEqualTo(5);
+      assertThat(hex(node.machine().withMachine(Chassis::applied).hash()))
           .isEqualTo("ceb164b21728f96c2cfca25a3676825bdd77eceb90fb9ce8b90214b37267f0ab");
       if (isReplayed) {
-        assertThat(hex(node.hashAt(263)))
+        assertThat(hex(node.monitor().hashAt(263)))
             .isEqualTo("7b89a4dd4ee5cefc4e33f4b2387dcc83518f0c18638d7c13e6b16fa4d0d54066");
       }
       assertHoldsAccountsAndUsers(node, membership, 0);
@@ -140,7 +141,7 @@ class ReleasedDataTest {
     Identity identity = Identity.in(directory).orElseThrow();
     Membership membership = alone(identity);
     try (RaftNode node = start(directory, membership, TRADING)) {
-      assertThat(hex(node.withMachine(Chassis::applied).hash()))
+      assertThat(hex(node.machine().withMachine(Chassis::applied).hash()))
           .isEqualTo("9d7401f6f81c4631617fc871b1b844c0dbff13948e121048e02a5cccd2bdfe73");
       assertHoldsAccountsAndUsers(node, membership, identity.life());
     }
@@ -157,11 +158,11 @@ class ReleasedDataTest {
         new Plugged(MachineJar.load(work, ReleasedData.file("bookstore.jar").toString()).service());
 
     try (RaftNode node = start(directory, alone(Identity.in(directory).orElseThrow()), bookstore);
-        StateView view = node.view()) {
+        StateView view = node.machine().view()) {
       assertThat(hex(view.applied().hash()))
           .isEqualTo("bbc145bc6b01ca48f702320fd7dd9855022e5689f7e2de8c1d5f26ed77ba9bf9");
       if (isReplayed) {
-        assertThat(hex(node.hashAt(38)))
+        assertThat(hex(node.monitor().hashAt(38)))
             .isEqualTo("ed80a96cc53b7b5b1b9b2faaac4dd6fa4a8a70f78bf5f4ec92f193846c179c32");
       }
       assertThat(lookUp(1, bookstore, view)).contains("stock: 9", "price_cents: 3000");
@@ -193,11 +194,11 @@ class ReleasedDataTest {
     JarAdoption.require(directory, other);
 
     try (RaftNode node = start(directory, alone(Identity.in(directory).orElseThrow()), other);
-        StateView view = node.view()) {
+        StateView view = node.machine().view()) {
       assertThat(hex(view.applied().hash())).startsWith("a5be83557bc98773");
       assertThat(StoredCode.in(view).orElseThrow().digest())
           .isEqualTo("3447fd144daec7a40af32099b9679dc9f258bfe3eeb02de2bcd3be8289716dff");
-      Plugged running = (Plugged) node.blueprint();
+      Plugged running = (Plugged) node.machine().blueprint();
       assertThat(running.inForce().service()).isNotSameAs(other.service());
       assertThat(lookUp(1, running, view)).contains("stock: 9", "price_cents: 3000");
       assertThat(lookUp(2, running, view)).contains("stock: 8", "price_cents: 4250");
@@ -224,8 +225,9 @@ class ReleasedDataTest {
       requester.start();
       assertThat(requester.reason()).as("why it is not admitted").isNull();
       assertThat(membership.ids()).containsExactly("n1");
-      assertThat(node.readReplicas()).extracting(Member::id).containsExactly("n2");
-      assertThat(hex(node.withMachine(Chassis::applied).hash())).startsWith("b31a2ac010fd9a8f");
+      assertThat(node.machine().readReplicas()).extracting(Member::id).containsExactly("n2");
+      assertThat(hex(node.machine().withMachine(Chassis::applied).hash()))
+          .startsWith("b31a2ac010fd9a8f");
       assertHoldsFormat6Accounts(node);
     }
   }
@@ -240,9 +242,10 @@ class ReleasedDataTest {
     Membership membership = alone(Identity.in(directory).orElseThrow());
 
     try (RaftNode node = start(directory, membership, TRADING)) {
-      assertThat(hex(node.withMachine(Chassis::applied).hash())).startsWith("fd9e9d1f674a1bdb");
+      assertThat(hex(node.machine().withMachine(Chassis::applied).hash()))
+          .startsWith("fd9e9d1f674a1bdb");
       if (isReplayed) {
-        assertThat(hex(node.hashAt(90))).isEqualTo(HASH_AT_90);
+        assertThat(hex(node.monitor().hashAt(90))).isEqualTo(HASH_AT_90);
       }
       assertHoldsFormat6Accounts(node);
       assertReadsTheArchive(node, membership, 0);
@@ -262,7 +265,7 @@ class ReleasedDataTest {
     Identity identity = Identity.in(directory).orElseThrow();
     Membership membership = alone(identity);
     try (RaftNode node = start(directory, membership, TRADING)) {
-      assertThat(hex(node.withMachine(Chassis::applied).hash())).isEqualTo(HASH_AT_90);
+      assertThat(hex(node.machine().withMachine(Chassis::applied).hash())).isEqualTo(HASH_AT_90);
       assertHoldsFormat6Accounts(node);
       assertReadsTheArchive(node, membership, identity.life());
     }
@@ -274,8 +277,8 @@ class ReleasedDataTest {
   }
 
   private static void assertHoldsFormat6Accounts(RaftNode node) {
-    assertThat(node.withMachine(Chassis::rowForm)).isEqualTo(6);
-    try (StateView view = node.view()) {
+    assertThat(node.machine().withMachine(Chassis::rowForm)).isEqualTo(6);
+    try (StateView view = node.machine().view()) {
       assertThat(AccountReader.summary(view, "alice").cashCents()).isEqualTo(100_000);
       Summary bob = AccountReader.summary(view, "bob");
       assertThat(bob.cashCents()).isEqualTo(151_500);
@@ -345,14 +348,15 @@ class ReleasedDataTest {
   }
 
   /** A node that leads has applied its whole log, and without an ingress it adds no tick. */
-  private RaftNode start(Path directory, Membership membership, Blueprint machine)
+  private RaftNode start(Path directory, Membership membership, HostedMachine machine)
       throws Exception {
     RaftNode node = open(directory, membership, machine);
-    await().atMost(PATIENCE).until(() -> node.leadership().leading());
+    await().atMost(PATIENCE).until(() -> node.machine().leadership().leading());
     return node;
   }
 
-  private RaftNode open(Path directory, Membership membership, Blueprint machine) throws Exception {
+  private RaftNode open(Path directory, Membership membership, HostedMachine machine)
+      throws Exception {
     Identity.claim(directory, membership.clusterId(), membership.nodeId(), false);
     RaftNode node =
         new RaftNode(
@@ -369,7 +373,7 @@ class ReleasedDataTest {
 
   private void assertHoldsAccountsAndUsers(RaftNode node, Membership membership, long life)
       throws IOException {
-    try (StateView view = node.view()) {
+    try (StateView view = node.machine().view()) {
       assertThat(AccountReader.summary(view, "alice").cashCents()).isEqualTo(100_000);
       Summary bob = AccountReader.summary(view, "bob");
       assertThat(bob.cashCents()).isEqualTo(5_860);
@@ -399,20 +403,24 @@ class ReleasedDataTest {
   }
 
   private Ingress ingress(RaftNode node, Membership membership, long life) {
+    TradingOptions trading = new TradingOptions(List.of(), QuoteKeys.none(), SymbolRules.COURSE);
     IngressOptions options =
         new IngressOptions(
             membership.nodeId(),
             new InetSocketAddress("127.0.0.1", 0),
             membership.endpoints(),
-            List.of(),
-            QuoteKeys.none(),
             NodeClock.SYSTEM,
             life,
             Transport.plainText(),
             Optional.empty(),
-            SymbolRules.COURSE,
             work.resolve("ingress"));
-    return new Ingress(node, options, node::stepDown, failStop, List.of());
+    return new Ingress(
+        node.machine(),
+        Adapters.of(node.machine(), options, trading),
+        options,
+        node.leader()::stepDown,
+        failStop,
+        List.of());
   }
 
   private static ResultCode logIn(ManagedChannel channel, String user) {

@@ -8,6 +8,7 @@ import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.raft.apply.EntryDecoder;
 import io.rialto.node.store.StateStore;
 import io.rialto.node.store.StoreOptions;
+import io.rialto.node.trading.HostedTrading;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -56,7 +57,7 @@ public class ApplyBenchmark {
   private StateStore store;
   private Chassis machine;
   private GeneratedEntries entries;
-  private final EntryDecoder decoder = new EntryDecoder();
+  private final EntryDecoder decoder = new EntryDecoder(HostedTrading.forThisHeap());
   private final List<Entry> batch = new ArrayList<>();
   private EntryResult result;
   private long index;

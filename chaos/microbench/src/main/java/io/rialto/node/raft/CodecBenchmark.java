@@ -1,6 +1,7 @@
 package io.rialto.node.raft;
 
 import io.rialto.node.raft.apply.EntryDecoder;
+import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.log.LogEntry;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +28,7 @@ import org.openjdk.jmh.infra.Blackhole;
 public class CodecBenchmark {
   private static final int OPERATIONS = 256;
 
-  private final EntryDecoder decoder = new EntryDecoder();
+  private final EntryDecoder decoder = new EntryDecoder(HostedTrading.forThisHeap());
   private LogEntry parsed;
   private byte[] bytes;
 

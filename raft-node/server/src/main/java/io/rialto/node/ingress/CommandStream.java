@@ -252,7 +252,7 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
 
     @Override
     public void settled(Result result) {
-      reply(Replies.reply(result));
+      reply(adapter.reply(result));
     }
 
     @Override

@@ -1,5 +1,10 @@
 package io.rialto.node.ingress;
 
+import com.google.protobuf.Message;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.PrototypeMarshaller;
+import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
@@ -7,9 +12,12 @@ import io.rialto.node.archive.ArchiveException;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.RefusedException;
+import io.rialto.node.sequencer.Replies;
 import io.rialto.node.store.Corruption;
 import io.rialto.node.store.StoreException;
+import io.rialto.proto.trading.ResolveReply;
 import io.rialto.proto.trading.ResultCode;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -97,5 +105,35 @@ public final class Failures {
     return failure instanceof CompletionException && failure.getCause() != null
         ? failure.getCause()
         : failure;
+  }
+
+  /** How a call's answer tells of a refusal; empty for a stream, which has to end instead. */
+  @SuppressWarnings("unchecked")
+  public static <R> Optional<R> answer(MethodDescriptor<?, R> method, Refusal refusal) {
+    Message kind = kind(method);
+    if (kind instanceof ResolveReply) {
+      return Optional.of((R) ResolveReply.newBuilder().setReply(Replies.reply(refusal)).build());
+    }
+    return kind != null && kind.getDescriptorForType().findFieldByName("code") != null
+        ? Optional.of((R) Replies.refused(kind, refusal))
+        : Optional.empty();
+  }
+
+  /** Answers a call with a refusal; false if its kind has no such answer. */
+  public static <R> boolean answer(ServerCall<?, R> call, Refusal refusal) {
+    Optional<R> answer = answer(call.getMethodDescriptor(), refusal);
+    answer.ifPresent(
+        reply -> {
+          call.sendHeaders(new Metadata());
+          call.sendMessage(reply);
+          call.close(Status.OK, new Metadata());
+        });
+    return answer.isPresent();
+  }
+
+  private static Message kind(MethodDescriptor<?, ?> method) {
+    return method.getResponseMarshaller() instanceof PrototypeMarshaller<?> marshaller
+        ? (Message) marshaller.getMessagePrototype()
+        : null;
   }
 }

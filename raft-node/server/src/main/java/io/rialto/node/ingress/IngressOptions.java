@@ -2,43 +2,34 @@ package io.rialto.node.ingress;
 
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.ops.Transport;
-import io.rialto.node.quotes.QuoteKeys;
-import io.rialto.proto.shape.SymbolRules;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
 /**
- * How a node is reached and where it gets prices.
+ * How a node is reached.
  *
  * @param nodeId this node's id
  * @param listen where the public services are served; port 0 takes a free one
  * @param endpoints host:port of each node's public services by node id, for forwarding and for
  *     leader hints; looked at anew with each use
- * @param quoteProxies host:port of the quote proxies, the preferred one first
- * @param quoteKeys the keys that quotes are checked with
  * @param clock the node's clocks
  * @param recoveredFor the life of the cluster for which this node's data was recovered; 0 if it
  *     never was
  * @param transport how this node speaks with others
  * @param recoveryPassword with which root is to come in once this node leads
- * @param symbolsAtBootstrap the cluster's setting if this node writes its first entry
  * @param dataDirectory the node's, where archive objects are cached
  */
 public record IngressOptions(
     String nodeId,
     InetSocketAddress listen,
     Map<String, String> endpoints,
-    List<String> quoteProxies,
-    QuoteKeys quoteKeys,
     NodeClock clock,
     long recoveredFor,
     Transport transport,
     Optional<String> recoveryPassword,
-    SymbolRules symbolsAtBootstrap,
     Path dataDirectory) {
 
   /** In plain text, and without a data directory of its own. */
@@ -46,21 +37,16 @@ public record IngressOptions(
       String nodeId,
       InetSocketAddress listen,
       Map<String, String> endpoints,
-      List<String> quoteProxies,
-      QuoteKeys quoteKeys,
       NodeClock clock,
       long recoveredFor) {
     this(
         nodeId,
         listen,
         endpoints,
-        quoteProxies,
-        quoteKeys,
         clock,
         recoveredFor,
         Transport.plainText(),
         Optional.empty(),
-        SymbolRules.COURSE,
         Path.of(System.getProperty("java.io.tmpdir"), "rialto-" + UUID.randomUUID()));
   }
 }

@@ -151,7 +151,7 @@ final class TradingService extends TradingGrpc.TradingImplBase {
 
   @Override
   public void execute(ExecuteRequest request, StreamObserver<Reply> out) {
-    ReplyTo replyTo = new UnaryReply<>(out, Replies::reply, Replies::reply);
+    ReplyTo replyTo = new UnaryReply<>(out, adapter::reply, Replies::reply);
     Refusal fault = Operations.fault(request);
     if (fault == null) {
       fault = adapter.fault(request.getCommand());
@@ -174,7 +174,7 @@ final class TradingService extends TradingGrpc.TradingImplBase {
             out,
             result ->
                 ResolveReply.newBuilder()
-                    .setReply(Replies.reply(CommandGate.visibleTo(identity, result)))
+                    .setReply(adapter.reply(CommandGate.visibleTo(identity, result)))
                     .build(),
             refusal -> ResolveReply.newBuilder().setReply(Replies.reply(refusal)).build());
     Refusal fault = Operations.fault(request);

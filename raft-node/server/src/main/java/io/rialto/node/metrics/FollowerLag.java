@@ -22,7 +22,7 @@ final class FollowerLag implements Collector {
         GaugeSnapshot.builder()
             .name("rialto_follower_lag_entries")
             .help("Entries of this leader's log that the follower is not known to have.");
-    LogFigures log = node.logFigures();
+    LogFigures log = node.monitor().logFigures();
     if (log != null) {
       log.followerLag()
           .forEach(

@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.rialto.node.raft.LogFigures;
+import io.rialto.node.raft.RaftMonitor;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.apply.ApplyFigures;
 import java.util.concurrent.TimeUnit;
@@ -33,22 +34,22 @@ final class LogMetrics implements MeterBinder {
         "Index of the log entry that was applied last.",
         LogFigures::appliedIndex);
     add(registry, "rialto.term", "The Raft engine's term.", LogFigures::term);
-    Gauge.builder("rialto.leader", () -> node.leadership().leading() ? 1 : 0)
+    Gauge.builder("rialto.leader", () -> node.machine().leadership().leading() ? 1 : 0)
         .description("1 while this node leads and is ready to, else 0.")
         .register(registry);
-    FunctionCounter.builder("rialto.elections.won", node, RaftNode::electionsWon)
+    FunctionCounter.builder("rialto.elections.won", node.monitor(), RaftMonitor::electionsWon)
         .description("Elections that made this node the leader.")
         .register(registry);
     FunctionTimer.builder(
             "rialto.apply",
-            node.applyFigures(),
+            node.monitor().applyFigures(),
             ApplyFigures::entries,
             ApplyFigures::micros,
             TimeUnit.MICROSECONDS)
         .description("Time that applying a log entry with operations took.")
         .register(registry);
     FunctionCounter.builder(
-            "rialto.applied.operations", node.applyFigures(), ApplyFigures::operations)
+            "rialto.applied.operations", node.monitor().applyFigures(), ApplyFigures::operations)
         .description("Operations in the log entries that were applied.")
         .register(registry);
   }
@@ -58,7 +59,7 @@ final class LogMetrics implements MeterBinder {
     Gauge.builder(
             name,
             () -> {
-              LogFigures log = node.logFigures();
+              LogFigures log = node.monitor().logFigures();
               return log == null ? Double.NaN : figure.applyAsLong(log);
             })
         .description(description)

@@ -32,9 +32,9 @@ public final class NodeMetrics {
                     Gauge.builder("rialto.ready", () -> health.get().ready() ? 1 : 0)
                         .description("1 while the node can be counted on, as /ready says, else 0.")
                         .register(registry))
-            .with(new CommandMetrics(ingress.answered()))
-            .with(new AnswerSeconds(ingress.answered()))
-            .with(new ProblemMetrics(node.problems()))
+            .with(new CommandMetrics(ingress.sequencer().answered()))
+            .with(new AnswerSeconds(ingress.sequencer().answered()))
+            .with(new ProblemMetrics(node.monitor().problems()))
             .with(new LogMetrics(node))
             .with(new FollowerLag(node))
             .with(new SnapshotMetrics(node))
@@ -44,7 +44,7 @@ public final class NodeMetrics {
             .with(new DiskSizes(directory))
             .with(new DiskSpace(directory))
             .with(new QuoteMetrics(ingress))
-            .with(new SessionMetrics(node, ingress.logIns(), ingress.refusals()));
+            .with(new SessionMetrics(node, ingress.access().logIns(), ingress.port().refusals()));
     transport
         .certificates()
         .ifPresent(

@@ -5,8 +5,8 @@ import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.rialto.node.ingress.Ingress;
-import io.rialto.node.quotes.QuoteDesk.Figures;
 import io.rialto.node.sequencer.AnswerCounts;
+import io.rialto.proto.cluster.QuoteFigures;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 
@@ -20,26 +20,34 @@ final class QuoteMetrics implements MeterBinder {
 
   @Override
   public void bindTo(MeterRegistry registry) {
-    add(registry, "received", "Prices from quote proxies that were taken.", Figures::received);
+    add(
+        registry,
+        "received",
+        "Prices from quote proxies that were taken.",
+        QuoteFigures::getReceived);
     add(
         registry,
         "fetched",
         "Those of the prices taken that a proxy paid the source for.",
-        Figures::fetched);
+        QuoteFigures::getFetched);
     add(
         registry,
         "refused",
         "Prices with a wrong signature, symbol or time, which were not taken.",
-        Figures::refused);
-    add(registry, "failed", "Calls to quote proxies that brought no price.", Figures::failed);
+        QuoteFigures::getRefused);
+    add(
+        registry,
+        "failed",
+        "Calls to quote proxies that brought no price.",
+        QuoteFigures::getFailed);
     add(
         registry,
         "clocks.apart",
         "Answers of quote proxies whose clock is far from log time.",
-        Figures::clocksApart);
+        QuoteFigures::getClocksApart);
     FunctionTimer.builder(
             "rialto.quote.age",
-            ingress.answered().counts(),
+            ingress.sequencer().answered().counts(),
             AnswerCounts::priced,
             AnswerCounts::priceAgeSeconds,
             TimeUnit.SECONDS)
@@ -48,9 +56,12 @@ final class QuoteMetrics implements MeterBinder {
   }
 
   private void add(
-      MeterRegistry registry, String name, String description, ToLongFunction<Figures> figure) {
+      MeterRegistry registry,
+      String name,
+      String description,
+      ToLongFunction<QuoteFigures> figure) {
     FunctionCounter.builder(
-            "rialto.quotes." + name, ingress, all -> figure.applyAsLong(all.quotes()))
+            "rialto.quotes." + name, ingress, all -> figure.applyAsLong(all.adapter().quotes()))
         .description(description)
         .register(registry);
   }

@@ -24,7 +24,7 @@ final class SessionMetrics implements MeterBinder {
 
   @Override
   public void bindTo(MeterRegistry registry) {
-    Gauge.builder("rialto.sessions", () -> node.applyFigures().sessions())
+    Gauge.builder("rialto.sessions", () -> node.monitor().applyFigures().sessions())
         .description("Open sessions; the same on all nodes.")
         .register(registry);
     addLogIns(registry, "accepted", LogInCounts::proven);

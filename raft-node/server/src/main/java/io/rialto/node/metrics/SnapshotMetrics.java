@@ -17,11 +17,12 @@ final class SnapshotMetrics implements MeterBinder {
 
   @Override
   public void bindTo(MeterRegistry registry) {
-    FunctionCounter.builder("rialto.snapshots.taken", node, all -> all.snapshotFigures().taken())
+    FunctionCounter.builder(
+            "rialto.snapshots.taken", node, all -> all.monitor().snapshotFigures().taken())
         .description("Snapshots that this node took.")
         .register(registry);
     FunctionCounter.builder(
-            "rialto.snapshots.installed", node, all -> all.snapshotFigures().installed())
+            "rialto.snapshots.installed", node, all -> all.monitor().snapshotFigures().installed())
         .description("Snapshots that this node received from a leader.")
         .register(registry);
     Gauge.builder("rialto.snapshot.log.index", this::newestIndex)
@@ -29,14 +30,14 @@ final class SnapshotMetrics implements MeterBinder {
         .register(registry);
     Gauge.builder(
             "rialto.snapshot.pause",
-            () -> Seconds.ofMillis(node.snapshotFigures().applyPauseMillisLast()))
+            () -> Seconds.ofMillis(node.monitor().snapshotFigures().applyPauseMillisLast()))
         .description("How long nothing was applied for the latest snapshot.")
         .baseUnit("seconds")
         .register(registry);
   }
 
   private double newestIndex() {
-    LogFigures log = node.logFigures();
+    LogFigures log = node.monitor().logFigures();
     return log == null ? Double.NaN : log.snapshotIndex();
   }
 }

@@ -59,7 +59,7 @@ final class StoreMetrics implements MeterBinder {
   }
 
   private double figure(ToLongFunction<StoreFigures> which) {
-    StoreFigures store = node.storeFigures();
+    StoreFigures store = node.monitor().storeFigures();
     return store == null ? Double.NaN : which.applyAsLong(store);
   }
 }

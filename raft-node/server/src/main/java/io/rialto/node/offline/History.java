@@ -2,8 +2,9 @@ package io.rialto.node.offline;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.rialto.node.hosting.HostedMachine;
+import io.rialto.node.hosting.Takeovers;
 import io.rialto.node.machine.chassis.AppliedMark;
-import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.OtherMachineException;
@@ -14,8 +15,6 @@ import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.offline.Watchdog.RuleFailure;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Reasons;
-import io.rialto.node.plugged.Plugged;
-import io.rialto.node.plugged.Takeovers;
 import io.rialto.node.raft.backup.ReplayedState;
 import io.rialto.node.raft.ratis.StoredLog;
 import io.rialto.node.raft.ratis.StoredLog.Range;
@@ -264,7 +263,7 @@ public final class History {
    *
    * @param work a scratch directory, which the caller deletes after closing the state
    */
-  public Replay replay(long index, Blueprint machine, Path work) throws IOException {
+  public Replay replay(long index, HostedMachine machine, Path work) throws IOException {
     return replay(index, index, machine, work, mark -> {});
   }
 
@@ -274,7 +273,7 @@ public final class History {
    * @param passed is told the hash before each entry, on another thread
    */
   public Replay replay(
-      long index, long latest, Blueprint machine, Path work, Consumer<AppliedMark> passed)
+      long index, long latest, HostedMachine machine, Path work, Consumer<AppliedMark> passed)
       throws IOException {
     Replay replay = open(index, latest, machine, work);
     ReplayedState state = replay.state();
@@ -316,18 +315,15 @@ public final class History {
     }
   }
 
-  private Replay open(long index, long latest, Blueprint machine, Path work) throws IOException {
+  private Replay open(long index, long latest, HostedMachine machine, Path work)
+      throws IOException {
     while (true) {
       Checkpoint base = base(index, latest);
       try {
         Path state = Files.createTempDirectory(work, "state-");
         return new Replay(
             ReplayedState.open(
-                machine instanceof Plugged plugged ? plugged.with(takeovers) : machine,
-                state,
-                base.layOut(work),
-                base.term(),
-                base.index()),
+                machine.with(takeovers), state, base.layOut(work), base.term(), base.index()),
             base);
       } catch (IOException e) {
         if (!checkpoints.contains(base)) {

@@ -2,6 +2,8 @@ package io.rialto.node.offline;
 
 import com.google.protobuf.ByteString;
 import io.rialto.files.DurableFiles;
+import io.rialto.node.hosting.HostedMachine;
+import io.rialto.node.hosting.Takeovers;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.MachineMark;
@@ -9,8 +11,6 @@ import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.offline.History.HaltingEntryException;
 import io.rialto.node.offline.History.Replay;
 import io.rialto.node.ops.Identity;
-import io.rialto.node.plugged.Plugged;
-import io.rialto.node.plugged.Takeovers;
 import io.rialto.node.raft.jars.ApplyProgress;
 import io.rialto.node.store.CheckpointMark;
 import io.rialto.proto.log.HashReport;
@@ -38,7 +38,7 @@ public final class JarAdoption {
   private static final String RECORD = "machine-jar";
 
   private final Path directory;
-  private final Plugged machine;
+  private final HostedMachine machine;
   private final Code jar;
 
   /** The jar must not replay this directory's log. */
@@ -50,7 +50,7 @@ public final class JarAdoption {
     }
   }
 
-  private JarAdoption(Path directory, Plugged machine) {
+  private JarAdoption(Path directory, HostedMachine machine) {
     this.directory = directory;
     this.machine = machine;
     this.jar = machine.code().orElseThrow();
@@ -61,7 +61,7 @@ public final class JarAdoption {
    *
    * @throws RefusedJarException if the node must not start with it
    */
-  public static void require(Path directory, Plugged machine) throws IOException {
+  public static void require(Path directory, HostedMachine machine) throws IOException {
     new JarAdoption(directory, machine.with(Takeovers.in(directory))).adopt();
   }
 

@@ -1,12 +1,12 @@
 package io.rialto.node.offline;
 
+import io.rialto.node.hosting.Takeovers;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.ops.DamageRecord;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.ops.Identity.ForeignDirectoryException;
 import io.rialto.node.ops.Reasons;
-import io.rialto.node.plugged.Takeovers;
 import io.rialto.node.raft.ratis.StoredLog;
 import io.rialto.node.raft.ratis.StoredReplica;
 import io.rialto.node.store.CheckpointMark;

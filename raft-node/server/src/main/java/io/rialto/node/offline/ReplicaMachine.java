@@ -1,7 +1,7 @@
 package io.rialto.node.offline;
 
 import io.rialto.machine.plugin.MachineJar;
-import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.plugged.MachineOption;
@@ -57,7 +57,7 @@ public record ReplicaMachine(MachineMark mark, Optional<MachineJar> jar) {
   }
 
   /** Throws unless {@link #hasCode}. */
-  public Blueprint blueprint() throws IOException {
+  public HostedMachine blueprint() throws IOException {
     if (!hasCode()) {
       throw new IOException(
           "replaying the log takes the state machine " + mark + ": name its jar with --machine");

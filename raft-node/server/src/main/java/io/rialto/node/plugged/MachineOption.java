@@ -1,9 +1,8 @@
 package io.rialto.node.plugged;
 
 import io.rialto.machine.plugin.MachineJar;
-import io.rialto.node.machine.chassis.Blueprint;
-import io.rialto.node.machine.trading.MachineLimits;
-import io.rialto.node.machine.trading.Trading;
+import io.rialto.node.hosting.HostedMachine;
+import io.rialto.node.trading.HostedTrading;
 import picocli.CommandLine.Option;
 
 /** Which machine a program of the node works with. */
@@ -26,9 +25,7 @@ public final class MachineOption {
   }
 
   /** Loads it; throws {@link IllegalArgumentException} with a message fit for users. */
-  public Blueprint blueprint() {
-    return named == null
-        ? new Trading(MachineLimits.ofHeap(Runtime.getRuntime().maxMemory()))
-        : Plugged.of(MachineJar.load(named));
+  public HostedMachine blueprint() {
+    return named == null ? HostedTrading.forThisHeap() : Plugged.of(MachineJar.load(named));
   }
 }

@@ -5,8 +5,9 @@ import io.rialto.machine.Context;
 import io.rialto.machine.Service;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.machine.plugin.MachineJar;
+import io.rialto.node.hosting.HostedMachine;
+import io.rialto.node.hosting.Takeovers;
 import io.rialto.node.machine.chassis.Answer;
-import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Body;
 import io.rialto.node.machine.chassis.ChassisLimits;
 import io.rialto.node.machine.chassis.Code;
@@ -21,6 +22,7 @@ import io.rialto.node.store.StoreException;
 import io.rialto.proto.trading.MachineCall;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,7 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * rows that hold no jar: from storage format 6 on the rows' own jar does ({@link StoredCode}). Any
  * thread.
  */
-public final class Plugged implements Blueprint {
+public final class Plugged implements HostedMachine {
   private final Rules configured;
   private final Optional<Code> code;
   private final RuleWatch watch;
@@ -76,7 +78,7 @@ public final class Plugged implements Blueprint {
     return new Plugged(rules, Optional.of(jar), new RuleWatch(System::nanoTime), new Takeovers());
   }
 
-  /** The same state machine, for a log with these takeovers. */
+  @Override
   public Plugged with(Takeovers known) {
     return new Plugged(configured, code, watch, known);
   }
@@ -96,10 +98,27 @@ public final class Plugged implements Blueprint {
     return inForce;
   }
 
-  public RuleWatch watch() {
+  RuleWatch watch() {
     return watch;
   }
 
+  @Override
+  public Decoder newDecoder() {
+    return (logged, version) ->
+        new PluggedCommand(logged.getUser(), logged.getNumber(), logged.getCall());
+  }
+
+  @Override
+  public List<String> hungRules() {
+    return watch.hung();
+  }
+
+  @Override
+  public boolean blocksTheLog() {
+    return watch.blocksTheLog();
+  }
+
+  @Override
   public Takeovers takeovers() {
     return takeovers;
   }
@@ -109,7 +128,7 @@ public final class Plugged implements Blueprint {
     return code;
   }
 
-  /** Why the configured jar cannot be put in force on rows of that version; empty if it can. */
+  @Override
   public Optional<String> whyUnfitFor(MachineMark rows) {
     if (mark().version() < rows.version()) {
       return Optional.of("the jar is " + mark() + ", and the rows have version " + rows.version());
@@ -172,11 +191,16 @@ public final class Plugged implements Blueprint {
     }
   }
 
+  @Override
+  public Entry takenOver(Entry entry) {
+    return takenOver(entry, code.orElseThrow());
+  }
+
   /**
    * The entry as a fixed jar applies it. An upgrade in it goes no further than that jar can, so the
    * previous jar can take a failed one back.
    */
-  public static Entry takenOver(Entry entry, Code jar) {
+  static Entry takenOver(Entry entry, Code jar) {
     MachineMark named = entry.machine();
     return entry.with(
         named == null

@@ -2,7 +2,6 @@ package io.rialto.node.raft;
 
 import io.rialto.node.ops.Health;
 import io.rialto.node.ops.Limits;
-import io.rialto.node.plugged.Plugged;
 import io.rialto.node.raft.apply.MachineHost;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,10 +27,7 @@ final class EngineHealth {
   }
 
   private static List<String> notReady(DivisionInfo engine, MachineHost host) {
-    List<String> reasons = new ArrayList<>();
-    if (host.blueprint() instanceof Plugged plugged) {
-      reasons.addAll(plugged.watch().hung());
-    }
+    List<String> reasons = new ArrayList<>(host.blueprint().hungRules());
     if (host.getLifeCycleState() != LifeCycle.State.RUNNING) {
       reasons.add("a snapshot is being installed");
     }

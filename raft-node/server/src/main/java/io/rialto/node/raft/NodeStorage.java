@@ -1,11 +1,14 @@
 package io.rialto.node.raft;
 
+import io.rialto.node.ops.DamageRecord;
 import io.rialto.node.raft.apply.MachineHost;
 import io.rialto.node.raft.apply.MachineState;
 import io.rialto.node.raft.backup.RetainedLog;
 import io.rialto.node.raft.ratis.RaftSafety;
 import io.rialto.node.raft.ratis.RunningLog;
 import io.rialto.node.raft.ratis.SnapshotStorage;
+import io.rialto.node.raft.ratis.VoteFloor;
+import io.rialto.node.raft.snapshot.SnapshotScheduler;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.SnapshotDirectory;
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
@@ -13,23 +16,66 @@ import io.rialto.ratis.KnownFile;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
-/** The files of a started node, for the code that verifies and repairs them. Any thread. */
+/** A node's files, for the code that verifies and repairs them. Any thread. */
 public final class NodeStorage {
   private final MachineHost host;
   private final LiveDirectory live;
   private final RaftSafety safety;
-  private final RunningLog log;
+  private final DamageRecord damage;
+  private final SnapshotScheduler snapshotScheduler;
+  private final DivisionSource division;
 
-  NodeStorage(MachineHost host, LiveDirectory live, RaftSafety safety, RunningLog log) {
+  NodeStorage(
+      MachineHost host,
+      LiveDirectory live,
+      RaftSafety safety,
+      DamageRecord damage,
+      SnapshotScheduler snapshotScheduler,
+      DivisionSource division) {
     this.host = host;
     this.live = live;
     this.safety = safety;
-    this.log = log;
+    this.damage = damage;
+    this.snapshotScheduler = snapshotScheduler;
+    this.division = division;
   }
 
-  public RunningLog log() {
-    return log;
+  /**
+   * Takes a snapshot now, whether one is due or not. Any thread.
+   *
+   * @return the newest snapshot's log index; fails if none came about
+   */
+  public CompletableFuture<Long> takeSnapshot() {
+    return snapshotScheduler.takeSnapshot();
+  }
+
+  /** The damage that this node knows of. */
+  public DamageRecord damage() {
+    return damage;
+  }
+
+  /** See {@link MachineHost#verifySnapshotsWith}. */
+  public void verifySnapshotsWith(
+      Function<SnapshotDirectory.StoredSnapshot, CompletableFuture<Boolean>> check) {
+    host.verifySnapshotsWith(check);
+  }
+
+  /** See {@link RaftSafety#standNoEarlierThan}; before the start. */
+  public void standNoEarlierThan(long index) {
+    safety.standNoEarlierThan(index);
+  }
+
+  /** What restricts this node's votes while its log may be incomplete. */
+  public VoteFloor voteFloor() {
+    return safety.votes();
+  }
+
+  /** Like all that follows, only once the node has started. */
+  public RunningLog log() throws IOException {
+    return new RunningLog(division.get());
   }
 
   public SnapshotDirectory snapshots() {

@@ -1,6 +1,6 @@
 package io.rialto.node.raft;
 
-import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Standing;
@@ -29,7 +29,7 @@ public interface ReplicatedMachine {
   CompletableFuture<EntryResult> submit(LogEntry entry);
 
   /** Which machine it is. */
-  Blueprint blueprint();
+  HostedMachine blueprint();
 
   Leadership leadership();
 

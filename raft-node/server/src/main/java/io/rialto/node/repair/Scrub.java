@@ -1,11 +1,10 @@
 package io.rialto.node.repair;
 
 import com.google.common.util.concurrent.RateLimiter;
+import io.rialto.node.hosting.Takeovers;
 import io.rialto.node.ops.Finding;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Reasons;
-import io.rialto.node.plugged.Plugged;
-import io.rialto.node.plugged.Takeovers;
 import io.rialto.node.raft.NodeStorage;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.RaftNode;
@@ -170,9 +169,7 @@ final class Scrub {
         changedFiles.add(file);
       }
     }
-    if (node.blueprint() instanceof Plugged plugged) {
-      plugged.takeovers().all().forEach(this::verifyJar);
-    }
+    node.machine().blueprint().takeovers().all().forEach(this::verifyJar);
   }
 
   private void verifyJar(Takeovers.Takeover jar) {
@@ -195,7 +192,7 @@ final class Scrub {
    * Returns whether it has repaired anything. A new snapshot needs a new entry, and so a quorum.
    */
   boolean repair() throws IOException {
-    boolean takesSnapshot = needsSnapshot() && node.ready();
+    boolean takesSnapshot = needsSnapshot() && node.monitor().ready();
     for (KnownFile file : changedFiles) {
       file.restore();
     }
@@ -219,14 +216,15 @@ final class Scrub {
   static long takeVerifiedSnapshot(RaftNode node, Path directory) throws IOException {
     // After a new entry, the snapshot gets a new name, and a segment that was to be closed is
     // closed.
-    node.whenApplied(node.lastLogIndex() + 1)
+    node.machine()
+        .whenApplied(node.machine().lastLogIndex() + 1)
         .orTimeout(Limits.REPAIR_WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)
         .join();
-    node.takeSnapshot().join();
+    node.storage().takeSnapshot().join();
     StoredSnapshot taken = node.storage().publishedSnapshot().orElseThrow();
     List<String> faults = unthrottled(directory).faults(taken);
     if (!faults.isEmpty()) {
-      node.damage().add(new Finding(Finding.Part.SNAPSHOT, faults.get(0)));
+      node.storage().damage().add(new Finding(Finding.Part.SNAPSHOT, faults.get(0)));
       throw new IOException("the new snapshot is damaged: " + faults.get(0));
     }
     return taken.index();

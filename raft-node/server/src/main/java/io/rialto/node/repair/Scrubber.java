@@ -5,6 +5,7 @@ import io.rialto.node.ops.Finding;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Problem;
 import io.rialto.node.ops.Reasons;
+import io.rialto.node.ops.Schedulers;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.store.Directories;
@@ -45,8 +46,8 @@ public final class Scrubber implements AutoCloseable {
   private final SpaceReclaim space;
   private final Path stamp;
   private final List<KnownFile> fixedFiles = new ArrayList<>();
-  private final ScheduledExecutorService thread = RaftNode.scheduler("rialto-scrub");
-  private final ExecutorService transfers = RaftNode.scheduler("rialto-snapshot-check");
+  private final ScheduledExecutorService thread = Schedulers.daemon("rialto-scrub");
+  private final ExecutorService transfers = Schedulers.daemon("rialto-snapshot-check");
   private final AtomicReference<CompletableFuture<ScrubReply>> requested = new AtomicReference<>();
   private final RepairReservation reservation =
       new RepairReservation(
@@ -81,11 +82,12 @@ public final class Scrubber implements AutoCloseable {
     space = new SpaceReclaim(node, directory, shortage);
     stamp = directory.resolve("last-scrub");
     isUnverified = !new Quarantine(directory).isEmpty();
-    restart.barrier().ifPresent(barrier -> node.standNoEarlierThan(barrier.logIndex()));
-    node.verifySnapshotsWith(
-        snapshot -> CompletableFuture.supplyAsync(() -> isIntact(snapshot), transfers));
-    node.problems().add(this::problem);
-    node.problems().add(space::problem);
+    restart.barrier().ifPresent(barrier -> node.storage().standNoEarlierThan(barrier.logIndex()));
+    node.storage()
+        .verifySnapshotsWith(
+            snapshot -> CompletableFuture.supplyAsync(() -> isIntact(snapshot), transfers));
+    node.monitor().problems().add(this::problem);
+    node.monitor().problems().add(space::problem);
   }
 
   /** Comes after the node's start. */
@@ -127,7 +129,8 @@ public final class Scrubber implements AutoCloseable {
 
   private Optional<Problem> problem() {
     Optional<Problem> damaged =
-        node.damage()
+        node.storage()
+            .damage()
             .summary()
             .map(summary -> new Problem(Problem.Cause.DAMAGED, summary + prospect));
     return damaged.isPresent() || !isUnverified
@@ -164,7 +167,7 @@ public final class Scrubber implements AutoCloseable {
     space.look();
     if (isScrubDue()) {
       scrub();
-    } else if (!node.damage().isEmpty() && !awaitsQuorum) {
+    } else if (!node.storage().damage().isEmpty() && !awaitsQuorum) {
       Optional<RebuildGate.Objection> objection = restart.objection();
       if (objection.isEmpty()) {
         restart.restart();
@@ -188,22 +191,22 @@ public final class Scrubber implements AutoCloseable {
    */
   private boolean isScrubDue() {
     long intervalMillis = TimeUnit.SECONDS.toMillis(options.scrubIntervalSeconds);
-    return node.damage().takeSuspicion()
+    return node.storage().damage().takeSuspicion()
         || hasFailed
-        || (awaitsQuorum && node.ready())
-        || (isUnverified && node.damage().isEmpty() && hasCaughtUp())
+        || (awaitsQuorum && node.monitor().ready())
+        || (isUnverified && node.storage().damage().isEmpty() && hasCaughtUp())
         || (intervalMillis > 0
             && Math.abs(System.currentTimeMillis() - scrubbedMillis) >= intervalMillis);
   }
 
   private boolean hasCaughtUp() {
-    return node.ready()
+    return node.monitor().ready()
         && restart.barrier().stream()
             .allMatch(
                 barrier ->
-                    node.standing().applied().index() >= barrier.logIndex()
+                    node.machine().standing().applied().index() >= barrier.logIndex()
                         && (barrier.incarnation() == 0
-                            || barrier.incarnation() == node.standing().clusterLife()));
+                            || barrier.incarnation() == node.machine().standing().clusterLife()));
   }
 
   private ScrubReply scrub() throws IOException {
@@ -216,7 +219,7 @@ public final class Scrubber implements AutoCloseable {
         .map(Finding::detail)
         .forEach(result::addDamage);
     boolean mayRepair = options.repairsPerDay > 0;
-    awaitsQuorum = mayRepair && first.needsSnapshot() && !node.ready();
+    awaitsQuorum = mayRepair && first.needsSnapshot() && !node.monitor().ready();
     if (mayRepair && first.repair() && pass().findings().isEmpty()) {
       LOG.warn("the damage is repaired");
       result.setRepaired(true);
@@ -226,7 +229,7 @@ public final class Scrubber implements AutoCloseable {
     if (awaitsQuorum) {
       explain("this node has to catch up with a leader first");
     }
-    if (verifiesRepair && node.damage().isEmpty()) {
+    if (verifiesRepair && node.storage().damage().isEmpty()) {
       restart.verified();
       isUnverified = false;
       repairs.increment();
@@ -239,7 +242,7 @@ public final class Scrubber implements AutoCloseable {
 
   private Scrub pass() throws IOException {
     Scrub scrub = Scrub.of(node, directory, fixedFiles, options.scrubBytesPerSecond);
-    node.damage().replace(scrub.findings());
+    node.storage().damage().replace(scrub.findings());
     if (scrub.findings().isEmpty()) {
       prospect = "";
       LOG.info("scrub: verified {} bytes and found no damage", scrub.bytes());
@@ -252,11 +255,11 @@ public final class Scrubber implements AutoCloseable {
       List<String> faults = Scrub.unthrottled(directory).faults(snapshot);
       if (Files.notExists(snapshot.directory())) {
         // Usually a newer one has replaced it.
-        node.damage().suspect();
+        node.storage().damage().suspect();
         return false;
       }
       if (!faults.isEmpty()) {
-        node.damage().add(new Finding(Finding.Part.SNAPSHOT, faults.get(0)));
+        node.storage().damage().add(new Finding(Finding.Part.SNAPSHOT, faults.get(0)));
       }
       return faults.isEmpty();
     } catch (IOException | RuntimeException e) {

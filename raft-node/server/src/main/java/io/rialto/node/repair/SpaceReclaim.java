@@ -54,7 +54,9 @@ final class SpaceReclaim {
   void look() throws IOException {
     if (shortage.get() == null) {
       hasFreed = false;
-    } else if (System.nanoTime() - dueNanos >= 0 && node.ready() && node.damage().isEmpty()) {
+    } else if (System.nanoTime() - dueNanos >= 0
+        && node.monitor().ready()
+        && node.storage().damage().isEmpty()) {
       dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Limits.RECLAIM_MILLIS);
       reclaim(node.storage());
     }

@@ -1,7 +1,6 @@
 package io.rialto.node.sequencer;
 
 import io.rialto.node.machine.chassis.Reply;
-import io.rialto.node.machine.trading.Figures;
 import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.ResultCode;
 import java.util.EnumMap;
@@ -39,10 +38,10 @@ public final class AnswerCounts {
   }
 
   /** A price may count from a time that the log had not reached yet: it is new then. */
-  void answered(Reply reply) {
-    if (reply.body() instanceof Figures figures && figures.quoteTimeMillis() > 0) {
+  void answered(Reply reply, long fetchedMillis) {
+    if (fetchedMillis > 0) {
       priced.increment();
-      priceAgeMillis.add(Math.max(0, reply.logTimeMillis() - figures.quoteTimeMillis()));
+      priceAgeMillis.add(Math.max(0, reply.logTimeMillis() - fetchedMillis));
     }
   }
 

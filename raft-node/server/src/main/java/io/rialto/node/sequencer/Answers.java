@@ -16,12 +16,14 @@ import java.util.function.Consumer;
  */
 final class Answers {
   private final Consumer<List<Runnable>> responder;
+  private final ExternalInput input;
   private final Attempts attempts = new Attempts();
   private final AtomicInteger owed = new AtomicInteger();
   private final Map<String, Integer> owedByCaller = new ConcurrentHashMap<>();
   private final AnswerFigures figures = new AnswerFigures();
 
-  Answers(Consumer<List<Runnable>> responder) {
+  Answers(Consumer<List<Runnable>> responder, ExternalInput input) {
+    this.input = input;
     this.responder = responder;
   }
 
@@ -109,7 +111,7 @@ final class Answers {
 
   private Runnable result(Waiting operation, Result settled) {
     figures.counts().answered(operation, Replies.code(settled.reply().outcome()));
-    figures.counts().answered(settled.reply());
+    figures.counts().answered(settled.reply(), input.fetchedMillis(settled.reply()));
     return () -> operation.replyTo().settled(settled);
   }
 

@@ -1,27 +1,24 @@
 package io.rialto.node.sequencer;
 
+import io.rialto.node.machine.chassis.AnswerReader;
 import io.rialto.node.machine.chassis.EntryResult;
-import io.rialto.node.machine.chassis.Rows;
-import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
+import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.ops.Limits;
-import io.rialto.node.quotes.QuoteAsk;
-import io.rialto.node.quotes.QuoteUnavailableException;
-import io.rialto.node.quotes.QuoteUnavailableException.Reason;
 import io.rialto.node.raft.ReplicatedMachine;
-import io.rialto.proto.quotes.SignedQuote;
-import io.rialto.proto.trading.Command;
+import io.rialto.node.raft.StateView;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
- * What goes into the next entry, and what waits for a price before it may: fresh quotes first, then
- * the heads of the lanes in turn. Confined to one thread, the sequencer's.
+ * What goes into the next entry, and what waits for external input before it may: fresh input
+ * first, then the heads of the lanes in turn. Confined to one thread, the sequencer's.
  */
-final class EntryAssembly {
+final class EntryAssembly implements InputContext {
 
   /** What the sequencer has around it. */
   interface Surroundings {
@@ -32,41 +29,30 @@ final class EntryAssembly {
     /** Runs a task on the sequencer's thread, later. Any thread. */
     void post(Runnable task);
 
-    /** Fails with {@link QuoteUnavailableException} if there is no price by the deadline. */
-    CompletableFuture<SignedQuote> fetch(QuoteAsk ask);
-
-    /** A command waits now for a price that was asked for a trigger. */
-    void hurry(String symbol);
+    /** The leader's wall clock. */
+    long stampMillis();
 
     /** The term in which this node leads; 0 if it does not. */
     long termLed();
 
-    /** Commands have waited so long together for prices: their own, or of one before them. */
-    void waitedForPrices(long nanos);
+    /** Commands have waited so long together for input: their own, or of one before them. */
+    void waitedForInput(long nanos);
 
     /** Answers a lane's waiting commands: the first one so, those behind it otherwise. */
     void sendBack(List<Waiting> operations, Refusal first, Refusal behind);
   }
 
-  /** Of 2 to the power of 32: multiplied by it, numbers that are close lie far apart. */
-  private static final int GOLDEN_RATIO = 0x9E3779B9;
-
   private final Surroundings surroundings;
   private final ReplicatedMachine machine;
-  private final PriceNeed priceNeed;
-  private final PriceBoard prices = new PriceBoard();
+  private final ExternalInput input;
+  private final AtomicLong logTimeMillis = new AtomicLong();
   private final Lanes lanes = new Lanes();
 
-  /** Symbols that are asked for, and whether for triggers alone. */
-  private final Map<String, Boolean> asked = new HashMap<>();
-
-  /** Symbols without a price, and until when ({@link Surroundings#nanos}) their refresh pauses. */
-  private final Map<String, Long> pausedRefreshes = new HashMap<>();
-
-  EntryAssembly(ReplicatedMachine machine, Surroundings surroundings) {
+  EntryAssembly(ReplicatedMachine machine, ExternalInput input, Surroundings surroundings) {
     this.machine = machine;
     this.surroundings = surroundings;
-    this.priceNeed = new PriceNeed(machine);
+    this.input = input;
+    input.connect(this);
   }
 
   /** Whatever its source, an operation that could make an entry too large is sent back. */
@@ -82,18 +68,15 @@ final class EntryAssembly {
     }
   }
 
-  /** Learns the times of the quotes that the state holds, by symbol. */
-  void know(Map<String, Long> quoteTimes) {
-    prices.know(quoteTimes);
-  }
-
-  PriceBoard prices() {
-    return prices;
+  /** This node leads. A snapshot may have skipped a rewind of log time. */
+  void elected() {
+    logTimeMillis.set(machine.standing().applied().logTimeMillis());
+    input.elected();
   }
 
   /** Log time, were an entry with this stamp applied next. */
   long logTimeAt(long stampMillis) {
-    return prices.logTimeAt(stampMillis);
+    return Math.max(stampMillis, logTimeMillis.get());
   }
 
   /**
@@ -109,12 +92,7 @@ final class EntryAssembly {
 
   /** Fills the entry of this number with what may go into it at this log time. */
   void fill(EntryBuilder entry, long entryNumber, long logTime) {
-    for (FreshQuote fresh : prices.pollFresh()) {
-      if (prices.admit(fresh, entryNumber, logTime)) {
-        entry.add(fresh);
-      }
-      lanes.wakeFirst(lanes.takeAwaitingPrice(fresh.quote().getSymbol()));
-    }
+    input.supply(entry, entryNumber, logTime);
     while (entry.hasRoom()) {
       Lane lane = lanes.nextReady();
       if (lane == null) {
@@ -127,47 +105,39 @@ final class EntryAssembly {
   /** Puts a lane's head into the entry, or lets the lane wait for what the head lacks. */
   private void place(Lane lane, EntryBuilder entry, long logTime) {
     Waiting head = lane.waiting.element();
-    String priced = head.pricedSymbol();
-    boolean lacksPrice = priced != null && !prices.valid(priced, logTime);
+    String missing =
+        head.command() == null || head.isLookup()
+            ? null
+            : input.missingFor(head.command(), logTime);
     if (head.isUntimely(logTime)) {
       Refusal refusal = Refusal.untimely(head.sentMillis(), logTime);
-      endPriceWait(lane);
+      endInputWait(lane);
       surroundings.sendBack(lanes.takeToSendBack(lane), refusal, refusal);
-    } else if (lacksPrice && lane.missingQuote != null) {
-      endPriceWait(lane);
-      entry.addMissingQuote(priced, lane.missingQuote);
+    } else if (missing != null && lane.noInput != null) {
+      endInputWait(lane);
+      lane.noInput.accept(entry);
       entry.add(lane, lanes.takeForEntry(lane));
-    } else if (lacksPrice && isAskedForCommands(priced)) {
-      awaitPrice(lane, head, logTime);
-    } else if (lacksPrice && lane.inFlight > 0) {
+    } else if (missing != null && input.isOnItsWay(missing)) {
+      awaitInput(lane, missing, logTime);
+    } else if (missing != null && lane.inFlight > 0) {
       lanes.awaitApplied(lane, surroundings.nanos());
-    } else if (lacksPrice && priceNeed.isWorthFetching(head, logTime)) {
-      fetchWithinTier(lane, head, logTime);
+    } else if (missing != null && isWorthFetching(head, logTime)) {
+      fetchWithinTier(lane, missing, logTime);
     } else {
-      endPriceWait(lane);
+      endInputWait(lane);
       entry.add(lane, lanes.takeForEntry(lane));
     }
   }
 
-  /** A command pays for one price at most, and none for one that is being fetched anyway. */
-  private void fetchWithinTier(Lane lane, Waiting head, long logTime) {
-    boolean pays = lane.awaitingPriceSinceNanos == 0 && !asked.containsKey(head.pricedSymbol());
-    Refusal refusal = pays ? priceNeed.charge(head, surroundings.nanos()) : null;
+  /** A command pays for one fetch at most. */
+  private void fetchWithinTier(Lane lane, String missing, long logTime) {
+    Refusal refusal =
+        lane.awaitingInputSinceNanos == 0 ? input.charge(missing, lane.waiting.element()) : null;
     if (refusal == null) {
-      awaitPrice(lane, head, logTime);
+      awaitInput(lane, missing, logTime);
     } else {
-      endPriceWait(lane);
-      surroundings.sendBack(
-          lanes.takeToSendBack(lane), refusal, Refusal.predecessorSentBack(refusal));
+      sendBack(lane, refusal);
     }
-  }
-
-  /**
-   * Whether the price is under way, so that to wait for it costs nobody anything: whether the
-   * command is worth a price need not be known, unless there is none.
-   */
-  private boolean isAskedForCommands(String symbol) {
-    return Boolean.FALSE.equals(asked.get(symbol)) || prices.isFresh(symbol);
   }
 
   /** An entry is no longer under way. */
@@ -177,155 +147,103 @@ final class EntryAssembly {
 
   /** Any thread. */
   void applied(EntryResult result) {
-    prices.applied(result);
+    logTimeMillis.set(result.logTimeMillis());
+    input.applied(result);
   }
 
-  /** The entry of this number has been applied. */
-  void settled(long entryNumber) {
-    prices.settled(entryNumber);
-  }
-
-  /** An entry is lost, and what was in it with it. */
-  void forgetSubmitted() {
-    prices.forgetSubmitted();
-  }
-
-  /** Leadership is over: all that waits, to be sent back; no price is awaited any more. */
+  /** Leadership is over: all that waits, to be sent back; no input is awaited any more. */
   List<Waiting> takeAll() {
-    asked.clear();
-    pausedRefreshes.clear();
-    prices.forgetUnapplied();
+    input.forgetUnapplied();
     return lanes.takeAll();
   }
 
-  // Prices.
-
-  /** Wants fresh quotes for those armed symbols whose quote ran out some while before log time. */
-  void refresh(List<ArmedSymbol> armed, long logTime) {
-    long now = surroundings.nanos();
-    pausedRefreshes.values().removeIf(until -> until - now <= 0);
-    armed.stream()
-        .filter(symbol -> !pausedRefreshes.containsKey(symbol.symbol()))
-        .filter(symbol -> !prices.valid(symbol.symbol(), logTime - spreadMillis(symbol.symbol())))
-        .forEach(s -> ask(new QuoteAsk(s.symbol(), s.user(), s.number(), logTime, true), null));
+  @Override
+  public long nanos() {
+    return surroundings.nanos();
   }
 
-  /** How long a symbol's refresh waits, so that not all come at the same moment. */
-  private static int spreadMillis(String symbol) {
-    // Symbols that are neighbours in the alphabet have neighbouring hash codes.
-    int scattered = symbol.hashCode() * GOLDEN_RATIO >>> Byte.SIZE;
-    return scattered % Limits.TRIGGER_REFRESH_SPREAD_MILLIS;
+  @Override
+  public long stampMillis() {
+    return surroundings.stampMillis();
   }
 
-  private void awaitPrice(Lane lane, Waiting head, long logTime) {
-    Command command = head.command();
-    String symbol = head.pricedSymbol();
-    lanes.awaitPrice(lane, symbol, surroundings.nanos());
-    ask(
-        new QuoteAsk(symbol, command.getUser(), command.getNumber(), logTime, false),
-        command.getNumber() == 0 ? head : null);
-  }
-
-  private void ask(QuoteAsk ask, Waiting asker) {
-    if (prices.isFresh(ask.symbol())) {
-      return;
-    }
-    Boolean askedForTrigger = asked.get(ask.symbol());
-    if (askedForTrigger != null) {
-      if (askedForTrigger && !ask.forTrigger()) {
-        asked.put(ask.symbol(), false);
-        surroundings.hurry(ask.symbol());
-      }
-      return;
-    }
-    asked.put(ask.symbol(), ask.forTrigger());
+  @Override
+  public <T> void whenFetched(CompletableFuture<T> fetch, BiConsumer<T, Throwable> then) {
     long askedInTerm = surroundings.termLed();
-    surroundings
-        .fetch(ask)
-        .whenComplete(
-            (quote, failure) ->
-                surroundings.post(
-                    () -> {
-                      if (surroundings.termLed() == askedInTerm) {
-                        quoteSettled(ask, asker, quote, failure);
-                      }
-                    }));
+    fetch.whenComplete(
+        (value, failure) ->
+            surroundings.post(
+                () -> {
+                  if (surroundings.termLed() == askedInTerm) {
+                    then.accept(value, failure);
+                  }
+                }));
   }
 
-  private void quoteSettled(QuoteAsk ask, Waiting asker, SignedQuote quote, Throwable failure) {
-    asked.remove(ask.symbol());
-    if (failure == null) {
-      boolean hitForAsker = !quote.getCached() && quote.getUser().equals(ask.user());
-      pausedRefreshes.remove(ask.symbol());
-      prices.addFresh(new FreshQuote(quote, hitForAsker ? asker : null));
-      return;
-    }
-    if (!(failure instanceof QuoteUnavailableException unavailable)) {
-      throw new IllegalStateException("the quote desk failed", failure);
-    }
-    if (ask.forTrigger() && unavailable.pauseMillis() > 0) {
-      pauseRefresh(ask.symbol(), unavailable.pauseMillis());
-    } else if (unavailable.reason() == Reason.REJECTED && hasMissingQuotes()) {
-      List<Lane> rejected = lanes.takeAwaitingPrice(ask.symbol());
-      rejected.forEach(lane -> lane.missingQuote = unavailable.rejection());
-      lanes.wakeFirst(rejected);
-    } else {
-      sendBackOrRetry(ask, unavailable);
-    }
+  @Override
+  public void wake(String key) {
+    lanes.wakeFirst(lanes.takeAwaitingInput(key));
   }
 
-  /** Commands that joined the refresh ask for themselves: the proxy does more for them. */
-  private void pauseRefresh(String symbol, long millis) {
-    long pauseMillis = Math.min(millis, Limits.TRIGGER_REFRESH_PAUSE_MILLIS_MAX);
-    pausedRefreshes.put(symbol, surroundings.nanos() + TimeUnit.MILLISECONDS.toNanos(pauseMillis));
-    lanes.wakeFirst(lanes.takeAwaitingPrice(symbol));
+  @Override
+  public void proceedWithout(String key, Consumer<EntryBuilder> reason) {
+    List<Lane> waiting = lanes.takeAwaitingInput(key);
+    waiting.forEach(lane -> lane.noInput = reason);
+    lanes.wakeFirst(waiting);
   }
 
-  /** Whether entries may say that a symbol has no price. */
-  private boolean hasMissingQuotes() {
-    return machine.standing().rowForm() >= Rows.SIXTH_FORM;
-  }
-
-  private void sendBackOrRetry(QuoteAsk ask, QuoteUnavailableException failure) {
+  @Override
+  public void fail(String key, Refusal refusal, long retryWithinMillis, long logTime) {
     List<Lane> goOnWaiting = new ArrayList<>();
-    for (Lane lane : lanes.takeAwaitingPrice(ask.symbol())) {
-      if (mayAskAgain(lane, failure) || mayDoWithout(lane, ask.logTimeMillis())) {
+    for (Lane lane : lanes.takeAwaitingInput(key)) {
+      long waitedMillis = TimeUnit.NANOSECONDS.toMillis(nanos() - lane.awaitingInputSinceNanos);
+      if (waitedMillis < retryWithinMillis || mayDoWithout(lane, logTime)) {
         goOnWaiting.add(lane);
       } else {
-        Refusal refusal = noPrice(ask.symbol(), failure);
-        endPriceWait(lane);
-        surroundings.sendBack(
-            lanes.takeToSendBack(lane), refusal, Refusal.predecessorSentBack(refusal));
+        sendBack(lane, refusal);
       }
     }
     lanes.wakeFirst(goOnWaiting);
   }
 
-  private void endPriceWait(Lane lane) {
-    if (lane.lackingPriceSinceNanos != 0) {
-      surroundings.waitedForPrices(lane.priceWaitNanos(surroundings.nanos()));
+  private void awaitInput(Lane lane, String key, long logTime) {
+    lanes.awaitInput(lane, key, nanos());
+    input.fetch(key, lane.waiting.element(), logTime);
+  }
+
+  private void sendBack(Lane lane, Refusal refusal) {
+    endInputWait(lane);
+    surroundings.sendBack(
+        lanes.takeToSendBack(lane), refusal, Refusal.predecessorSentBack(refusal));
+  }
+
+  private void endInputWait(Lane lane) {
+    if (lane.lackingInputSinceNanos != 0) {
+      surroundings.waitedForInput(lane.inputWaitNanos(surroundings.nanos()));
     }
   }
 
-  /** A lane that joined a request late gets a request of its own. */
-  private boolean mayAskAgain(Lane lane, QuoteUnavailableException failure) {
-    long waited = surroundings.nanos() - lane.awaitingPriceSinceNanos;
-    return failure.reason() == Reason.NOT_IN_TIME
-        && waited < TimeUnit.MILLISECONDS.toNanos(Limits.QUOTE_DEADLINE_MILLIS * 9L / 10);
-  }
-
   /**
-   * A lane that joined unseen: only now it is looked at whether its head was worth a price, or
-   * later, while earlier commands of its user are under way.
+   * A lane joins a fetch unchecked. It is checked now, or once its earlier commands are applied.
    */
   private boolean mayDoWithout(Lane lane, long logTime) {
-    return lane.inFlight > 0
-        || !priceNeed.isWorthFetching(lane.waiting.element(), prices.logTimeAt(logTime));
+    return lane.inFlight > 0 || !isWorthFetching(lane.waiting.element(), logTimeAt(logTime));
   }
 
-  private static Refusal noPrice(String symbol, QuoteUnavailableException failure) {
-    return failure.reason() == Reason.DESK_FULL
-        ? Refusal.overloaded("no price of " + symbol + ": " + failure.getMessage())
-        : Refusal.quoteUnavailable(symbol, failure.getMessage(), failure.pauseMillis());
+  private boolean isWorthFetching(Waiting head, long logTime) {
+    try (StateView view = machine.briefView()) {
+      return !isAnswered(view, head) && input.isWorthFetching(head.command(), view, logTime);
+    }
+  }
+
+  /** Input that cannot be had must not hide the first answer from a client that asks for it. */
+  private static boolean isAnswered(StateReader reader, Waiting waiting) {
+    Attempt attempt = waiting.attempt();
+    if (attempt instanceof Attempt.OfSequence command) {
+      return AnswerReader.isAnswered(
+          reader, waiting.caller(), command.session(), command.sequence());
+    }
+    return attempt instanceof Attempt.OfRequest request
+        && AnswerReader.isAnswered(reader, request.requestId());
   }
 }

@@ -1,7 +1,6 @@
 package io.rialto.node.sequencer;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedOutputStream;
 import io.rialto.node.machine.chassis.CodePart;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Rows;
@@ -9,20 +8,17 @@ import io.rialto.node.ops.Limits;
 import io.rialto.proto.log.ClusterLife;
 import io.rialto.proto.log.HashReport;
 import io.rialto.proto.log.LogEntry;
-import io.rialto.proto.log.LoggedQuote;
-import io.rialto.proto.log.MissingQuote;
-import io.rialto.proto.quotes.SignedQuote;
 import io.rialto.proto.shape.ShapeLimits;
-import io.rialto.proto.trading.RejectionDetail;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntConsumer;
 
 /** Puts one log entry together, within the bounds of entries. Used by the sequencer's thread. */
-final class EntryBuilder {
+public final class EntryBuilder {
   private static final int FOURTH_FORM_VERSION = 1;
   private static final int FIFTH_FORM_VERSION = 2;
   private static final int SIXTH_FORM_VERSION = 3;
@@ -39,9 +35,10 @@ final class EntryBuilder {
    */
   private final Map<Lane, List<Waiting>> byLane = new LinkedHashMap<>();
 
-  private final Map<Waiting, Integer> quoteOfAsker = new IdentityHashMap<>();
+  private final Map<Waiting, IntConsumer> placeListeners = new IdentityHashMap<>();
   private int count;
   private int bytes;
+  private boolean hasInput;
 
   EntryBuilder(String server, long stampMillis) {
     entry =
@@ -53,11 +50,10 @@ final class EntryBuilder {
 
   boolean isEmpty() {
     return count == 0
-        && entry.getQuotesCount() == 0
+        && !hasInput
         && entry.getHashReportsCount() == 0
         && !entry.hasLife()
         && !entry.getRewindTime()
-        && !entry.getExchangeSymbols()
         && entry.getRowForm() == 0
         && entry.getMachineVersion() == 0;
   }
@@ -85,18 +81,6 @@ final class EntryBuilder {
   /** The entry sets log time back to its stamp, and must get no operations. */
   void rewindTime() {
     entry.setRewindTime(true);
-  }
-
-  /** The cluster accepts exchange symbols from the entry on. */
-  void switchToExchangeSymbols() {
-    entry.setExchangeSymbols(true);
-  }
-
-  /** The entry's commands that need this symbol's price are rejected for this reason. */
-  void addMissingQuote(String symbol, RejectionDetail reason) {
-    MissingQuote missing = MissingQuote.newBuilder().setSymbol(symbol).setReason(reason).build();
-    bytes += CodedOutputStream.computeMessageSize(LogEntry.MISSING_QUOTES_FIELD_NUMBER, missing);
-    entry.addMissingQuotes(missing);
   }
 
   /** A life of the cluster begins with the entry. */
@@ -128,13 +112,16 @@ final class EntryBuilder {
         && bytes + OPERATION_BYTES_MAX <= Limits.ENTRY_BYTES_MAX;
   }
 
-  void add(FreshQuote fresh) {
-    LoggedQuote logged = logged(fresh.quote());
-    bytes += logged.getSerializedSize();
-    if (fresh.asker() != null) {
-      quoteOfAsker.put(fresh.asker(), entry.getQuotesCount());
-    }
-    entry.addQuotes(logged);
+  /** The entry, for the caller to add about so many bytes of the state machine's own. */
+  public LogEntry.Builder input(int size) {
+    hasInput = true;
+    bytes += size;
+    return entry;
+  }
+
+  /** If the operation gets into this entry, the listener learns its place, from 1. */
+  public void onPlace(Waiting operation, IntConsumer listener) {
+    placeListeners.put(operation, listener);
   }
 
   /** Adds the next operation of a lane. */
@@ -167,26 +154,11 @@ final class EntryBuilder {
     for (Waiting operation : operations()) {
       place++;
       entry.addOperations(operation.operation());
-      Integer quote = quoteOfAsker.get(operation);
-      if (quote != null) {
-        entry.getQuotesBuilder(quote).setForOperation(place);
+      IntConsumer listener = placeListeners.get(operation);
+      if (listener != null) {
+        listener.accept(place);
       }
     }
     return entry.build();
-  }
-
-  private static LoggedQuote logged(SignedQuote quote) {
-    return LoggedQuote.newBuilder()
-        .setSymbol(quote.getSymbol())
-        .setPriceCents(quote.getPriceCents())
-        .setUser(quote.getUser())
-        .setNumber(quote.getNumber())
-        .setTimeMillis(quote.getTimeMillis())
-        .setQuoteServerTimeMillis(quote.getQuoteServerTimeMillis())
-        .setCryptokey(quote.getCryptokey())
-        .setProxyName(quote.getProxyName())
-        .setKeyId(quote.getKeyId())
-        .setSignature(quote.getSignature())
-        .build();
   }
 }

@@ -1,7 +1,7 @@
 package io.rialto.node.sequencer;
 
-import io.rialto.proto.trading.RejectionDetail;
 import java.util.ArrayDeque;
+import java.util.function.Consumer;
 
 /** One user's commands in their order. Owned by the sequencer's thread; moved by {@link Lanes}. */
 final class Lane {
@@ -13,8 +13,8 @@ final class Lane {
     READY,
     /** The head waits until the user's earlier commands have been applied. */
     AWAITING_APPLIED,
-    /** The head waits for a price. */
-    AWAITING_PRICE
+    /** The head waits for input. */
+    AWAITING_INPUT
   }
 
   final String user;
@@ -24,31 +24,31 @@ final class Lane {
   /** The user's operations in entries that are not yet applied. */
   int inFlight;
 
-  /** When the head began to wait for a price; 0 while it does not. */
-  long awaitingPriceSinceNanos;
+  /** When the head began to wait for input; 0 while it does not. */
+  long awaitingInputSinceNanos;
 
-  /** Since when the head lacks a price, whether it waits for it or first for what decides of it. */
-  long lackingPriceSinceNanos;
+  /** Since when the head lacks input, whether it waits for it or first for what decides of it. */
+  long lackingInputSinceNanos;
 
-  /** The price source's final answer that it has no price for the head; null without one. */
-  RejectionDetail missingQuote;
+  /** Tells an entry why there will be no input for the head; null unless that is final. */
+  Consumer<EntryBuilder> noInput;
 
   Lane(String user) {
     this.user = user;
   }
 
-  /** The head has left, and what was known of its price with it. */
+  /** The head has left, and what was known of its input with it. */
   void headLeft() {
-    awaitingPriceSinceNanos = 0;
-    lackingPriceSinceNanos = 0;
-    missingQuote = null;
+    awaitingInputSinceNanos = 0;
+    lackingInputSinceNanos = 0;
+    noInput = null;
   }
 
-  /** How long all that waits here has been held up together by the price that the head lacks. */
-  long priceWaitNanos(long nowNanos) {
+  /** How long all that waits here has been held up together by the input that the head lacks. */
+  long inputWaitNanos(long nowNanos) {
     long waited = 0;
     for (Waiting each : waiting) {
-      waited += nowNanos - Math.max(lackingPriceSinceNanos, each.arrivedNanos());
+      waited += nowNanos - Math.max(lackingInputSinceNanos, each.arrivedNanos());
     }
     return waited;
   }

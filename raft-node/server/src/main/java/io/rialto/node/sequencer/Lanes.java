@@ -16,10 +16,10 @@ import java.util.Map;
 final class Lanes {
   private final Map<String, Lane> lanes = new LinkedHashMap<>();
   private final ArrayDeque<Lane> ready = new ArrayDeque<>();
-  private final Map<String, List<Lane>> awaitingPrice = new HashMap<>();
+  private final Map<String, List<Lane>> awaitingInput = new HashMap<>();
   private int waiting;
 
-  /** Operations that wait, whatever for: those that want a price count too. */
+  /** Operations that wait, whatever for: those that want input count too. */
   int waiting() {
     return waiting;
   }
@@ -71,29 +71,29 @@ final class Lanes {
 
   void awaitApplied(Lane lane, long nowNanos) {
     lane.state = Lane.State.AWAITING_APPLIED;
-    lackPrice(lane, nowNanos);
+    lackInput(lane, nowNanos);
   }
 
-  void awaitPrice(Lane lane, String symbol, long nowNanos) {
-    lane.state = Lane.State.AWAITING_PRICE;
-    if (lane.awaitingPriceSinceNanos == 0) {
-      lane.awaitingPriceSinceNanos = nowNanos;
+  void awaitInput(Lane lane, String key, long nowNanos) {
+    lane.state = Lane.State.AWAITING_INPUT;
+    if (lane.awaitingInputSinceNanos == 0) {
+      lane.awaitingInputSinceNanos = nowNanos;
     }
-    lackPrice(lane, nowNanos);
-    awaitingPrice.computeIfAbsent(symbol, ignored -> new ArrayList<>()).add(lane);
+    lackInput(lane, nowNanos);
+    awaitingInput.computeIfAbsent(key, ignored -> new ArrayList<>()).add(lane);
   }
 
-  private static void lackPrice(Lane lane, long nowNanos) {
-    if (lane.lackingPriceSinceNanos == 0) {
-      lane.lackingPriceSinceNanos = nowNanos;
+  private static void lackInput(Lane lane, long nowNanos) {
+    if (lane.lackingInputSinceNanos == 0) {
+      lane.lackingInputSinceNanos = nowNanos;
     }
   }
 
   /**
-   * The lanes that wait for the symbol's price, in the order in which they came; they no longer do.
+   * The lanes that wait for the key's input, in the order in which they came; they no longer do.
    */
-  List<Lane> takeAwaitingPrice(String symbol) {
-    List<Lane> taken = awaitingPrice.remove(symbol);
+  List<Lane> takeAwaitingInput(String key) {
+    List<Lane> taken = awaitingInput.remove(key);
     return taken == null ? List.of() : taken;
   }
 
@@ -126,7 +126,7 @@ final class Lanes {
   List<Waiting> takeAll() {
     List<Waiting> taken = new ArrayList<>();
     ready.clear();
-    awaitingPrice.clear();
+    awaitingInput.clear();
     for (Iterator<Lane> all = lanes.values().iterator(); all.hasNext(); ) {
       Lane lane = all.next();
       taken.addAll(lane.waiting);

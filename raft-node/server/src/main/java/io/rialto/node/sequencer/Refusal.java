@@ -68,19 +68,6 @@ public record Refusal(
     return new Refusal(ResultCode.UNAVAILABLE, message, Limits.RETRY_DISK_MILLIS, null);
   }
 
-  /**
-   * @param pauseMillis for how long the quote proxy has no price; 0 if that is not known
-   */
-  static Refusal quoteUnavailable(String symbol, String why, long pauseMillis) {
-    return new Refusal(
-        ResultCode.QUOTE_UNAVAILABLE,
-        "no price of " + symbol + ": " + why,
-        (int)
-            Math.max(
-                Limits.RETRY_QUOTE_MILLIS, Math.min(pauseMillis, Limits.RETRY_QUOTE_MILLIS_MAX)),
-        null);
-  }
-
   /** For what stood behind a command of the same user that was sent back. */
   static Refusal predecessorSentBack(Refusal predecessors) {
     return new Refusal(

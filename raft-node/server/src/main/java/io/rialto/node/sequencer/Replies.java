@@ -5,60 +5,30 @@ import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Result;
-import io.rialto.node.machine.trading.Figures;
-import io.rialto.node.machine.trading.WatchedQuote;
 import io.rialto.node.ops.Limits;
-import io.rialto.node.plugged.PluggedReply;
-import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.EndSessionReply;
-import io.rialto.proto.trading.Holding;
-import io.rialto.proto.trading.LatestQuote;
 import io.rialto.proto.trading.OpenSessionReply;
-import io.rialto.proto.trading.PendingOrder;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
-import io.rialto.proto.trading.StandingOrder;
-import io.rialto.proto.trading.Summary;
-import io.rialto.proto.trading.Transaction;
 
 /** Turns what the machine and the ingress answer into the contract's messages. */
 public final class Replies {
 
   private Replies() {}
 
-  public static Reply reply(Result result) {
+  /** All of a reply but the state machine's own part. */
+  public static Reply.Builder envelope(Result result) {
     io.rialto.node.machine.chassis.Reply reply = result.reply();
-    Figures figures = Figures.in(reply);
-    Reply.Builder message =
-        Reply.newBuilder()
-            .setCode(code(reply.outcome()))
-            .setMessage(reply.message())
-            .setLogIndex(reply.index())
-            .setTerm(reply.term())
-            .setLogTimeMillis(reply.logTimeMillis())
-            .setNumber(reply.number())
-            .setDuplicate(result.duplicate())
-            .setSymbol(figures.symbol())
-            .setPriceCents(figures.priceCents())
-            .setShares(figures.shares())
-            .setAmountCents(figures.amountCents())
-            .setExpiresAtMillis(figures.expiresAtMillis())
-            .setQuoteTimeMillis(figures.quoteTimeMillis())
-            .setCryptokey(figures.cryptokey())
-            .setSourceTimeMillis(figures.sourceTimeMillis())
-            .setDetailValue(figures.detail().number())
-            .setOrder(figures.order())
-            .setNeeded(figures.needed())
-            .setAvailable(figures.available())
-            .setRetryAfterMillis(retryAfterMillis(reply.outcome()));
-    if (result.shown() instanceof io.rialto.node.machine.trading.Summary shown) {
-      message.setSummary(summary(shown));
-    }
-    if (reply.body() instanceof PluggedReply own) {
-      message.setBody(own.bytes());
-    }
-    return message.build();
+    return Reply.newBuilder()
+        .setCode(code(reply.outcome()))
+        .setMessage(reply.message())
+        .setLogIndex(reply.index())
+        .setTerm(reply.term())
+        .setLogTimeMillis(reply.logTimeMillis())
+        .setNumber(reply.number())
+        .setDuplicate(result.duplicate())
+        .setRetryAfterMillis(retryAfterMillis(reply.outcome()));
   }
 
   /** The machine knows no clock of ours, so the hints for what it sends back are given here. */
@@ -95,11 +65,14 @@ public final class Replies {
     return refused(EndSessionReply.newBuilder(), refusal).build();
   }
 
-  public static QueryReply queryReply(Answer answer, AppliedMark read, long clusterLife) {
-    return QueryReply.newBuilder()
-        .setCode(code(answer.outcome()))
-        .setMessage(answer.message())
-        .setBody(PluggedReply.bytesOf(answer.body()))
+  /** The same of a query's reply. */
+  public static QueryReply.Builder envelope(Answer answer) {
+    return QueryReply.newBuilder().setCode(code(answer.outcome())).setMessage(answer.message());
+  }
+
+  public static QueryReply queryReply(
+      QueryReply.Builder answer, AppliedMark read, long clusterLife) {
+    return answer
         .setLogIndex(read.index())
         .setTerm(read.term())
         .setLogTimeMillis(read.logTimeMillis())
@@ -146,76 +119,5 @@ public final class Replies {
   /** The machine's outcomes have the contract's numbers. */
   public static ResultCode code(Outcome outcome) {
     return ResultCode.forNumber(outcome.number());
-  }
-
-  public static Summary summary(io.rialto.node.machine.trading.Summary summary) {
-    Summary.Builder message =
-        Summary.newBuilder()
-            .setUser(summary.user())
-            .setCashCents(summary.cashCents())
-            .setAvailableCents(summary.availableCents())
-            .setReservedCents(summary.reservedCents());
-    summary.holdings().forEach(line -> message.addHoldings(holding(line)));
-    summary.pendingBuys().forEach(line -> message.addPendingBuys(pending(line)));
-    summary.pendingSells().forEach(line -> message.addPendingSells(pending(line)));
-    summary.buyTriggers().forEach(line -> message.addBuyTriggers(standing(line)));
-    summary.sellTriggers().forEach(line -> message.addSellTriggers(standing(line)));
-    summary.transactions().forEach(line -> message.addTransactions(transaction(line)));
-    return message.build();
-  }
-
-  private static Holding holding(io.rialto.node.machine.trading.Summary.HoldingLine line) {
-    Holding.Builder message =
-        Holding.newBuilder()
-            .setSymbol(line.symbol())
-            .setShares(line.shares())
-            .setAvailable(line.available())
-            .setReserved(line.reserved());
-    return (line.costCents() < 0 ? message : message.setCostCents(line.costCents())).build();
-  }
-
-  private static PendingOrder pending(io.rialto.node.machine.trading.Summary.PendingLine line) {
-    return PendingOrder.newBuilder()
-        .setSymbol(line.symbol())
-        .setShares(line.shares())
-        .setPriceCents(line.priceCents())
-        .setAmountCents(line.amountCents())
-        .setExpiresAtMillis(line.expiresAtMillis())
-        .setOrder(line.order())
-        .build();
-  }
-
-  private static StandingOrder standing(io.rialto.node.machine.trading.Summary.StandingLine line) {
-    StandingOrder.Builder message =
-        StandingOrder.newBuilder()
-            .setSymbol(line.symbol())
-            .setAmountCents(line.amountCents())
-            .setShares(line.shares());
-    if (line.triggerCents() != 0) {
-      message.setTriggerCents(line.triggerCents());
-    }
-    return message.build();
-  }
-
-  private static Transaction transaction(
-      io.rialto.node.machine.trading.Summary.TransactionLine line) {
-    return Transaction.newBuilder()
-        .setLogIndex(line.index())
-        .setLogTimeMillis(line.logTimeMillis())
-        .setNumber(line.number())
-        .setCommand(CommandKind.forNumber(line.kind().number()))
-        .setSymbol(line.symbol())
-        .setAmountCents(line.amountCents())
-        .setResult(code(line.outcome()))
-        .build();
-  }
-
-  public static LatestQuote latestQuote(WatchedQuote quote) {
-    return LatestQuote.newBuilder()
-        .setSymbol(quote.symbol())
-        .setPriceCents(quote.priceCents())
-        .setQuoteTimeMillis(quote.timeMillis())
-        .setSourceTimeMillis(quote.sourceTimeMillis())
-        .build();
   }
 }

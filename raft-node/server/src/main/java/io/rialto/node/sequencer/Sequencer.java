@@ -2,21 +2,14 @@ package io.rialto.node.sequencer;
 
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.EntryResult;
-import io.rialto.node.machine.trading.Trading;
-import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.NodeClock;
-import io.rialto.node.quotes.QuoteAsk;
-import io.rialto.node.quotes.QuoteSource;
-import io.rialto.node.quotes.QuoteUnavailableException;
 import io.rialto.node.raft.Leadership;
 import io.rialto.node.raft.NotReplicatedException;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.proto.cluster.ClockReading;
 import io.rialto.proto.cluster.RewindTimeReply;
 import io.rialto.proto.log.HashReport;
-import io.rialto.proto.quotes.SignedQuote;
-import io.rialto.proto.shape.SymbolRules;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -35,10 +29,10 @@ import org.slf4j.LoggerFactory;
  * Decides what goes into the log, and when: the only thread that submits entries.
  *
  * <p>A user's commands keep their order and users never wait for each other ({@link
- * EntryAssembly}). A command without a valid price waits at the head of its lane until the quote
- * desk has one. A batch is closed as soon as no entry is under way, or one is and there is much for
- * another ({@link EntryAssembly#mayFill}), so batches grow with the load. What waits belongs to the
- * term: when leadership is lost it is sent back, never submitted later.
+ * EntryAssembly}). A command that lacks {@link ExternalInput} waits at the head of its lane until
+ * that has arrived. A batch is closed as soon as no entry is under way, or one is and there is much
+ * for another ({@link EntryAssembly#mayFill}), so batches grow with the load. What waits belongs to
+ * the term: when leadership is lost it is sent back, never submitted later.
  *
  * <p>Everything private here runs on the {@link EventLoop}, which blocks only for the log to take
  * an entry, and for the store where it looks at an account. The class has no thread, clock or
@@ -49,7 +43,7 @@ public final class Sequencer implements AutoCloseable {
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(Limits.TICK_MILLIS);
 
   private final ReplicatedMachine machine;
-  private final QuoteSource quotes;
+  private final ExternalInput input;
   private final Answers answers;
   private final Leaders leaders;
   private final Stamps stamps;
@@ -58,7 +52,7 @@ public final class Sequencer implements AutoCloseable {
   private final EntryAssembly assembly;
   private final Pace pace = new Pace();
   private final Lives lives;
-  private final SymbolGate symbols;
+  private final SettingGate settings;
   private final TimeRewind rewind;
   private final Map<Long, EntryInFlight> inFlight = new LinkedHashMap<>();
   private List<CompletableFuture<Void>> barriers = new ArrayList<>();
@@ -82,29 +76,28 @@ public final class Sequencer implements AutoCloseable {
 
   /**
    * @param responder runs answers in their order, outside the loop
-   * @param symbolsAtBootstrap the cluster's setting if this node writes its first entry
    */
   public Sequencer(
       ReplicatedMachine machine,
-      QuoteSource quotes,
+      ExternalInput input,
+      SettingGate settings,
       Consumer<List<Runnable>> responder,
       Leaders leaders,
       Stamps stamps,
       Lives lives,
-      SymbolRules symbolsAtBootstrap,
       NodeClock clock,
       EventLoop loop) {
     this.machine = machine;
-    this.quotes = quotes;
-    this.answers = new Answers(responder);
+    this.input = input;
+    this.answers = new Answers(responder, input);
     this.leaders = leaders;
     this.stamps = stamps;
     this.clock = clock;
     this.loop = loop;
     this.lives = lives;
-    this.symbols = new SymbolGate(machine, symbolsAtBootstrap);
-    this.assembly = new EntryAssembly(machine, new AroundAssembly());
-    this.rewind = new TimeRewind(machine, stamps, assembly.prices());
+    this.settings = settings;
+    this.assembly = new EntryAssembly(machine, input, new AroundAssembly());
+    this.rewind = new TimeRewind(machine, stamps, assembly, input);
   }
 
   public void start() {
@@ -146,15 +139,17 @@ public final class Sequencer implements AutoCloseable {
    * here; fails with {@link RefusedException}. Any thread.
    */
   public CompletableFuture<Void> barrier() {
+    return barrierAfter(Optional::empty);
+  }
+
+  /** The same, after {@code preparation} has run on the sequencer's thread and has not refused. */
+  public CompletableFuture<Void> barrierAfter(Supplier<Optional<Refusal>> preparation) {
     CompletableFuture<Void> barrier = new CompletableFuture<>();
     loop.execute(
-        () -> {
-          if (takesCommands()) {
-            barriers.add(barrier);
-          } else {
-            barrier.completeExceptionally(new RefusedException(refusalNow()));
-          }
-        });
+        () ->
+            (takesCommands() ? preparation.get() : Optional.of(refusalNow()))
+                .ifPresentOrElse(
+                    refusal -> fail(List.of(barrier), refusal), () -> barriers.add(barrier)));
     return barrier;
   }
 
@@ -189,23 +184,6 @@ public final class Sequencer implements AutoCloseable {
           }
         });
     return reply;
-  }
-
-  /** Switches the cluster to exchange symbols; fails with {@link RefusedException}. Any thread. */
-  public CompletableFuture<Void> switchToExchangeSymbols() {
-    CompletableFuture<Void> applied = new CompletableFuture<>();
-    loop.execute(
-        () ->
-            (takesCommands() ? symbols.requestSwitch() : Optional.of(refusalNow()))
-                .ifPresentOrElse(
-                    refusal -> fail(List.of(applied), refusal), () -> barriers.add(applied)));
-    return applied.thenCompose(
-        barrier ->
-            symbols.isExchange()
-                ? CompletableFuture.completedFuture(null)
-                : CompletableFuture.failedFuture(
-                    new RefusedException(
-                        Refusal.unavailable("the switch was lost with its entry"))));
   }
 
   /**
@@ -254,12 +232,14 @@ public final class Sequencer implements AutoCloseable {
     return busy;
   }
 
-  /** Wants fresh quotes for armed symbols whose quote has run out. Any thread. */
-  public void refresh(List<ArmedSymbol> armed) {
+  /**
+   * Gives the task log time, on the sequencer's thread, if this node takes commands. Any thread.
+   */
+  public void whileLeading(LongConsumer task) {
     loop.execute(
         () -> {
           if (takesCommands()) {
-            assembly.refresh(armed, assembly.logTimeAt(stamps.millis()));
+            task.accept(assembly.logTimeAt(stamps.millis()));
           }
         });
   }
@@ -324,7 +304,8 @@ public final class Sequencer implements AutoCloseable {
   }
 
   private void admit(Waiting operation) {
-    if (!symbols.blocks(operation)) {
+    Supplier<Refusal> blocked = settings.refusalOf(operation);
+    if (blocked == null) {
       assembly.add(operation);
       return;
     }
@@ -333,9 +314,7 @@ public final class Sequencer implements AutoCloseable {
     barrier.whenComplete(
         (applied, failure) -> {
           Refusal refusal =
-              failure instanceof RefusedException refused
-                  ? refused.refusal()
-                  : symbols.refusal(operation);
+              failure instanceof RefusedException refused ? refused.refusal() : blocked.get();
           answers.sendBack(List.of(operation), refusal, refusal);
         });
   }
@@ -366,8 +345,7 @@ public final class Sequencer implements AutoCloseable {
       term = now.term();
       stamps.elected();
       pace.elected();
-      assembly.prices().resetTo(machine.standing().applied().logTimeMillis());
-      assembly.know(machine.withMachine(Trading::quoteTimes));
+      assembly.elected();
       lookAtLife();
       leading = true;
       LOG.info("leads in term {}", term);
@@ -375,7 +353,7 @@ public final class Sequencer implements AutoCloseable {
   }
 
   private void lookAtLife() {
-    symbols.elected();
+    settings.elected();
     lives.elected(
         machine.standing(),
         machine.withMachine(Chassis::newerMark),
@@ -429,7 +407,7 @@ public final class Sequencer implements AutoCloseable {
     long stamp = rewind.stamp();
     EntryBuilder entry = new EntryBuilder(leaders.nodeId(), stamp);
     lives.mark(entry);
-    symbols.mark(entry);
+    settings.mark(entry);
     hashReports.forEach(entry::add);
     hashReports.clear();
     if (entry.carriesJar()) {
@@ -462,13 +440,13 @@ public final class Sequencer implements AutoCloseable {
     if (failure == null) {
       pace.applied(result.index(), entry.operations().size());
       operationsApplied = pace.operations();
-      assembly.settled(entry.number());
+      input.settled(entry.number());
       answers.settle(entry.operations(), result);
       lives.applied(result);
       rewind.applied(result);
       entry.barriers().forEach(barrier -> barrier.complete(null));
     } else {
-      assembly.forgetSubmitted();
+      input.forgetSubmitted();
       fail(entry, failure);
       lookAtLeadership();
       if (leading) {
@@ -522,16 +500,8 @@ public final class Sequencer implements AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<SignedQuote> fetch(QuoteAsk ask) {
-      Optional<String> ahead = TimeRewind.diagnosis(ask.logTimeMillis(), stamps.millis());
-      return ahead.isEmpty()
-          ? quotes.fetch(ask)
-          : CompletableFuture.failedFuture(QuoteUnavailableException.logTimeAhead(ahead.get()));
-    }
-
-    @Override
-    public void hurry(String symbol) {
-      quotes.hurry(symbol);
+    public long stampMillis() {
+      return stamps.millis();
     }
 
     @Override
@@ -540,7 +510,7 @@ public final class Sequencer implements AutoCloseable {
     }
 
     @Override
-    public void waitedForPrices(long nanos) {
+    public void waitedForInput(long nanos) {
       answers.figures().waitedForPrices(nanos);
     }
 

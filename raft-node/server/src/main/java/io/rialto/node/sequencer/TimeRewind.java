@@ -2,7 +2,6 @@ package io.rialto.node.sequencer;
 
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Rows;
-import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.proto.cluster.RewindTimeReply;
@@ -23,7 +22,8 @@ public final class TimeRewind {
 
   private final ReplicatedMachine machine;
   private final Stamps stamps;
-  private final PriceBoard prices;
+  private final EntryAssembly assembly;
+  private final ExternalInput input;
 
   /** Null unless a rewind is requested. */
   private CompletableFuture<RewindTimeReply> request;
@@ -31,10 +31,12 @@ public final class TimeRewind {
   /** Log time before the entry that asks for the rewind; 0 unless that entry is in flight. */
   private long fromMillis;
 
-  TimeRewind(ReplicatedMachine machine, Stamps stamps, PriceBoard prices) {
+  TimeRewind(
+      ReplicatedMachine machine, Stamps stamps, EntryAssembly assembly, ExternalInput input) {
     this.machine = machine;
     this.stamps = stamps;
-    this.prices = prices;
+    this.assembly = assembly;
+    this.input = input;
   }
 
   /** The diagnosis for an operator; empty unless log time is too far ahead of the clock. */
@@ -53,21 +55,17 @@ public final class TimeRewind {
   }
 
   /**
-   * The next entry's stamp. Stalled log time would keep the last prices valid indefinitely, so it
-   * is first moved past the expiry of every quote and of any order at such a quote. Before format 7
-   * that step would expire request ids early.
+   * The next entry's stamp. Stalled log time would keep the last input valid indefinitely, so it is
+   * first moved past the expiry of that input and of all that rests on it. Before format 7 that
+   * step would expire request ids early.
    */
   long stamp() {
     long stamp = stamps.millis();
-    long logTime = prices.logTimeAt(stamp);
+    long logTime = assembly.logTimeAt(stamp);
     if (!(isRequested() || isAhead(logTime, stamp)) || !hasFormatSeven()) {
       return stamp;
     }
-    long expired =
-        prices.newestMillis()
-            + MachineLimits.QUOTE_LIFE_MILLIS
-            + MachineLimits.ORDER_LIFE_MILLIS
-            + 1;
+    long expired = input.expiryMillis();
     return expired > logTime ? expired : stamp;
   }
 
@@ -103,8 +101,8 @@ public final class TimeRewind {
 
   /** Has the entry ask for the requested rewind, unless its stamp moves log time forward. */
   void mark(EntryBuilder entry, long stamp) {
-    if (prices.logTimeAt(stamp) > stamp) {
-      fromMillis = prices.logTimeAt(stamp);
+    if (assembly.logTimeAt(stamp) > stamp) {
+      fromMillis = assembly.logTimeAt(stamp);
       entry.rewindTime();
     } else if (stamp <= stamps.millis()) {
       fail(Refusal.unavailable("the clocks have caught up with log time"));

@@ -3,7 +3,6 @@ package io.rialto.node.sequencer;
 import io.rialto.node.ops.Limits;
 import io.rialto.proto.log.LoggedOperation;
 import io.rialto.proto.trading.Command;
-import io.rialto.proto.trading.CommandKind;
 
 /**
  * An operation on its way into the log, already checked. What the sequencer decides by is looked up
@@ -12,7 +11,7 @@ import io.rialto.proto.trading.CommandKind;
  * @param operation as it will stand in the log
  * @param command of the operation, or null for what is none
  * @param laneName in whose order it stands: a user's, or that of no user
- * @param pricedSymbol the symbol of a command that wants a price, one object for all; else null
+ * @param isLookup whether it only asks for a recorded reply, and so needs no external input
  * @param bytes of the operation in the log
  * @param attempt null for an operation that is not protected against being sent twice
  * @param arrivedNanos when it was received ({@link System#nanoTime})
@@ -22,7 +21,7 @@ public record Waiting(
     LoggedOperation operation,
     Command command,
     String laneName,
-    String pricedSymbol,
+    boolean isLookup,
     int bytes,
     Attempt attempt,
     ReplyTo replyTo,
@@ -34,12 +33,12 @@ public record Waiting(
       LoggedOperation operation, Attempt attempt, ReplyTo replyTo, long arrivedNanos) {
     Command command = commandOf(operation);
     String laneName = command == null ? "" : command.getUser();
-    String pricedSymbol = needsPrice(command) ? command.getSymbol().intern() : null;
+
     return new Waiting(
         operation,
         command,
         laneName,
-        pricedSymbol,
+        false,
         operation.getSerializedSize(),
         attempt,
         replyTo,
@@ -49,17 +48,17 @@ public record Waiting(
 
   Waiting sentAt(long millis) {
     return new Waiting(
-        operation, command, laneName, pricedSymbol, bytes, attempt, replyTo, arrivedNanos, millis);
+        operation, command, laneName, isLookup, bytes, attempt, replyTo, arrivedNanos, millis);
   }
 
-  /** The same in its caller's lane and without a price: it only asks for a recorded reply. */
+  /** The same in its caller's lane: it only asks for a recorded reply. */
   Waiting asLookup() {
     return new Waiting(
-        operation, command, caller(), null, bytes, attempt, replyTo, arrivedNanos, sentMillis);
+        operation, command, caller(), true, bytes, attempt, replyTo, arrivedNanos, sentMillis);
   }
 
   /** The user who sent it; empty without a login. */
-  String caller() {
+  public String caller() {
     return operation.getCaller();
   }
 
@@ -96,12 +95,5 @@ public record Waiting(
       case SET_ARCHIVE, ARCHIVE_NOTE -> true;
       default -> false;
     };
-  }
-
-  private static boolean needsPrice(Command command) {
-    return command != null
-        && (command.getKind() == CommandKind.QUOTE
-            || command.getKind() == CommandKind.BUY
-            || command.getKind() == CommandKind.SELL);
   }
 }

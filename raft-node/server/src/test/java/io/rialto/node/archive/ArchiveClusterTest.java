@@ -1,5 +1,6 @@
 package io.rialto.node.archive;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -12,9 +13,9 @@ import io.rialto.node.ingress.TestNode;
 import io.rialto.node.machine.chassis.Keys;
 import io.rialto.node.machine.chassis.Table;
 import io.rialto.node.machine.trading.MachineLimits;
-import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.raft.ServingCluster;
 import io.rialto.node.raft.StateView;
+import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.AccessReply;
 import io.rialto.proto.access.ReadLogRequest;
@@ -81,7 +82,7 @@ class ArchiveClusterTest {
   }
 
   private void start(String node) throws IOException {
-    cluster.start(node, new Trading(MachineLimits.standard()));
+    cluster.start(node, new HostedTrading(MachineLimits.standard()));
   }
 
   private RialtoClient client(String node) {
@@ -105,7 +106,7 @@ class ArchiveClusterTest {
   }
 
   private boolean hasRow(String node, long index) {
-    try (StateView view = cluster.node(node).view()) {
+    try (StateView view = cluster.node(node).machine().view()) {
       return view.applied().index() < index || view.get(Table.AUDIT, Keys.audit(index)) != null;
     }
   }

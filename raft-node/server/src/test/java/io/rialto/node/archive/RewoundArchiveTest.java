@@ -9,9 +9,9 @@ import io.rialto.client.sdk.ClientOptions;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.trading.MachineLimits;
-import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.raft.ServingCluster;
 import io.rialto.node.raft.StateView;
+import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.archive.ArchiveGrpc;
 import io.rialto.proto.archive.ArchivePolicy;
 import io.rialto.proto.log.LogEntry;
@@ -30,10 +30,11 @@ class RewoundArchiveTest {
   @Test
   void theyAreArchivedAndCountAsOlderThanLaterEvents() throws IOException {
     try (ServingCluster cluster = new ServingCluster(directory, "n1")) {
-      cluster.start("n1", new Trading(MachineLimits.standard()));
+      cluster.start("n1", new HostedTrading(MachineLimits.standard()));
       cluster.execute(TestNode.add("alice", 1));
       cluster
           .node("n1")
+          .machine()
           .submit(
               LogEntry.newBuilder()
                   .setFormatVersion(4)
@@ -42,7 +43,7 @@ class RewoundArchiveTest {
                   .build())
           .join();
       long future = cluster.execute(TestNode.add("alice", 2)).getLogIndex();
-      long rewoundMillis = cluster.ingress("n1").rewindTime().join().getToMillis();
+      long rewoundMillis = cluster.ingress("n1").sequencer().rewindTime().join().getToMillis();
       long later =
           await()
               .atMost(PATIENCE)
@@ -71,7 +72,7 @@ class RewoundArchiveTest {
   }
 
   private static long startOf(ServingCluster cluster, long millis) {
-    try (StateView view = cluster.node("n1").view()) {
+    try (StateView view = cluster.node("n1").machine().view()) {
       return cluster
           .ingress("n1")
           .archive()

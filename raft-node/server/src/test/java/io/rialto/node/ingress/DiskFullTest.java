@@ -45,7 +45,7 @@ class DiskFullTest {
             DiskGuard.Disk.of(directory),
             () -> node.stepDowns.incrementAndGet() > 0,
             node.halts::add);
-    node.ingress.gate(guard::refusal);
+    node.ingress.sequencer().gate(guard::refusal);
     guard.start();
   }
 

@@ -78,13 +78,13 @@ class LogTimeAheadTest {
   private void assertTradesAfterRewind() {
     assertThat(problem()).contains(Problem.Cause.LOG_TIME_AHEAD);
 
-    assertThat(node.ingress.rewindTime().join().getLogIndex()).isPositive();
+    assertThat(node.ingress.sequencer().rewindTime().join().getLogIndex()).isPositive();
 
     assertThat(problem()).isEmpty();
     Reply reply = buyOnce("now");
     assertThat(reply.getCode()).isEqualTo(ResultCode.OK);
     assertThat(reply.getLogTimeMillis()).isLessThan(clock.millis() + YEAR / 2);
-    assertThat(node.ingress.rewindTime().join().getLogIndex()).isZero();
+    assertThat(node.ingress.sequencer().rewindTime().join().getLogIndex()).isZero();
   }
 
   @Test
@@ -116,7 +116,8 @@ class LogTimeAheadTest {
     node.execute(add("alice", 10_000_00));
     restartWithCorrectClock();
 
-    assertThatThrownBy(() -> node.ingress.rewindTime().join()).hasMessageContaining("upgrade");
+    assertThatThrownBy(() -> node.ingress.sequencer().rewindTime().join())
+        .hasMessageContaining("upgrade");
     node.ingress.upgradeRows().join();
 
     assertTradesAfterRewind();
@@ -131,7 +132,7 @@ class LogTimeAheadTest {
       client.request("deposit", add("alice", 1)).join();
       long session = client.execute(add("alice", 1)).session();
       clock.wrongBy(0);
-      node.ingress.rewindTime().join();
+      node.ingress.sequencer().rewindTime().join();
 
       assertThat(client.request("deposit", add("alice", 1)).join().reply().getDuplicate()).isTrue();
       assertThat(client.execute(add("alice", 1)).session()).isEqualTo(session);
@@ -146,9 +147,9 @@ class LogTimeAheadTest {
     clock.wrongBy(0);
 
     if (agrees) {
-      node.ingress.rewindTime().join();
+      node.ingress.sequencer().rewindTime().join();
     } else {
-      assertThatThrownBy(() -> node.ingress.rewindTime().join())
+      assertThatThrownBy(() -> node.ingress.sequencer().rewindTime().join())
           .hasMessageContaining("Service.rewindTime");
     }
 

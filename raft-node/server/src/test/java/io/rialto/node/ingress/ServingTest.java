@@ -15,10 +15,13 @@ import io.grpc.reflection.v1.ServiceResponse;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.grpc.stub.StreamObserver;
+import io.rialto.node.Adapters;
 import io.rialto.node.ops.NodeClock;
-import io.rialto.node.quotes.QuoteKeys;
 import io.rialto.node.sequencer.AnswerCounts;
 import io.rialto.node.sequencer.ResultCategory;
+import io.rialto.node.trading.TradingOptions;
+import io.rialto.node.trading.quotes.QuoteKeys;
+import io.rialto.proto.shape.SymbolRules;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandBatch;
 import io.rialto.proto.trading.CommandKind;
@@ -58,7 +61,7 @@ class ServingTest {
     HealthCheckRequest whole = HealthCheckRequest.getDefaultInstance();
     assertThat(health.check(whole).getStatus()).isEqualTo(ServingStatus.SERVING);
 
-    node.ingress.health().setStatus("", ServingStatus.NOT_SERVING);
+    node.ingress.port().health().setStatus("", ServingStatus.NOT_SERVING);
 
     assertThat(health.check(whole).getStatus()).isEqualTo(ServingStatus.NOT_SERVING);
   }
@@ -71,8 +74,8 @@ class ServingTest {
     stream.reply(1);
 
     // Two commands and the opened session; the last is counted before its answer leaves.
-    assertThat(node.ingress.answered().operations()).isEqualTo(3);
-    assertThat(node.ingress.answered().micros()).isPositive();
+    assertThat(node.ingress.sequencer().answered().operations()).isEqualTo(3);
+    assertThat(node.ingress.sequencer().answered().micros()).isPositive();
   }
 
   @Test
@@ -80,7 +83,7 @@ class ServingTest {
     node.execute(add("alice", 1_00));
     node.execute(Command.newBuilder().setKind(CommandKind.COMMIT_BUY).setUser("alice").build());
 
-    AnswerCounts counts = node.ingress.answered().counts();
+    AnswerCounts counts = node.ingress.sequencer().answered().counts();
     assertThat(counts.commands(CommandKind.ADD, ResultCategory.DONE)).isEqualTo(1);
     assertThat(counts.commands(CommandKind.ADD, ResultCategory.REJECTED)).isZero();
     assertThat(counts.commands(CommandKind.COMMIT_BUY, ResultCategory.REJECTED)).isEqualTo(1);
@@ -129,17 +132,19 @@ class ServingTest {
   @Test
   void anAddressThatIsTakenIsAnError() {
     int port = Integer.parseInt(node.endpoint.substring(node.endpoint.indexOf(':') + 1));
+    TradingOptions trading = new TradingOptions(List.of(), QuoteKeys.none(), SymbolRules.COURSE);
     IngressOptions options =
         new IngressOptions(
-            "n2",
-            new InetSocketAddress("127.0.0.1", port),
-            Map.of(),
-            List.of(),
-            QuoteKeys.none(),
-            NodeClock.SYSTEM,
-            0);
+            "n2", new InetSocketAddress("127.0.0.1", port), Map.of(), NodeClock.SYSTEM, 0);
+
     try (Ingress second =
-        new Ingress(node.machine, options, () -> {}, (code, reason, cause) -> {}, List.of())) {
+        new Ingress(
+            node.machine,
+            Adapters.of(node.machine, options, trading),
+            options,
+            () -> {},
+            (code, reason, cause) -> {},
+            List.of())) {
       assertThatThrownBy(second::start).isInstanceOf(IOException.class);
     }
   }

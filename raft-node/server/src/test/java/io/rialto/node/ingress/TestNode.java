@@ -2,13 +2,16 @@ package io.rialto.node.ingress;
 
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
-import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.Adapters;
+import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.ops.NodeClock;
-import io.rialto.node.quotes.QuoteKeys;
-import io.rialto.node.quotes.ScriptedQuoteProxy;
 import io.rialto.node.raft.LocalMachine;
+import io.rialto.node.trading.TradingOptions;
+import io.rialto.node.trading.quotes.QuoteKeys;
+import io.rialto.node.trading.quotes.ScriptedQuoteProxy;
 import io.rialto.proto.log.ClusterLife;
 import io.rialto.proto.log.LogEntry;
+import io.rialto.proto.shape.SymbolRules;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.ExecuteRequest;
@@ -81,7 +84,7 @@ public final class TestNode implements AutoCloseable {
   }
 
   /** A node that leads, with another machine. */
-  public TestNode(Blueprint blueprint, Collection<LogEntry> restored) {
+  public TestNode(HostedMachine blueprint, Collection<LogEntry> restored) {
     this(
         new LocalMachine("n1", blueprint),
         "n1",
@@ -91,7 +94,7 @@ public final class TestNode implements AutoCloseable {
         0);
   }
 
-  public TestNode(Blueprint blueprint, NodeClock clock) {
+  public TestNode(HostedMachine blueprint, NodeClock clock) {
     this(new LocalMachine("n1", blueprint), "n1", new ConcurrentHashMap<>(), clock, List.of(), 0);
   }
 
@@ -107,19 +110,17 @@ public final class TestNode implements AutoCloseable {
     try {
       Path keys = Files.createTempFile("quote-keys", ".txt");
       proxy.writeKeys(keys);
+      TradingOptions trading =
+          new TradingOptions(List.of(proxy.endpoint()), QuoteKeys.ofFile(keys), SymbolRules.COURSE);
       IngressOptions options =
           new IngressOptions(
-              nodeId,
-              new InetSocketAddress("127.0.0.1", 0),
-              endpoints,
-              List.of(proxy.endpoint()),
-              QuoteKeys.ofFile(keys),
-              clock,
-              recoveredFor);
+              nodeId, new InetSocketAddress("127.0.0.1", 0), endpoints, clock, recoveredFor);
+
       Files.delete(keys);
       ingress =
           new Ingress(
               machine,
+              Adapters.of(machine, options, trading),
               options,
               stepDowns::incrementAndGet,
               (code, reason, cause) -> halts.add(code + " " + reason + " " + cause),

@@ -50,7 +50,7 @@ class TickersTest {
 
   private void startOnExchange() {
     start(false);
-    node.ingress.switchToExchangeSymbols().join();
+    node.ingress.adapter().switchToExchangeSymbols(node.ingress.sequencer()).join();
   }
 
   @AfterEach
@@ -69,7 +69,7 @@ class TickersTest {
                 .setCode(ResultCode.INVALID_ARGUMENT)
                 .setMessage("symbol \"AAPL\" is not 1 to 3 ASCII letters")
                 .build());
-    assertThat(node.ingress.switchToExchangeSymbols())
+    assertThat(node.ingress.adapter().switchToExchangeSymbols(node.ingress.sequencer()))
         .failsWithin(PATIENCE)
         .withThrowableThat()
         .withMessageContaining("storage format 6");
@@ -78,8 +78,8 @@ class TickersTest {
     assertThat(node.execute(buy("alice", "AAPL", 100_00))).isEqualTo(refused);
     assertThat(node.proxy.requests()).isEmpty();
 
-    node.ingress.switchToExchangeSymbols().join();
-    node.ingress.switchToExchangeSymbols().join();
+    node.ingress.adapter().switchToExchangeSymbols(node.ingress.sequencer()).join();
+    node.ingress.adapter().switchToExchangeSymbols(node.ingress.sequencer()).join();
     assertThat(node.execute(buy("alice", "aapl", 100_00)).getSymbol()).isEqualTo("AAPL");
     assertThat(node.machine.log()).filteredOn("exchangeSymbols", true).hasSize(1);
   }

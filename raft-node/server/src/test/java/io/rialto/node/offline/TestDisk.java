@@ -3,10 +3,9 @@ package io.rialto.node.offline;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import io.rialto.node.Unprivileged;
-import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.trading.MachineLimits;
-import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.raft.apply.EntryDecoder;
 import io.rialto.node.raft.apply.MachineState;
@@ -15,6 +14,7 @@ import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.SnapshotDirectory;
 import io.rialto.node.store.StateStore;
 import io.rialto.node.store.StoreOptions;
+import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.log.HashReport;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.trading.Command;
@@ -46,7 +46,7 @@ import picocli.CommandLine;
  * machine and store. Entry 0 is the configuration, and entry 1 begins storage format 5.
  */
 public final class TestDisk implements AutoCloseable {
-  public static final Blueprint TRADING = new Trading(MachineLimits.standard());
+  public static final HostedMachine TRADING = new HostedTrading(MachineLimits.standard());
   public static final long START_MILLIS = 1_700_000_000_000L;
   private static final String CLUSTER = "rialto";
 
@@ -66,7 +66,7 @@ public final class TestDisk implements AutoCloseable {
     this(parent, id, TRADING);
   }
 
-  public TestDisk(Path parent, String id, Blueprint machine) throws IOException {
+  public TestDisk(Path parent, String id, HostedMachine machine) throws IOException {
     this.id = id;
     directory = Files.createDirectories(parent.resolve(id));
     group = StoredReplica.group(directory, CLUSTER);
@@ -120,7 +120,8 @@ public final class TestDisk implements AutoCloseable {
   /** Logs one entry and applies another. */
   public void diverge(LogEntry.Builder logged, LogEntry.Builder applied) throws IOException {
     log(logged);
-    state.apply(new EntryDecoder().decode(index, 1, applied.build()), false);
+    state.apply(
+        new EntryDecoder(HostedTrading.forThisHeap()).decode(index, 1, applied.build()), false);
   }
 
   /** Logs an entry that the node never applies. */

@@ -92,12 +92,12 @@ class HangingRuleTest {
             .singleElement()
             .asString()
             .contains("hangs in " + rule + " at entry ", "Loops.loopIf(HangingRuleTest.java:");
-        assertThat(cluster.node("n1").health().notReady()).containsAll(named);
+        assertThat(cluster.node("n1").monitor().health().notReady()).containsAll(named);
         assertThat(machine.watch().blocksTheLog()).isTrue();
       } finally {
         loops.released.complete(null);
       }
-      await().atMost(TestNode.PATIENCE).until(() -> cluster.node("n1").ready());
+      await().atMost(TestNode.PATIENCE).until(() -> cluster.node("n1").monitor().ready());
     }
   }
 

@@ -16,6 +16,7 @@ import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.machine.chassis.Table;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.apply.EntryDecoder;
+import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.log.ClusterLife;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.trading.ResultCode;
@@ -139,7 +140,10 @@ class StoredJarTest {
     long index = 0;
     for (LogEntry entry : log) {
       Chassis chassis = new Chassis(state, Plugged.of(configured));
-      state.write(chassis.apply(new EntryDecoder().decode(++index, 1, entry), false).changes());
+      state.write(
+          chassis
+              .apply(new EntryDecoder(HostedTrading.forThisHeap()).decode(++index, 1, entry), false)
+              .changes());
     }
     return new Chassis(state, Plugged.of(configured));
   }

@@ -52,7 +52,7 @@ class DamagedStateTest {
 
       cluster.awaitAgreementAt(cluster.add("alice", "after-the-damage").index());
       assertThat(cluster.halts()).isEmpty();
-      assertThat(cluster.node(damaged).damage().takeSuspicion()).isTrue();
+      assertThat(cluster.node(damaged).storage().damage().takeSuspicion()).isTrue();
     }
   }
 
@@ -99,7 +99,7 @@ class DamagedStateTest {
     RaftNode leader = cluster.node(cluster.leader());
     EntryResult last = cluster.add("alice", "and-one-more");
     cluster.awaitAgreementAt(last.index());
-    assertThat(cluster.node(id).hashAt(last.index())).isEqualTo(last.hash());
+    assertThat(cluster.node(id).monitor().hashAt(last.index())).isEqualTo(last.hash());
     assertThat(cash(cluster.node(id))).isEqualTo(cash(leader));
   }
 
@@ -126,7 +126,7 @@ class DamagedStateTest {
   }
 
   private static long cash(RaftNode node) {
-    try (StateView view = node.view()) {
+    try (StateView view = node.machine().view()) {
       return AccountReader.summary(view, "alice").cashCents();
     }
   }

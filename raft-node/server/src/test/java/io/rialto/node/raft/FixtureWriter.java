@@ -11,12 +11,12 @@ import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.Table;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
-import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.model.SampleLog;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.raft.apply.MachineState;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.StoreOptions;
+import io.rialto.node.trading.HostedTrading;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,7 +57,11 @@ class FixtureWriter {
     LiveDirectory live = new LiveDirectory(work.resolve(base.getFileName()));
     try (MachineState state =
         MachineState.open(
-            live, null, StoreOptions.standard(), new Trading(SampleLog.LIMITS), failure -> {})) {
+            live,
+            null,
+            StoreOptions.standard(),
+            new HostedTrading(SampleLog.LIMITS),
+            failure -> {})) {
       entries.forEach(entry -> state.apply(entry, false));
       if (withScript) {
         appendScript(state, entries);

@@ -11,12 +11,12 @@ import io.rialto.node.machine.trading.AuditBlocks;
 import io.rialto.node.machine.trading.AuditEvent;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
-import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.raft.apply.MachineState;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.StoreOptions;
+import io.rialto.node.trading.HostedTrading;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -67,7 +67,11 @@ class FixturesTest {
     Expectation expected = expected(log);
     try (MachineState state =
         MachineState.open(
-            live, null, StoreOptions.standard(), new Trading(expected.limits()), failure -> {})) {
+            live,
+            null,
+            StoreOptions.standard(),
+            new HostedTrading(expected.limits()),
+            failure -> {})) {
       LogFile.read(log).forEach(entry -> state.apply(entry, false));
       try (StateView view = state.view()) {
         assertThat(Expectation.of(view).figures()).containsAllEntriesOf(expected.comparable());

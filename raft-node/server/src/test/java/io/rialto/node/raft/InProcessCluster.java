@@ -11,10 +11,10 @@ import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Quote;
-import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.store.StoreOptions;
+import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.log.LoggedOperation;
 import io.rialto.proto.log.RequestCommand;
@@ -113,11 +113,13 @@ public final class InProcessCluster implements AutoCloseable {
               memberships.compute(id, (same, earlier) -> membership(id)),
               nodeSettings,
               StoreOptions.standard(),
-              new Trading(MachineLimits.standard()),
+              new HostedTrading(MachineLimits.standard()),
               (code, reason, cause) -> halts.add(id + ": " + code + " " + reason + " " + cause),
               entry -> onItsWay(id, entry));
       // What the service ports of real nodes carry.
-      node.onLeaderLost(loss -> List.copyOf(nodes.values()).forEach(n -> n.leaderLostBy(loss)));
+      node.machine()
+          .onLeaderLost(
+              loss -> List.copyOf(nodes.values()).forEach(n -> n.machine().leaderLostBy(loss)));
       nodes.put(id, node);
       node.start();
     } catch (IOException e) {
@@ -213,8 +215,8 @@ public final class InProcessCluster implements AutoCloseable {
                 .addHashReportsBuilder()
                 .setNodeId(id)
                 .setLogIndex(index)
-                .setHash(ByteString.copyFrom(node.hashAt(index))));
-    return leader.submit(reports.build()).get(20, SECONDS).index();
+                .setHash(ByteString.copyFrom(node.monitor().hashAt(index))));
+    return leader.machine().submit(reports.build()).get(20, SECONDS).index();
   }
 
   public void stop(String id) {
@@ -258,7 +260,7 @@ public final class InProcessCluster implements AutoCloseable {
         .until(
             () ->
                 nodes.entrySet().stream()
-                    .filter(entry -> entry.getValue().leadership().leading())
+                    .filter(entry -> entry.getValue().machine().leadership().leading())
                     .map(Map.Entry::getKey)
                     .findAny()
                     .orElse(""),
@@ -283,7 +285,7 @@ public final class InProcessCluster implements AutoCloseable {
         .until(
             () -> {
               RaftNode leader = nodes.get(leader());
-              return leader.submit(addition(leader, user, requestId)).get(20, SECONDS);
+              return leader.machine().submit(addition(leader, user, requestId)).get(20, SECONDS);
             },
             result -> result != null);
   }
@@ -302,7 +304,7 @@ public final class InProcessCluster implements AutoCloseable {
   private static LogEntry.Builder entry(RaftNode leader) {
     return LogEntry.newBuilder()
         .setFormatVersion(1)
-        .setServer(leader.leadership().leaderId())
+        .setServer(leader.machine().leadership().leaderId())
         .setStampMillis(System.currentTimeMillis());
   }
 
@@ -319,15 +321,15 @@ public final class InProcessCluster implements AutoCloseable {
           .until(
               () -> {
                 tick();
-                return node.withMachine(Chassis::applied).index() >= index;
+                return node.machine().withMachine(Chassis::applied).index() >= index;
               });
     }
   }
 
   public void tick() {
     for (RaftNode node : nodes.values()) {
-      if (node.leadership().leading()) {
-        node.submit(entry(node).build());
+      if (node.machine().leadership().leading()) {
+        node.machine().submit(entry(node).build());
       }
     }
   }

@@ -1,6 +1,6 @@
 package io.rialto.node.raft;
 
-import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.Changes;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.EntryResult;
@@ -9,9 +9,9 @@ import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.machine.chassis.Table;
 import io.rialto.node.machine.trading.MachineLimits;
-import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.raft.apply.AppliedWaiters;
 import io.rialto.node.raft.apply.EntryDecoder;
+import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.log.LogEntry;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
   private final ExecutorService applyThread = Executors.newSingleThreadExecutor();
   private final Map<Table, NavigableMap<byte[], byte[]>> rows = new EnumMap<>(Table.class);
   private final Chassis machine;
-  private final Blueprint blueprint;
+  private final HostedMachine blueprint;
   private final List<Consumer<EntryResult>> appliedListeners = new CopyOnWriteArrayList<>();
   private final List<Consumer<Leadership>> leadershipListeners = new CopyOnWriteArrayList<>();
   private final AppliedWaiters waiters = new AppliedWaiters();
@@ -54,10 +54,10 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
   private record Submitted(long term, LogEntry entry, CompletableFuture<EntryResult> result) {}
 
   public LocalMachine(String nodeId) {
-    this(nodeId, new Trading(MachineLimits.standard()));
+    this(nodeId, new HostedTrading(MachineLimits.standard()));
   }
 
-  public LocalMachine(String nodeId, Blueprint blueprint) {
+  public LocalMachine(String nodeId, HostedMachine blueprint) {
     this.blueprint = blueprint;
     for (Table table : Table.values()) {
       rows.put(table, new TreeMap<>(Arrays::compareUnsigned));
@@ -67,7 +67,7 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
   }
 
   @Override
-  public Blueprint blueprint() {
+  public HostedMachine blueprint() {
     return blueprint;
   }
 
@@ -102,7 +102,8 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
           EntryResult result;
           synchronized (rows) {
             result =
-                machine.apply(new EntryDecoder().decode(at, submitted.term, submitted.entry), true);
+                machine.apply(
+                    new EntryDecoder(blueprint).decode(at, submitted.term, submitted.entry), true);
             write(result.changes());
           }
           appliedListeners.forEach(listener -> listener.accept(result));

@@ -3,6 +3,7 @@ package io.rialto.node.raft;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.raft.apply.EntryDecoder;
 import io.rialto.node.raft.apply.EntryEncoder;
+import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.log.HashReport;
 import io.rialto.proto.log.LogEntry;
 import java.io.IOException;
@@ -53,7 +54,7 @@ final class LogFile {
       while (logged != null) {
         byte[] content = logged.getStateMachineLogEntry().getLogData().toByteArray();
         entries.add(
-            new EntryDecoder()
+            new EntryDecoder(HostedTrading.forThisHeap())
                 .decode(logged.getIndex(), logged.getTerm(), LogEntry.parseFrom(content)));
         logged = LogEntryProto.parseDelimitedFrom(in);
       }

@@ -9,12 +9,12 @@ import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.trading.MachineLimits;
-import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.raft.RaftSettings.UpkeepSettings;
 import io.rialto.node.raft.apply.EntryEncoder;
 import io.rialto.node.store.StoreOptions;
+import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.log.LogEntry;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -69,11 +69,11 @@ final class LoneNode implements AutoCloseable {
                 CLUSTER, ID, List.of(new Member(ID, raft, new Member.Address("127.0.0.1", 1)))),
             settings,
             StoreOptions.standard(),
-            new Trading(LIMITS),
+            new HostedTrading(LIMITS),
             (code, reason, cause) -> halts.add(code + " " + reason + " " + cause),
             UnaryOperator.identity());
     node.start();
-    await().atMost(PATIENCE).until(() -> node.leadership().leading());
+    await().atMost(PATIENCE).until(() -> node.machine().leadership().leading());
   }
 
   /** Puts operations into the log, as an entry of their own. */
@@ -84,20 +84,20 @@ final class LoneNode implements AutoCloseable {
   /** Puts the entry's content into the log; index and term are the engine's. */
   EntryResult submit(Entry entry) throws Exception {
     long rowForm;
-    try (StateView view = node.view()) {
+    try (StateView view = node.machine().view()) {
       rowForm = Math.max(Rows.formOf(view), entry.rowForm());
     }
     return submit(EntryEncoder.encode(entry, rowForm)).get(PATIENCE.toSeconds(), SECONDS);
   }
 
   CompletableFuture<EntryResult> submit(LogEntry entry) {
-    return node.submit(entry);
+    return node.machine().submit(entry);
   }
 
   /** What the node holds, once it has applied the entry. */
   StateView viewAt(long index) throws Exception {
-    node.whenApplied(index).get(PATIENCE.toSeconds(), SECONDS);
-    return node.view();
+    node.machine().whenApplied(index).get(PATIENCE.toSeconds(), SECONDS);
+    return node.machine().view();
   }
 
   RaftServer.Division division() throws IOException {
@@ -105,7 +105,7 @@ final class LoneNode implements AutoCloseable {
   }
 
   RaftStatus status() throws IOException {
-    return node.status();
+    return node.monitor().status();
   }
 
   @Override

@@ -64,7 +64,7 @@ class NodeHealthTest {
       String first = cluster.follower();
       String third = other(first, last);
       AtomicReference<RaftNode> node = new AtomicReference<>(cluster.node(last));
-      Supplier<Health> health = () -> node.get().health();
+      Supplier<Health> health = () -> node.get().monitor().health();
       try (HealthServer server = new HealthServer(ANY_PORT, health, new Metrics())) {
         awaitReady(cluster, server);
         node.set(cluster.node(first));
@@ -73,7 +73,7 @@ class NodeHealthTest {
 
         RaftNode stopped = cluster.node(first);
         cluster.stop(first);
-        assertThat(stopped.health().notReady()).containsExactly("stopping");
+        assertThat(stopped.monitor().health().notReady()).containsExactly("stopping");
         cluster.add("alice", "two-of-three");
         assertThat(get(server, "ready").statusCode()).isEqualTo(200);
         cluster.stop(third);

@@ -14,6 +14,7 @@ import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.RaftSettings.UpkeepSettings;
 import io.rialto.node.raft.membership.Removal;
+import io.rialto.node.raft.ratis.StoredReplica;
 import io.rialto.node.store.CheckpointMark;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.LiveDirectory;
@@ -91,7 +92,7 @@ class RaftNodeTest {
                 .setProperties(new RaftProperties())
                 .setRaftGroup(
                     RaftGroup.valueOf(
-                        RaftNode.groupId(LoneNode.CLUSTER),
+                        StoredReplica.groupId(LoneNode.CLUSTER),
                         RaftPeer.newBuilder()
                             .setId(LoneNode.ID)
                             .setAddress(node.division().getPeer().getAddress())
@@ -132,7 +133,7 @@ class RaftNodeTest {
         long index = last.index();
         cluster.awaitAgreementAt(index);
         for (RaftNode node : cluster.running()) {
-          assertThat(node.hashAt(index)).isEqualTo(last.hash());
+          assertThat(node.monitor().hashAt(index)).isEqualTo(last.hash());
         }
       }
       assertThat(last.results()).hasSize(1);
@@ -148,11 +149,11 @@ class RaftNodeTest {
       cluster.awaitAgreementAt(cluster.add("alice", "before").index());
       String heir = cluster.follower();
 
-      cluster.node(cluster.leader()).transferLeadership(heir).get(20, TimeUnit.SECONDS);
+      cluster.node(cluster.leader()).leader().transferLeadership(heir).get(20, TimeUnit.SECONDS);
 
       assertThat(cluster.leader()).isEqualTo(heir);
       RaftNode follower = cluster.node(cluster.follower());
-      assertThatThrownBy(() -> follower.transferLeadership(heir).get(20, TimeUnit.SECONDS))
+      assertThatThrownBy(() -> follower.leader().transferLeadership(heir).get(20, TimeUnit.SECONDS))
           .isInstanceOf(ExecutionException.class);
       cluster.add("alice", "after");
       assertThat(cluster.halts()).isEmpty();
@@ -218,11 +219,11 @@ class RaftNodeTest {
       long applied = cluster.add("alice", "one").index();
       cluster.awaitAgreementAt(applied);
       for (RaftNode node : cluster.running()) {
-        long index = node.takeSnapshot().get(20, TimeUnit.SECONDS);
+        long index = node.storage().takeSnapshot().get(20, TimeUnit.SECONDS);
 
         assertThat(index).isGreaterThanOrEqualTo(applied);
-        assertThat(node.status().snapshotIndex()).isEqualTo(index);
-        assertThat(node.snapshotFigures().taken()).isEqualTo(1);
+        assertThat(node.monitor().status().snapshotIndex()).isEqualTo(index);
+        assertThat(node.monitor().snapshotFigures().taken()).isEqualTo(1);
       }
     }
   }
@@ -252,7 +253,7 @@ class RaftNodeTest {
     try (InProcessCluster cluster = new InProcessCluster(directory, RaftSettings.standard())) {
       RaftNode follower = cluster.node(cluster.follower());
 
-      assertThatThrownBy(() -> follower.submit(LogEntry.getDefaultInstance()).get())
+      assertThatThrownBy(() -> follower.machine().submit(LogEntry.getDefaultInstance()).get())
           .hasCauseInstanceOf(NotReplicatedException.class)
           .cause()
           .satisfies(e -> assertThat(((NotReplicatedException) e).mayStillApply()).isFalse());
@@ -264,13 +265,13 @@ class RaftNodeTest {
     try (InProcessCluster cluster = new InProcessCluster(directory, RaftSettings.standard())) {
       cluster.add("alice", "first");
       RaftNode leader = cluster.node(cluster.leader());
-      long term = leader.leadership().term();
+      long term = leader.machine().leadership().term();
 
-      leader.stepDown();
+      leader.leader().stepDown();
 
       await()
           .atMost(InProcessCluster.PATIENCE)
-          .until(() -> cluster.node(cluster.leader()).leadership().term() > term);
+          .until(() -> cluster.node(cluster.leader()).machine().leadership().term() > term);
       EntryResult second = cluster.add("alice", "second");
       cluster.awaitAgreementAt(second.index());
       assertThat(cash(leader, "alice")).isEqualTo(200);
@@ -297,7 +298,7 @@ class RaftNodeTest {
       assertThat(DirectoryMark.diverged(cluster.directoryOf(corrupted)).reason())
           .contains("after entry " + differs.index());
       Path live =
-          cluster.directoryOf(corrupted).resolve("live/" + RaftNode.groupId("test").getUuid());
+          cluster.directoryOf(corrupted).resolve("live/" + StoredReplica.groupId("test").getUuid());
       assertThat(CheckpointMark.read(new LiveDirectory(live).current()).index())
           .as("the rows that differ are on disk")
           .isGreaterThanOrEqualTo(differs.index());
@@ -313,7 +314,7 @@ class RaftNodeTest {
       for (int i = 0; i < 50; i++) {
         cluster.add("alice", "request-" + i);
       }
-      before = cluster.node(cluster.leader()).withMachine(Chassis::applied);
+      before = cluster.node(cluster.leader()).machine().withMachine(Chassis::applied);
     }
     try (InProcessCluster cluster = new InProcessCluster(directory, FREQUENT_SNAPSHOTS)) {
       EntryResult next = cluster.add("alice", "request-50");
@@ -374,7 +375,7 @@ class RaftNodeTest {
     try (InProcessCluster cluster = new InProcessCluster(directory, RaftSettings.standard())) {
       cluster.awaitAgreementAt(cluster.add("alice", "before").index());
       String id = cluster.follower();
-      assertThat(cluster.node(id).logShowsOpen().join()).as("it started empty").isFalse();
+      assertThat(cluster.node(id).machine().logShowsOpen().join()).as("it started empty").isFalse();
       cluster.stop(id);
       long replayed = cluster.add("alice", "replayed").index();
       long missed = cluster.add("alice", "missed").index();
@@ -382,22 +383,29 @@ class RaftNodeTest {
       try {
         cluster.start(id);
         RaftNode node = cluster.node(id);
-        await().atMost(InProcessCluster.PATIENCE).until(() -> node.lastLogIndex() >= missed);
-        node.whenApplied(replayed).get(InProcessCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS);
-        assertThat(node.hasCaughtUp()).isFalse();
-        assertThat(node.ready()).as("it applies entries, and is still behind").isFalse();
-        assertThat(node.logShowsOpen().join()).isTrue();
+        await()
+            .atMost(InProcessCluster.PATIENCE)
+            .until(() -> node.machine().lastLogIndex() >= missed);
+        node.machine()
+            .whenApplied(replayed)
+            .get(InProcessCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        assertThat(node.machine().hasCaughtUp()).isFalse();
+        assertThat(node.monitor().ready()).as("it applies entries, and is still behind").isFalse();
+        assertThat(node.machine().logShowsOpen().join()).isTrue();
 
         LogEntry.Builder closing = LogEntry.newBuilder().setFormatVersion(2).setServer("n1");
         closing.getLifeBuilder().setId(77).setFirstSession(1L << 40);
         closing.addOperationsBuilder().getCloseBuilder().setUser("root").setPassword("hash");
-        long closed = cluster.node(cluster.leader()).submit(closing.build()).get().index();
-        await().atMost(InProcessCluster.PATIENCE).until(() -> node.lastLogIndex() >= closed);
-        assertThat(node.logShowsOpen().join()).isFalse();
+        long closed =
+            cluster.node(cluster.leader()).machine().submit(closing.build()).get().index();
+        await()
+            .atMost(InProcessCluster.PATIENCE)
+            .until(() -> node.machine().lastLogIndex() >= closed);
+        assertThat(node.machine().logShowsOpen().join()).isFalse();
       } finally {
         cluster.release(id);
       }
-      await().atMost(InProcessCluster.PATIENCE).until(cluster.node(id)::ready);
+      await().atMost(InProcessCluster.PATIENCE).until(cluster.node(id).monitor()::ready);
     }
   }
 
@@ -405,7 +413,7 @@ class RaftNodeTest {
   private static EntryResult addUntilPurged(InProcessCluster cluster) throws Exception {
     RaftNode leader = cluster.node(cluster.leader());
     EntryResult last = null;
-    for (int i = 0; leader.status().logStartIndex() <= 100; i++) {
+    for (int i = 0; leader.monitor().status().logStartIndex() <= 100; i++) {
       last = cluster.add("alice", "while-away-" + i);
       assertThat(i).as("entries before the log is purged").isLessThan(20_000);
     }
@@ -439,21 +447,21 @@ class RaftNodeTest {
   private static void assertSameState(InProcessCluster cluster, String id) {
     RaftNode leader = cluster.node(cluster.leader());
     RaftNode node = cluster.node(id);
-    AppliedMark mark = leader.withMachine(Chassis::applied);
+    AppliedMark mark = leader.machine().withMachine(Chassis::applied);
     cluster.awaitAgreementAt(mark.index());
     await()
         .atMost(InProcessCluster.PATIENCE)
         .untilAsserted(
             () ->
-                assertThat(node.withMachine(Chassis::applied).hash())
-                    .isEqualTo(leader.withMachine(Chassis::applied).hash()));
+                assertThat(node.machine().withMachine(Chassis::applied).hash())
+                    .isEqualTo(leader.machine().withMachine(Chassis::applied).hash()));
     assertThat(cash(node, "alice")).isEqualTo(cash(leader, "alice"));
     assertThat(Files.isDirectory(cluster.directoryOf(id).resolve("live"))).isTrue();
     assertThat(cluster.halts()).isEmpty();
   }
 
   private static long cash(RaftNode node, String user) {
-    try (StateView view = node.view()) {
+    try (StateView view = node.machine().view()) {
       return AccountReader.summary(view, user).cashCents();
     }
   }

@@ -40,7 +40,7 @@ class ReadReplicaTest {
                 2_048,
                 RaftSettings.UpkeepSettings.standard()));
     cluster.awaitAgreementAt(cluster.add("alice", "first").index());
-    cluster.running().forEach(node -> node.takeSnapshot().join());
+    cluster.running().forEach(node -> node.storage().takeSnapshot().join());
     replica = cluster.startReadReplica("r1");
   }
 
@@ -58,7 +58,7 @@ class ReadReplicaTest {
     cluster.start("r1");
     cluster.awaitAgreementAt(cluster.add("alice", "second").index());
     assertThat(cluster.running())
-        .allSatisfy(node -> assertThat(node.readReplicas()).containsExactly(replica));
+        .allSatisfy(node -> assertThat(node.machine().readReplicas()).containsExactly(replica));
     assertThatThrownBy(
             () -> leader().members().admit(replica, Long.MAX_VALUE, ReadReplicaTest::pass).join())
         .hasMessageContaining("never gets a vote");
@@ -79,7 +79,7 @@ class ReadReplicaTest {
                             .members()
                             .admit(
                                 newcomer,
-                                cluster.node("n4").appliedIndex(),
+                                cluster.node("n4").monitor().appliedIndex(),
                                 ReadReplicaTest::pass)));
     String leaving = cluster.leader().equals("n4") ? "n1" : "n4";
     eventually(
@@ -106,17 +106,17 @@ class ReadReplicaTest {
     others.forEach(cluster::stop);
     await()
         .atMost(InProcessCluster.PATIENCE)
-        .until(() -> !cluster.node(last).leadership().leading());
+        .until(() -> !cluster.node(last).machine().leadership().leading());
     cluster.stop(last);
-    long term = cluster.node("r1").leadership().term();
+    long term = cluster.node("r1").machine().leadership().term();
     await()
         .during(Duration.ofSeconds(2))
-        .until(() -> cluster.node("r1").leadership().term() == term);
+        .until(() -> cluster.node("r1").machine().leadership().term() == term);
 
     others.forEach(cluster::start);
     cluster.start(last);
     cluster.awaitAgreementAt(cluster.add("alice", "fourth").index());
-    assertThat(leader().readReplicas()).containsExactly(replica);
+    assertThat(leader().machine().readReplicas()).containsExactly(replica);
     assertThat(cluster.halts()).isEmpty();
   }
 
@@ -127,7 +127,9 @@ class ReadReplicaTest {
     long index = cluster.add("alice", "corrupted").index();
     await()
         .atMost(InProcessCluster.PATIENCE)
-        .until(() -> cluster.running().stream().allMatch(node -> node.hashAt(index) != null));
+        .until(
+            () ->
+                cluster.running().stream().allMatch(node -> node.monitor().hashAt(index) != null));
 
     cluster.submitHashes(index);
 

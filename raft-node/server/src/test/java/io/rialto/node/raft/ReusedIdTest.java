@@ -43,7 +43,7 @@ class ReusedIdTest {
     add(REMOVED);
     change(replicas -> replicas.remove("r1"));
     cluster.awaitAgreementAt(cluster.add("alice", "removed").index());
-    cluster.running().forEach(node -> node.takeSnapshot().join());
+    cluster.running().forEach(node -> node.storage().takeSnapshot().join());
     List<String> voters = List.copyOf(cluster.ids());
     voters.forEach(cluster::stop);
     voters.forEach(cluster::start);

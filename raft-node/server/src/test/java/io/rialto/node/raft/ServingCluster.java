@@ -5,22 +5,24 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.awaitility.Awaitility.await;
 
 import io.grpc.ManagedChannel;
+import io.rialto.node.Adapters;
 import io.rialto.node.FreePorts;
 import io.rialto.node.bootstrap.Bootstrap;
 import io.rialto.node.host.HostReader;
+import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.ingress.Ingress;
 import io.rialto.node.ingress.IngressOptions;
 import io.rialto.node.ingress.admin.ClusterService;
 import io.rialto.node.ingress.admin.MembershipService;
-import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.ops.Transport;
-import io.rialto.node.quotes.QuoteKeys;
 import io.rialto.node.store.StoreOptions;
+import io.rialto.node.trading.TradingOptions;
+import io.rialto.node.trading.quotes.QuoteKeys;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.StatusRequest;
@@ -97,7 +99,7 @@ public final class ServingCluster implements AutoCloseable {
    *
    * @param first entries that a lone node puts into its log before its sequencer starts
    */
-  public void start(String id, Blueprint machine, LogEntry... first) throws IOException {
+  public void start(String id, HostedMachine machine, LogEntry... first) throws IOException {
     Membership membership = new Membership("test", id, members);
     FailStop failStop = (code, reason, cause) -> halts.add(id + ": " + code + " " + reason);
     RaftNode node =
@@ -114,29 +116,34 @@ public final class ServingCluster implements AutoCloseable {
             });
     transport.trackMembers(membership, quoteProxies);
     Bootstrap bootstrap = new Bootstrap(membership, Set.of(), transport);
+    TradingOptions trading = new TradingOptions(quoteProxies, quoteKeys, SymbolRules.COURSE);
     IngressOptions options =
         new IngressOptions(
             id,
             new InetSocketAddress("127.0.0.1", membership.self().service().port()),
             membership.endpoints(),
-            quoteProxies,
-            quoteKeys,
             NodeClock.SYSTEM,
             0,
             transport,
             Optional.empty(),
-            SymbolRules.COURSE,
             directory.resolve(id));
     ClusterService status =
         new ClusterService(node, membership, bootstrap, () -> null, new HostReader(directory));
     MembershipService joins =
         new MembershipService(node, membership, transport, quoteProxies, Optional.empty());
-    Ingress ingress = new Ingress(node, options, node::stepDown, failStop, List.of(status, joins));
+    Ingress ingress =
+        new Ingress(
+            node.machine(),
+            Adapters.of(node.machine(), options, trading),
+            options,
+            node.leader()::stepDown,
+            failStop,
+            List.of(status, joins));
     status.serves(ingress);
     node.start();
     for (LogEntry entry : first) {
-      await().atMost(PATIENCE).until(() -> node.leadership().leading());
-      node.submit(entry).join();
+      await().atMost(PATIENCE).until(() -> node.machine().leadership().leading());
+      node.machine().submit(entry).join();
     }
     ManagedChannel channel = transport.to("127.0.0.1:" + ingress.start()).build();
     nodes.put(id, new Running(node, ingress, bootstrap, joins, channel));
@@ -161,7 +168,7 @@ public final class ServingCluster implements AutoCloseable {
         .until(
             () ->
                 nodes.keySet().stream()
-                    .filter(id -> node(id).leadership().leading())
+                    .filter(id -> node(id).machine().leadership().leading())
                     .findAny()
                     .orElse(""),
             id -> !id.isEmpty());

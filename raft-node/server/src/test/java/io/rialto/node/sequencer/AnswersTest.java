@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class AnswersTest {
-  private final Answers answers = new Answers(delivered -> {});
+  private final Answers answers = new Answers(delivered -> {}, ExternalInput.NONE);
 
   private static List<Waiting> operations(String user, int count) {
     return Collections.nCopies(count, Operations.openSession(new Caller(user, 1), null));

@@ -10,9 +10,11 @@ import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.NodeClock;
-import io.rialto.node.quotes.QuoteAsk;
-import io.rialto.node.quotes.QuoteUnavailableException;
 import io.rialto.node.raft.LocalMachine;
+import io.rialto.node.trading.QuoteInput;
+import io.rialto.node.trading.quotes.QuoteAsk;
+import io.rialto.node.trading.quotes.QuoteSource;
+import io.rialto.node.trading.quotes.QuoteUnavailableException;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.log.LoggedQuote;
 import io.rialto.proto.quotes.SignedQuote;
@@ -23,10 +25,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +42,12 @@ class EntryAssemblyTest {
   private final List<Waiting> sentBack = new ArrayList<>();
   private long nowNanos = System.nanoTime();
   private long priceWaitNanos;
+  private QuoteInput quotes;
+
+  private EntryAssembly assemblyOf(LocalMachine machine) {
+    quotes = new QuoteInput(machine, new Around());
+    return new EntryAssembly(machine, quotes, new Around());
+  }
 
   @Test
   void aNewLeaderStartsFromTheQuotesThatTheStateHolds() {
@@ -68,7 +74,7 @@ class EntryAssemblyTest {
             Caller.NOBODY, it -> it.getSetCodeBuilder().setUser("a".repeat(1_500_000)), null);
     Waiting small = Operations.openSession(Caller.NOBODY, null);
     try (LocalMachine machine = new LocalMachine("n1")) {
-      EntryAssembly assembly = new EntryAssembly(machine, new Around());
+      EntryAssembly assembly = assemblyOf(machine);
       assembly.add(huge);
       assembly.add(small);
       EntryBuilder entry = new EntryBuilder("n1", FETCHED_MILLIS);
@@ -85,19 +91,26 @@ class EntryAssemblyTest {
     for (int symbol = 0; symbol < SYMBOLS; symbol++) {
       armed.add(new ArmedSymbol(name(symbol), "alice", symbol + 1));
     }
-    Map<String, Long> times =
-        armed.stream().collect(Collectors.toMap(ArmedSymbol::symbol, symbol -> FETCHED_MILLIS));
+    LogEntry.Builder fetched =
+        LogEntry.newBuilder().setFormatVersion(1).setStampMillis(FETCHED_MILLIS);
+    armed.forEach(
+        one ->
+            fetched
+                .addQuotesBuilder()
+                .setSymbol(one.symbol())
+                .setPriceCents(1)
+                .setTimeMillis(FETCHED_MILLIS));
     try (LocalMachine machine = new LocalMachine("n1")) {
-      EntryAssembly assembly = new EntryAssembly(machine, new Around());
-      assembly.know(times);
+      machine.submit(fetched.build()).join();
+      assemblyOf(machine).elected();
       long runOut = FETCHED_MILLIS + Limits.QUOTE_AGE_MILLIS_MAX;
-      assembly.refresh(armed, runOut);
+      quotes.refresh(armed, runOut);
       assertThat(asked).as("all are valid still").isEmpty();
 
       long looks = Limits.TRIGGER_REFRESH_SPREAD_MILLIS / Limits.TRIGGER_REFRESH_MILLIS;
       for (int look = 1; look <= looks; look++) {
         int before = asked.size();
-        assembly.refresh(armed, runOut + (long) look * Limits.TRIGGER_REFRESH_MILLIS);
+        quotes.refresh(armed, runOut + (long) look * Limits.TRIGGER_REFRESH_MILLIS);
         assertThat(asked.size() - before)
             .as("in look " + look)
             .isBetween(1, (int) (2 * SYMBOLS / looks));
@@ -112,8 +125,8 @@ class EntryAssemblyTest {
   void aCommandThatWantsWhatWasAskedForATriggerBringsItForward() {
     try (TestNode node = new TestNode()) {
       assertThat(node.execute(add("alice", 1_00)).getCode()).isEqualTo(ResultCode.OK);
-      EntryAssembly assembly = new EntryAssembly(node.machine, new Around());
-      assembly.refresh(List.of(new ArmedSymbol("ABC", "bob", 1)), FETCHED_MILLIS);
+      EntryAssembly assembly = assemblyOf(node.machine);
+      quotes.refresh(List.of(new ArmedSymbol("ABC", "bob", 1)), FETCHED_MILLIS);
       assertThat(asked).hasSize(1);
       assertThat(hurried).isEmpty();
 
@@ -132,7 +145,7 @@ class EntryAssemblyTest {
   void whoJoinsARequestAndIsWorthNoPriceGoesIntoTheLogWithoutOneIfThereIsNone() {
     try (TestNode node = new TestNode()) {
       assertThat(node.execute(add("alice", 1_00)).getCode()).isEqualTo(ResultCode.OK);
-      EntryAssembly assembly = new EntryAssembly(node.machine, new Around());
+      EntryAssembly assembly = assemblyOf(node.machine);
       Waiting asking = waiting(quote("alice", "ABC"));
       Waiting joining = waiting(quote("nobody", "ABC"));
       assembly.add(asking);
@@ -157,7 +170,7 @@ class EntryAssemblyTest {
   @Test
   void usersTakeTurnsForAnEntryAndStandTogetherInIt() {
     try (TestNode node = new TestNode()) {
-      EntryAssembly assembly = new EntryAssembly(node.machine, new Around());
+      EntryAssembly assembly = assemblyOf(node.machine);
       for (int cents = 1; cents <= Limits.ENTRY_OPERATIONS_MAX; cents++) {
         assembly.add(waiting(add("greedy", cents)));
       }
@@ -192,7 +205,7 @@ class EntryAssemblyTest {
     try (TestNode node = new TestNode()) {
       assertThat(node.execute(add("alice", 1_00)).getCode()).isEqualTo(ResultCode.OK);
       assertThat(node.execute(add("bob", 1_00)).getCode()).isEqualTo(ResultCode.OK);
-      EntryAssembly assembly = new EntryAssembly(node.machine, new Around());
+      EntryAssembly assembly = assemblyOf(node.machine);
       Waiting first = waiting(quote("alice", "ABC"));
       Waiting second = waiting(quote("bob", "XYZ"));
       assembly.add(first);
@@ -219,7 +232,7 @@ class EntryAssemblyTest {
   void whatStandsBehindACommandWaitsForItsPriceToo() {
     try (TestNode node = new TestNode()) {
       assertThat(node.execute(add("alice", 1_00)).getCode()).isEqualTo(ResultCode.OK);
-      EntryAssembly assembly = new EntryAssembly(node.machine, new Around());
+      EntryAssembly assembly = assemblyOf(node.machine);
       assembly.add(waiting(quote("alice", "ABC")));
       assembly.add(waiting(add("alice", 1)));
       assembly.add(waiting(add("bob", 1)));
@@ -264,7 +277,12 @@ class EntryAssemblyTest {
     return number < 26 ? last : name(number / 26 - 1) + last;
   }
 
-  private final class Around implements EntryAssembly.Surroundings {
+  private final class Around implements EntryAssembly.Surroundings, QuoteSource {
+    @Override
+    public long stampMillis() {
+      return System.currentTimeMillis();
+    }
+
     @Override
     public long nanos() {
       return nowNanos;
@@ -293,7 +311,7 @@ class EntryAssemblyTest {
     }
 
     @Override
-    public void waitedForPrices(long nanos) {
+    public void waitedForInput(long nanos) {
       priceWaitNanos += nanos;
     }
 

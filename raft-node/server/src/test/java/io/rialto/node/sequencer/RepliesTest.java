@@ -8,6 +8,7 @@ import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.machine.trading.Detail;
 import io.rialto.node.machine.trading.Figures;
+import io.rialto.node.trading.TradingReplies;
 import io.rialto.proto.quotes.QuoteFailure;
 import io.rialto.proto.shape.QuoteFailures;
 import io.rialto.proto.trading.Leader;
@@ -45,7 +46,7 @@ class RepliesTest {
   @EnumSource(Outcome.class)
   void onlyWhatIsSentBackSaysWhenToComeAgain(Outcome outcome) {
     boolean sentBack = outcome.number() / 1000 == 8;
-    assertThat(Replies.reply(result(outcome)).getRetryAfterMillis() > 0).isEqualTo(sentBack);
+    assertThat(TradingReplies.reply(result(outcome)).getRetryAfterMillis() > 0).isEqualTo(sentBack);
   }
 
   private static Result result(Outcome outcome) {
@@ -64,7 +65,7 @@ class RepliesTest {
 
   @Test
   void aReplyCarriesAllFigures() {
-    io.rialto.proto.trading.Reply reply = Replies.reply(result(Outcome.OK));
+    io.rialto.proto.trading.Reply reply = TradingReplies.reply(result(Outcome.OK));
     assertThat(reply.getCode()).isEqualTo(ResultCode.OK);
     assertThat(reply.getMessage()).isEqualTo("why");
     assertThat(reply.getLogIndex()).isEqualTo(7);

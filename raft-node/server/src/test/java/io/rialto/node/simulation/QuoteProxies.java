@@ -2,9 +2,9 @@ package io.rialto.node.simulation;
 
 import com.google.protobuf.ByteString;
 import io.rialto.node.ops.Limits;
-import io.rialto.node.quotes.QuoteAsk;
-import io.rialto.node.quotes.QuoteSource;
-import io.rialto.node.quotes.QuoteUnavailableException;
+import io.rialto.node.trading.quotes.QuoteAsk;
+import io.rialto.node.trading.quotes.QuoteSource;
+import io.rialto.node.trading.quotes.QuoteUnavailableException;
 import io.rialto.proto.quotes.SignedQuote;
 import java.util.HashMap;
 import java.util.List;

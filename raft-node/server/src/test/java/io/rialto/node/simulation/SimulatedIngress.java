@@ -19,6 +19,7 @@ import io.rialto.node.sequencer.ReplyTo;
 import io.rialto.node.sequencer.Sequencer;
 import io.rialto.node.sequencer.Waiting;
 import io.rialto.node.simulation.SimulatedAuthentication.Admission;
+import io.rialto.node.trading.TradingReplies;
 import io.rialto.proto.access.LogInReply;
 import io.rialto.proto.log.LogIn;
 import io.rialto.proto.log.LoggedOperation;
@@ -98,7 +99,7 @@ final class SimulatedIngress {
       Admission who, Refusal fault, Function<ReplyTo, Waiting> operation, Consumer<Reply> answer) {
     new Call(
             to -> admitted(who, operation.apply(to)),
-            result -> answer.accept(Replies.reply(result)),
+            result -> answer.accept(TradingReplies.reply(result)),
             refusal -> answer.accept(Replies.reply(refusal)))
         .start(who.refusal() == null ? fault : who.refusal());
   }
@@ -183,7 +184,7 @@ final class SimulatedIngress {
           SummaryReply.newBuilder().setCode(ResultCode.OK).setLogIndex(view.applied().index());
       return summary == null
           ? reply.setCode(ResultCode.UNKNOWN_USER).build()
-          : reply.setSummary(Replies.summary(summary)).build();
+          : reply.setSummary(TradingReplies.summary(summary)).build();
     }
   }
 

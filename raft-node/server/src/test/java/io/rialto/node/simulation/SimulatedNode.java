@@ -1,6 +1,6 @@
 package io.rialto.node.simulation;
 
-import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
@@ -19,10 +19,12 @@ import io.rialto.node.sequencer.Leaders;
 import io.rialto.node.sequencer.Lives;
 import io.rialto.node.sequencer.PeerClocks;
 import io.rialto.node.sequencer.Sequencer;
+import io.rialto.node.sequencer.SettingGate;
 import io.rialto.node.sequencer.Stamps;
+import io.rialto.node.trading.HostedTrading;
+import io.rialto.node.trading.QuoteInput;
 import io.rialto.proto.cluster.ClockReading;
 import io.rialto.proto.log.LogEntry;
-import io.rialto.proto.shape.SymbolRules;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,6 +52,7 @@ final class SimulatedNode implements ReplicatedMachine, RaftMember.Host, NodeClo
   private final List<Consumer<EntryResult>> appliedListeners = new ArrayList<>();
   private final List<Consumer<Leadership>> leadershipListeners = new ArrayList<>();
   private Sequencer sequencer;
+  private QuoteInput quoteInput;
   private SimulatedIngress ingress;
   private SimulatedAuthentication authentication;
   private PeerClocks clocks;
@@ -153,15 +156,16 @@ final class SimulatedNode implements ReplicatedMachine, RaftMember.Host, NodeClo
     Leaders leaders = new Leaders(this, id(), endpoints);
     SimulatedLoop loop = new SimulatedLoop(world, process);
     clocks = new PeerClocks(leaders, this);
+    quoteInput = new QuoteInput(this, quotes.of(process));
     sequencer =
         new Sequencer(
             this,
-            quotes.of(process),
+            quoteInput,
+            SettingGate.OPEN,
             answers -> answers.forEach(Runnable::run),
             leaders,
             new Stamps(this, clocks::verdict, this::stepDown),
             new Lives(new SplittableRandom(world.chance().between(0, Long.MAX_VALUE - 1)), 0),
-            SymbolRules.COURSE,
             this,
             loop);
     sequencer.start();
@@ -242,7 +246,8 @@ final class SimulatedNode implements ReplicatedMachine, RaftMember.Host, NodeClo
         500 * VirtualTime.MILLIS,
         () -> {
           if (sequencer.leading()) {
-            sequencer.refresh(Trading.armedSymbols(state.machine()));
+            var armed = Trading.armedSymbols(state.machine());
+            sequencer.whileLeading(logTime -> quoteInput.refresh(armed, logTime));
           }
           refreshPrices();
         });
@@ -388,8 +393,8 @@ final class SimulatedNode implements ReplicatedMachine, RaftMember.Host, NodeClo
   }
 
   @Override
-  public Blueprint blueprint() {
-    return new Trading(MachineLimits.standard());
+  public HostedMachine blueprint() {
+    return new HostedTrading(MachineLimits.standard());
   }
 
   @Override

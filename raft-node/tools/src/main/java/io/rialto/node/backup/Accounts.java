@@ -4,7 +4,7 @@ import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.backup.ReplayedState;
-import io.rialto.node.sequencer.Replies;
+import io.rialto.node.trading.TradingReplies;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummaryReply;
 import java.io.IOException;
@@ -32,7 +32,7 @@ final class Accounts {
           user -> {
             write(
                 moment.toBuilder()
-                    .setSummary(Replies.summary(AccountReader.summary(view, user)))
+                    .setSummary(TradingReplies.summary(AccountReader.summary(view, user)))
                     .build(),
                 out);
             return true;

@@ -4,8 +4,8 @@ import com.google.common.collect.Lists;
 import io.grpc.Status;
 import io.rialto.node.backup.Download.NodeException;
 import io.rialto.node.backup.Sources.Node;
-import io.rialto.node.machine.chassis.Blueprint;
-import io.rialto.node.plugged.Takeovers;
+import io.rialto.node.hosting.HostedMachine;
+import io.rialto.node.hosting.Takeovers;
 import io.rialto.node.store.Corruption;
 import io.rialto.proto.cluster.BackupCheckpoint;
 import io.rialto.proto.cluster.BackupContents;
@@ -34,7 +34,7 @@ final class Backup {
   private static final long NEW_CHAIN = 0;
 
   private final BackupFolder folder;
-  private final Blueprint machine;
+  private final HostedMachine machine;
   private final Sources sources;
   private final FileChecks checks;
   private final Clock clock;
@@ -47,7 +47,7 @@ final class Backup {
    */
   Backup(
       BackupFolder folder,
-      Blueprint machine,
+      HostedMachine machine,
       Sources sources,
       FileChecks checks,
       Clock clock,

@@ -1,7 +1,7 @@
 package io.rialto.node.backup;
 
 import io.rialto.node.archive.ArchiveStores;
-import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.backup.ReplayedState;
 import io.rialto.node.raft.ratis.LogSegment;
@@ -35,7 +35,7 @@ record FolderCheck(
    *
    * @param work a directory that is made, and deleted in the end
    */
-  static FolderCheck of(BackupFolder folder, Blueprint machine, Path work) throws IOException {
+  static FolderCheck of(BackupFolder folder, HostedMachine machine, Path work) throws IOException {
     Inventory inventory = Inventory.of(folder, new FileChecks());
     Damage all = Damage.in(inventory);
     List<String> findings = all.sinceLastBackup(inventory).sentences();

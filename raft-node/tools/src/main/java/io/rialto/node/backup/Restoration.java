@@ -3,7 +3,7 @@ package io.rialto.node.backup;
 import com.google.common.collect.Lists;
 import io.rialto.node.backup.Inventory.Chain;
 import io.rialto.node.backup.Verification.Use;
-import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.LogClock;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.backup.ReplayedState;
@@ -33,7 +33,7 @@ final class Restoration {
   private static final long LIKE_A_TIME = 1_000_000_000;
 
   private final Inventory inventory;
-  private final Blueprint machine;
+  private final HostedMachine machine;
   private final LogClock clock;
   private final Consumer<String> remarks;
 
@@ -42,7 +42,8 @@ final class Restoration {
    *
    * @param remarks for people: damage that does not prevent the restore
    */
-  Restoration(BackupFolder folder, Blueprint machine, Consumer<String> remarks) throws IOException {
+  Restoration(BackupFolder folder, HostedMachine machine, Consumer<String> remarks)
+      throws IOException {
     this.inventory = Inventory.of(folder, new FileChecks());
     this.machine = machine;
     this.remarks = remarks;

@@ -1,7 +1,7 @@
 package io.rialto.node.backup;
 
 import io.rialto.node.objects.ObjectStore;
-import io.rialto.node.raft.RaftNode;
+import io.rialto.node.ops.Schedulers;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +40,7 @@ final class StoreLock implements Closeable {
   private final Path empty;
   private final String host;
   private final String key;
-  private final ScheduledExecutorService renewals = RaftNode.scheduler("rialto-lock");
+  private final ScheduledExecutorService renewals = Schedulers.daemon("rialto-lock");
 
   private StoreLock(ObjectStore store, Path empty) throws IOException {
     this.store = store;

@@ -1,6 +1,6 @@
 package io.rialto.node.backup;
 
-import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.offline.NativeCode;
@@ -25,7 +25,7 @@ import java.util.Optional;
  */
 final class Verification {
   private final Inventory inventory;
-  private final Blueprint machine;
+  private final HostedMachine machine;
   private final Path work;
 
   /**
@@ -33,7 +33,7 @@ final class Verification {
    *
    * @param work a directory that is made when needed, and deleted after each use
    */
-  Verification(Inventory inventory, Blueprint machine, Path work) {
+  Verification(Inventory inventory, HostedMachine machine, Path work) {
     this.inventory = inventory;
     this.machine = machine;
     this.work = work;
@@ -107,7 +107,7 @@ final class Verification {
   }
 
   /** From storage format 6 on a checkpoint holds its jar, so nobody has to name one. */
-  private Blueprint machineFor(Path checkpoint) throws IOException {
+  private HostedMachine machineFor(Path checkpoint) throws IOException {
     if (machine instanceof Plugged named) {
       return named.with(inventory.takeovers());
     }

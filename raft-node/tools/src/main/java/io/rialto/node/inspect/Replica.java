@@ -2,13 +2,13 @@ package io.rialto.node.inspect;
 
 import com.google.protobuf.ByteString;
 import io.rialto.node.backup.RecordedBackups;
+import io.rialto.node.hosting.Takeovers;
 import io.rialto.node.offline.Checkpoint;
 import io.rialto.node.offline.History;
 import io.rialto.node.offline.History.Replay;
 import io.rialto.node.offline.NodeDisk;
 import io.rialto.node.offline.ReplicaMachine;
 import io.rialto.node.ops.Identity;
-import io.rialto.node.plugged.Takeovers;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.ratis.StoredLog;
 import io.rialto.node.raft.ratis.StoredLog.Range;

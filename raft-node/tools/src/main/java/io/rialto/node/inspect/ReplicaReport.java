@@ -16,7 +16,7 @@ import io.rialto.node.offline.History.Header;
 import io.rialto.node.plugged.PluggedRows;
 import io.rialto.node.raft.ratis.StoredLog;
 import io.rialto.node.raft.ratis.StoredLog.Range;
-import io.rialto.node.sequencer.Replies;
+import io.rialto.node.trading.TradingReplies;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.ByteBuffer;
@@ -76,7 +76,7 @@ record ReplicaReport(Replica replica, PrintWriter out) {
       if (account == null) {
         throw new IOException("there is no account " + user + " at log index " + index);
       }
-      out.print(TextFormat.printer().printToString(Replies.summary(account)));
+      out.print(TextFormat.printer().printToString(TradingReplies.summary(account)));
     }
   }
 

@@ -1,9 +1,9 @@
 package io.rialto.node.recovery;
 
 import com.google.protobuf.ByteString;
+import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.ArchiveState;
-import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Entry;
@@ -43,7 +43,7 @@ record RecoveredState(History history, String nodeId, Path work, Consumer<String
    * One snapshot and no log. Entries are replayed here, once, so that all nodes start equal even if
    * the rules are not deterministic, and no old hash report can halt them.
    */
-  StoredReplica replayedTo(long index, Blueprint machine) throws IOException {
+  StoredReplica replayedTo(long index, HostedMachine machine) throws IOException {
     Map<Long, ByteString> reported = reportedHashes(index);
     AtomicLong differsAt = new AtomicLong();
     Consumer<AppliedMark> check =
@@ -111,7 +111,7 @@ record RecoveredState(History history, String nodeId, Path work, Consumer<String
   }
 
   /** A rule that fails as time passes would halt the new cluster at its first tick. */
-  private void tryTick(StateView rows, Blueprint machine, long index) throws IOException {
+  private void tryTick(StateView rows, HostedMachine machine, long index) throws IOException {
     Entry tick =
         new Entry(
             index + 1, rows.applied().term(), "", System.currentTimeMillis(), List.of(), List.of());

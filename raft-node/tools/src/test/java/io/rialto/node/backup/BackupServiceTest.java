@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.rialto.node.Adapters;
 import io.rialto.node.FreePorts;
 import io.rialto.node.InMemoryTempDir;
 import io.rialto.node.ReleasedData;
@@ -19,11 +20,13 @@ import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.ops.Transport;
-import io.rialto.node.quotes.QuoteKeys;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.RaftSettings;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.StoreOptions;
+import io.rialto.node.trading.TradingOptions;
+import io.rialto.node.trading.quotes.QuoteKeys;
+import io.rialto.proto.shape.SymbolRules;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -95,23 +98,33 @@ class BackupServiceTest {
     Bootstrap bootstrap = new Bootstrap(membership, Set.of(), Transport.plainText());
     ClusterService cluster =
         new ClusterService(node, membership, bootstrap, () -> null, new HostReader(directory));
+    TradingOptions trading = new TradingOptions(List.of(), QuoteKeys.none(), SymbolRules.COURSE);
     IngressOptions options =
         new IngressOptions(
             self.id(),
             new InetSocketAddress("127.0.0.1", port),
             membership.endpoints(),
-            List.of(),
-            QuoteKeys.none(),
             NodeClock.SYSTEM,
             identity.life());
-    ingress = new Ingress(node, options, node::stepDown, failStop, List.of(cluster));
+    ingress =
+        new Ingress(
+            node.machine(),
+            Adapters.of(node.machine(), options, trading),
+            options,
+            node.leader()::stepDown,
+            failStop,
+            List.of(cluster));
+    cluster.serves(ingress);
     cluster.serves(ingress);
     node.start();
     ingress.start();
     bootstrap.started(() -> false);
     await()
         .atMost(PATIENCE)
-        .until(() -> node.ready() && node.withMachine(Chassis::clusterLife) == identity.life());
+        .until(
+            () ->
+                node.monitor().ready()
+                    && node.machine().withMachine(Chassis::clusterLife) == identity.life());
   }
 
   @AfterAll
@@ -140,7 +153,7 @@ class BackupServiceTest {
 
   @Test
   void aRestoreLeavesTheStorageFormatAsItWas() {
-    assertThat(node.withMachine(Chassis::rowForm)).isEqualTo(5);
+    assertThat(node.machine().withMachine(Chassis::rowForm)).isEqualTo(5);
   }
 
   @Test

@@ -53,12 +53,12 @@ class ChangedJarBackupTest {
           .singleElement()
           .asString()
           .contains("jar " + TIGHTER.code().orElseThrow() + " answers the log differently");
-      assertThat(cluster.node("n1").standing().rowForm()).isEqualTo(5);
+      assertThat(cluster.node("n1").machine().standing().rowForm()).isEqualTo(5);
     }
   }
 
   private void backUp(ServingCluster cluster, Plugged machine) throws IOException {
-    await().atMost(PATIENCE).until(() -> cluster.node("n1").ready());
+    await().atMost(PATIENCE).until(() -> cluster.node("n1").monitor().ready());
     try (Nodes nodes = new Nodes(List.of(cluster.endpoint("n1")), null, null, null)) {
       BackupFolder folder = new BackupFolder(directory.resolve("backup"));
       new Backup(folder, machine, nodes, new FileChecks(), Clock.systemUTC(), remarks::add)

@@ -3,8 +3,8 @@ package io.rialto.node.backup;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.rialto.node.ReleasedData;
+import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.AppliedMark;
-import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.offline.NativeCode;
 import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.raft.backup.ReplayedState;
@@ -33,7 +33,7 @@ import java.util.TreeMap;
  * at any of its entries. It has checkpoints at log indexes 55 and 226, and ends with 256.
  */
 final class RecordedCluster {
-  static final Blueprint TRADING = new MachineOption().blueprint();
+  static final HostedMachine TRADING = new MachineOption().blueprint();
   static final long FIRST = 55;
   static final long SNAPSHOT = 226;
   static final long LAST = 256;

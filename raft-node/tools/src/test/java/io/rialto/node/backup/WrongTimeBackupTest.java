@@ -42,6 +42,7 @@ class WrongTimeBackupTest {
       backUp(cluster, folder, Duration.ZERO);
       cluster
           .node("n1")
+          .machine()
           .submit(
               LogEntry.newBuilder()
                   .setFormatVersion(4)
@@ -58,7 +59,7 @@ class WrongTimeBackupTest {
       assertThat(folder.inventory().backups()).hasSize(3);
       assertThatThrownBy(() -> folder.restore(during)).hasMessageContaining("log time was ahead");
 
-      cluster.ingress("n1").rewindTime().join();
+      cluster.ingress("n1").sequencer().rewindTime().join();
       Reply after = deposit(cluster);
       backUp(cluster, folder, Duration.ZERO);
 
@@ -82,7 +83,7 @@ class WrongTimeBackupTest {
 
   private static void backUp(ServingCluster cluster, TestFolder folder, Duration clockError)
       throws IOException {
-    await().atMost(PATIENCE).until(() -> cluster.node("n1").ready());
+    await().atMost(PATIENCE).until(() -> cluster.node("n1").monitor().ready());
     try (Nodes nodes = new Nodes(List.of(cluster.endpoint("n1")), null, null, null)) {
       folder.backUp(nodes, Duration.ofDays(7), Instant.now().plus(clockError));
     }

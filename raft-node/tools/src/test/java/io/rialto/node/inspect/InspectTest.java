@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.rialto.node.ReleasedData;
-import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.Table;
 import io.rialto.node.offline.TestDisk;
 import io.rialto.node.offline.TestDisk.Said;
@@ -221,7 +221,7 @@ class InspectTest {
 
   @Test
   void customRowsAreComparedWithoutTheJar() throws IOException {
-    Blueprint board = Board.plugged(1);
+    HostedMachine board = Board.plugged(1);
     for (String id : List.of("n1", "n2")) {
       try (TestDisk disk = new TestDisk(work, id, board)) {
         disk.apply(

@@ -14,7 +14,7 @@ import io.rialto.machine.Service;
 import io.rialto.machine.plugin.MachineJar;
 import io.rialto.node.FreePorts;
 import io.rialto.node.ReleasedData;
-import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.trading.AccountReader;
@@ -343,7 +343,7 @@ class RecoverTest {
 
   @Test
   void aStateThatFailsAtTheNextTickIsAnnounced() throws Exception {
-    Blueprint machine = new Plugged(new FailsLater(new Board("Board", 1, List.of())));
+    HostedMachine machine = new Plugged(new FailsLater(new Board("Board", 1, List.of())));
     new TestDisk(old, "n1", machine).close();
     List<String> said = new ArrayList<>();
 
@@ -413,11 +413,15 @@ class RecoverTest {
             (code, reason, cause) -> halts.add(code + " " + reason + " " + cause),
             UnaryOperator.identity())) {
       node.start();
-      await().atMost(Duration.ofMinutes(1)).until(() -> node.leadership().leading());
-      assertThat(node.withMachine(Chassis::applied).index()).isEqualTo(index);
-      assertThat(node.submit(LogEntry.newBuilder().setFormatVersion(2).build()).get().index())
+      await().atMost(Duration.ofMinutes(1)).until(() -> node.machine().leadership().leading());
+      assertThat(node.machine().withMachine(Chassis::applied).index()).isEqualTo(index);
+      assertThat(
+              node.machine()
+                  .submit(LogEntry.newBuilder().setFormatVersion(2).build())
+                  .get()
+                  .index())
           .isGreaterThan(index);
-      assertThat(node.withMachine(Chassis::rowForm)).isEqualTo(5);
+      assertThat(node.machine().withMachine(Chassis::rowForm)).isEqualTo(5);
     }
     assertThat(halts).isEmpty();
   }

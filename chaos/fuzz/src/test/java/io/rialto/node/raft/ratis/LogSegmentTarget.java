@@ -11,6 +11,7 @@ import io.rialto.chaos.fuzz.FuzzTarget;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.raft.LogDamagedException;
 import io.rialto.node.raft.apply.EntryDecoder;
+import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.log.LoggedOperation;
 import io.rialto.proto.log.LoggedQuote;
@@ -154,7 +155,9 @@ public final class LogSegmentTarget implements FuzzTarget {
     }
     try {
       LogEntry logged = LogEntry.parseFrom(stored.content());
-      Entry entry = new EntryDecoder().decode(stored.index(), stored.term(), logged);
+      Entry entry =
+          new EntryDecoder(HostedTrading.forThisHeap())
+              .decode(stored.index(), stored.term(), logged);
       // Operations are decoded when they are asked for.
       entry.operations().forEach(Assertions::assertNotNull);
       return true;

@@ -9,6 +9,11 @@ public interface Body {
   /** See {@link #NONE}. */
   record None() implements Body {}
 
+  /** Shows one user's data, so only those who may read that user get it. */
+  interface OfUser extends Body {
+    String user();
+  }
+
   /** How one machine's bodies are stored, {@link #NONE} among them. Stateless. */
   interface Form {
     void write(Body body, RowEncoder out);

@@ -165,8 +165,7 @@ public final class Chassis {
         mark,
         codeDigest,
         access.changedIndex(),
-        machine.hasExchangeSymbols(),
-        machine.newestCryptokey(),
+        machine.status(),
         clock);
   }
 

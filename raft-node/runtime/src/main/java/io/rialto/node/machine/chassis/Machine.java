@@ -48,14 +48,9 @@ public interface Machine {
   /** Whether something may belong to this name, so that nobody can sign up with it. */
   boolean knows(String user);
 
-  /** Whether commands may name exchange symbols, which the leader checks before the log. */
-  default boolean hasExchangeSymbols() {
-    return false;
-  }
-
-  /** The cryptokey of the newest quote, which tells its source; empty without one. */
-  default String newestCryptokey() {
-    return "";
+  /** Asked after each entry, so it must be quick. */
+  default Status status() {
+    return Status.NONE;
   }
 
   /** Writes the rows that were changed in memory alone. */
@@ -64,5 +59,10 @@ public interface Machine {
   /** Whether something was left for the next entry, which then comes at once. */
   default boolean isMoreDue() {
     return false;
+  }
+
+  /** An immutable extract of the state, which other threads read without waiting for an entry. */
+  interface Status {
+    Status NONE = new Status() {};
   }
 }

@@ -15,8 +15,7 @@ public record Standing(
     MachineMark machine,
     String codeDigest,
     long accessIndex,
-    boolean hasExchangeSymbols,
-    String newestCryptokey,
+    Machine.Status status,
     LogClock clock) {
 
   /** See {@link LogClock}. */

@@ -3,21 +3,33 @@ package io.rialto.node.ingress.adapter;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.reads.AuditXml;
 import io.rialto.node.ingress.watch.WatchReplies;
-import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.AuditBlock;
-import io.rialto.node.plugged.Plugged;
-import io.rialto.node.raft.ReplicatedMachine;
+import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.raft.StateView;
+import io.rialto.node.sequencer.ExternalInput;
 import io.rialto.node.sequencer.Refusal;
+import io.rialto.node.sequencer.Sequencer;
+import io.rialto.node.sequencer.SettingGate;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.QuoteFigures;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.DumpLogRequest;
+import io.rialto.proto.trading.LatestQuote;
 import io.rialto.proto.trading.MachineCall;
+import io.rialto.proto.trading.QueryReply;
+import io.rialto.proto.trading.Reply;
+import io.rialto.proto.trading.Summary;
 import io.rialto.proto.trading.WatchRequest;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Predicate;
 
 /** What a node's port does otherwise for each machine. Any thread. */
-public sealed interface MachineAdapter permits TradingAdapter, PluggedAdapter {
+public interface MachineAdapter {
 
   /** What a watcher does not know yet. */
   interface News {
@@ -29,20 +41,16 @@ public sealed interface MachineAdapter permits TradingAdapter, PluggedAdapter {
     boolean tell(Set<String> users, WatchReplies replies);
   }
 
-  static MachineAdapter of(ReplicatedMachine machine) {
-    return machine.blueprint() instanceof Plugged plugged
-        ? new PluggedAdapter(plugged, machine)
-        : new TradingAdapter(machine);
-  }
-
   /** Why a command of a sound shape is kept out of the log; null if it is not. */
   Refusal fault(Command command);
 
   /** Why a watch is refused; empty if it is not. */
   Optional<String> fault(WatchRequest request);
 
+  Reply reply(Result result);
+
   /** Answers a query; throws {@link IllegalArgumentException} if the machine has no such one. */
-  Answer query(MachineCall call, Identity asker, StateView view);
+  QueryReply.Builder query(MachineCall call, Identity asker, StateView view);
 
   /** Writes those of a block's events that a request asks for. */
   void dump(AuditBlock block, DumpLogRequest request, AuditXml xml);
@@ -55,4 +63,50 @@ public sealed interface MachineAdapter permits TradingAdapter, PluggedAdapter {
    * going on.
    */
   boolean tellAll(StateView view, Set<String> users, WatchReplies replies);
+
+  /** Adds the state machine's part to a node's status. */
+  void describe(Standing standing, NodeStatus.Builder status);
+
+  /** The version that an upgrade reports; 0 if the storage format says it all. */
+  default int version() {
+    return 0;
+  }
+
+  default ExternalInput input() {
+    return ExternalInput.NONE;
+  }
+
+  default SettingGate settings() {
+    return SettingGate.OPEN;
+  }
+
+  /** Begins the periodic work, which ends with the timer. */
+  default void start(Sequencer sequencer, ScheduledExecutorService timer) {}
+
+  /** The sequencer has stopped. */
+  default void close() {}
+
+  // Every node serves trading's gRPC methods and metrics. Another state machine has nothing to show
+  // there.
+
+  default Optional<Summary> summary(StateView view, String user) {
+    return Optional.empty();
+  }
+
+  /** Visits the users who have a summary, until the visitor returns false. */
+  default void users(StateView view, Predicate<String> visitor) {}
+
+  default List<LatestQuote> priceHistory(StateView view, String symbol) {
+    return List.of();
+  }
+
+  default QuoteFigures quotes() {
+    return QuoteFigures.getDefaultInstance();
+  }
+
+  /** Fails with a {@link Refusal}. */
+  default CompletableFuture<Void> switchToExchangeSymbols(Sequencer sequencer) {
+    return sequencer.barrierAfter(
+        () -> Optional.of(Refusal.invalid("a custom state machine has no stock symbols")));
+  }
 }

@@ -10,19 +10,28 @@ import io.rialto.node.ingress.watch.WatchReplies;
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.chassis.AuditReader;
+import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.MachineMark;
+import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.plugged.PluggedAudit;
+import io.rialto.node.plugged.PluggedReply;
 import io.rialto.node.plugged.PluggedRows;
 import io.rialto.node.plugged.Rules;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Refusal;
+import io.rialto.node.sequencer.Replies;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.Symbols;
 import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.DumpLogRequest;
 import io.rialto.proto.trading.MachineCall;
+import io.rialto.proto.trading.QueryReply;
+import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.WatchRequest;
 import java.security.PublicKey;
 import java.util.List;
@@ -38,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * A machine that is plugged in, at a node's port: only what its contract has gets into the log, and
  * watchers see rows.
  */
-final class PluggedAdapter implements MachineAdapter {
+public final class PluggedAdapter implements MachineAdapter {
   private static final Logger LOG = LoggerFactory.getLogger(PluggedAdapter.class);
 
   private final Plugged plugged;
@@ -47,7 +56,7 @@ final class PluggedAdapter implements MachineAdapter {
   /** The rows have this one at least. */
   private volatile int version = 1;
 
-  PluggedAdapter(Plugged plugged, ReplicatedMachine machine) {
+  public PluggedAdapter(Plugged plugged, ReplicatedMachine machine) {
     this.plugged = plugged;
     for (Contract.Method method : plugged.contract().methods()) {
       Descriptor type = method.request().getDescriptorForType();
@@ -119,14 +128,35 @@ final class PluggedAdapter implements MachineAdapter {
   }
 
   @Override
-  public Answer query(MachineCall call, Identity asker, StateView view) {
+  public Reply reply(Result result) {
+    return Replies.envelope(result).setBody(PluggedReply.bytesOf(result.reply().body())).build();
+  }
+
+  @Override
+  public void describe(Standing standing, NodeStatus.Builder status) {
+    status
+        .setSymbols(Symbols.COURSE)
+        .getMachineBuilder()
+        .setDigest(standing.codeDigest())
+        .setConfiguredDigest(plugged.code().map(Code::digest).orElse(""))
+        .addAllHungRules(plugged.hungRules());
+  }
+
+  @Override
+  public int version() {
+    return plugged.mark().version();
+  }
+
+  @Override
+  public QueryReply.Builder query(MachineCall call, Identity asker, StateView view) {
     Context context =
         new Context(
             view.applied().logTimeMillis(),
             asker.caller().user(),
             asker.isAdministrator(),
             MachineMark.in(view).version());
-    return plugged.query(call, context, view);
+    Answer answer = plugged.query(call, context, view);
+    return Replies.envelope(answer).setBody(PluggedReply.bytesOf(answer.body()));
   }
 
   @Override
@@ -136,10 +166,27 @@ final class PluggedAdapter implements MachineAdapter {
         block,
         executed -> {
           if (user.isEmpty() || executed.command().user().equals(user)) {
-            xml.writeCall(block, executed);
+            writeCall(block, executed, xml);
           }
         },
         key -> {});
+  }
+
+  /** A command of a machine that is plugged in; the schema of trading does not know these. */
+  private static void writeCall(AuditBlock block, PluggedAudit.Executed executed, AuditXml xml) {
+    MachineCall call = executed.command().call();
+    xml.begin("call", block.logTimeMillis(), block.server(), executed.command().number());
+    xml.field("logIndex", Long.toString(executed.logIndex()));
+    xml.field("username", executed.command().user());
+    xml.field("type", call.getType());
+    xml.bytes("request", call.getBody());
+    if (!call.getSignature().isEmpty()) {
+      xml.field("signedAt", Long.toString(call.getSignedAtMillis()));
+      xml.bytes("signature", call.getSignature());
+    }
+    xml.bytes("reply", PluggedReply.bytesOf(executed.answer().body()));
+    xml.text("errorMessage", executed.answer().message());
+    xml.end("call");
   }
 
   @Override

@@ -11,12 +11,9 @@ import io.rialto.node.ingress.Failures;
 import io.rialto.node.ingress.Ingress;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Chassis;
-import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Problem;
-import io.rialto.node.plugged.Plugged;
-import io.rialto.node.quotes.QuoteDesk;
 import io.rialto.node.raft.Leadership;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.RaftNode;
@@ -34,7 +31,6 @@ import io.rialto.proto.cluster.BackupTakenReply;
 import io.rialto.proto.cluster.BackupTakenRequest;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.NodeStatus;
-import io.rialto.proto.cluster.QuoteFigures;
 import io.rialto.proto.cluster.RemoveMemberReply;
 import io.rialto.proto.cluster.RemoveMemberRequest;
 import io.rialto.proto.cluster.ReserveRepairReply;
@@ -56,11 +52,9 @@ import io.rialto.proto.cluster.TransferLeadershipReply;
 import io.rialto.proto.cluster.TransferLeadershipRequest;
 import io.rialto.proto.cluster.UpgradeRowsReply;
 import io.rialto.proto.cluster.UpgradeRowsRequest;
-import io.rialto.proto.shape.QuoteText;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -79,15 +73,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
   private final HostReader host;
   private final BackupCalls backups;
   private volatile Scrubber scrubber;
-  private volatile AnswerFigures answered = new AnswerFigures();
-  private volatile Supplier<QuoteDesk.Figures> quotes = () -> QuoteDesk.Figures.NONE;
-  private volatile Supplier<List<String>> unheard = List::of;
-  private volatile Supplier<CompletableFuture<Long>> upgrade =
-      () -> CompletableFuture.failedFuture(new IllegalStateException("the node is starting"));
-  private volatile Supplier<CompletableFuture<RewindTimeReply>> rewind =
-      () -> CompletableFuture.failedFuture(new IllegalStateException("the node is starting"));
-  private volatile Supplier<CompletableFuture<Void>> symbolSwitch =
-      () -> CompletableFuture.failedFuture(new IllegalStateException("the node is starting"));
+  private volatile Ingress ingress;
 
   /**
    * @param waits whom this node waits for, and what to do; null while there is nothing to do
@@ -103,19 +89,14 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
     this.bootstrap = bootstrap;
     this.waits = waits;
     this.host = host;
-    this.backups = new BackupCalls(node.backups(), node::standing, membership);
+    this.backups = new BackupCalls(node.backups(), node.machine()::standing, membership);
   }
 
-  /** What this node answers with, and what upgrades rows; neither is there before. */
-  public void serves(Ingress ingress) {
-    answered = ingress.answered();
-    quotes = ingress::quotes;
-    unheard = ingress::unheardMembers;
-    upgrade = ingress::upgradeRows;
-    rewind = ingress::rewindTime;
-    node.problems().add(ingress.clockProblems()::current);
-    symbolSwitch = ingress::switchToExchangeSymbols;
-    node.problems().add(ingress.archive()::problem);
+  /** To be called before the ingress starts. */
+  public void serves(Ingress serving) {
+    ingress = serving;
+    node.monitor().problems().add(serving.clockProblems()::current);
+    node.monitor().problems().add(serving.archive()::problem);
   }
 
   @Override
@@ -153,14 +134,15 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
               ? to + " is a read replica, which cannot lead"
               : "no member " + to,
           null);
-    } else if (to.equals(membership.nodeId()) || !node.leadership().leading()) {
+    } else if (to.equals(membership.nodeId()) || !node.machine().leadership().leading()) {
       fail(
           replies,
           Status.FAILED_PRECONDITION,
           "node " + membership.nodeId() + " has nothing to hand over",
           null);
     } else {
-      node.transferLeadership(to.isEmpty() ? null : to)
+      node.leader()
+          .transferLeadership(to.isEmpty() ? null : to)
           .whenComplete(
               (done, failure) ->
                   answer(replies, TransferLeadershipReply.getDefaultInstance(), failure));
@@ -169,8 +151,8 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
   @Override
   public void upgradeRows(UpgradeRowsRequest request, StreamObserver<UpgradeRowsReply> replies) {
-    upgrade
-        .get()
+    ingress
+        .upgradeRows()
         .whenComplete(
             (index, failure) -> {
               if (failure == null) {
@@ -178,11 +160,8 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
                     replies,
                     UpgradeRowsReply.newBuilder()
                         .setRowForm(Chassis.NEWEST_FORM)
-                        .setMachineVersion(
-                            node.blueprint() instanceof Plugged plugged
-                                ? plugged.mark().version()
-                                : 0)
-                        .setMachineDigest(node.standing().codeDigest())
+                        .setMachineVersion(ingress.adapter().version())
+                        .setMachineDigest(node.machine().standing().codeDigest())
                         .setLogIndex(index)
                         .build(),
                     null);
@@ -204,8 +183,9 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
           null);
       return;
     }
-    symbolSwitch
-        .get()
+    ingress
+        .adapter()
+        .switchToExchangeSymbols(ingress.sequencer())
         .whenComplete(
             (done, failure) ->
                 answerOrRefuse(replies, SetSymbolsReply.getDefaultInstance(), failure));
@@ -213,7 +193,10 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
   @Override
   public void rewindTime(RewindTimeRequest request, StreamObserver<RewindTimeReply> replies) {
-    rewind.get().whenComplete((reply, failure) -> answerOrRefuse(replies, reply, failure));
+    ingress
+        .sequencer()
+        .rewindTime()
+        .whenComplete((reply, failure) -> answerOrRefuse(replies, reply, failure));
   }
 
   private static <T> void answerOrRefuse(StreamObserver<T> replies, T reply, Throwable failure) {
@@ -229,7 +212,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
   @Override
   public void removeMember(RemoveMemberRequest request, StreamObserver<RemoveMemberReply> replies) {
     String id = request.getNodeId();
-    if (!node.leadership().leading()) {
+    if (!node.machine().leadership().leading()) {
       fail(
           replies,
           Status.FAILED_PRECONDITION,
@@ -262,7 +245,8 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
   private void remove(String id, Removal removal, StreamObserver<RemoveMemberReply> replies) {
     if (id.equals(membership.nodeId())) {
-      node.transferLeadership(removal.heir())
+      node.leader()
+          .transferLeadership(removal.heir())
           .whenComplete(
               (done, failure) ->
                   fail(
@@ -280,7 +264,8 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
   @Override
   public void takeSnapshot(TakeSnapshotRequest request, StreamObserver<TakeSnapshotReply> replies) {
-    node.takeSnapshot()
+    node.storage()
+        .takeSnapshot()
         .whenComplete(
             (index, failure) ->
                 answer(
@@ -344,17 +329,19 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
   }
 
   private NodeStatus status(long hashAtIndex) throws IOException {
-    RaftStatus raft = node.status();
+    RaftStatus raft = node.monitor().status();
     boolean isMember = membership.has(membership.nodeId());
-    Leadership leadership = node.leadership();
-    Standing standing = node.standing();
+    Leadership leadership = node.machine().leadership();
+    Standing standing = node.machine().standing();
     AppliedMark applied = standing.applied();
-    byte[] hashAt = hashAtIndex == 0 ? null : node.hashAt(hashAtIndex);
+    byte[] hashAt = hashAtIndex == 0 ? null : node.monitor().hashAt(hashAtIndex);
     NodeStatus.Builder status =
         self()
             .setGroupId(raft.groupId())
             .setRole(isMember ? role(raft.role()) : Role.FOLLOWER)
-            .setReady((isMember || membership.hasReadReplica(membership.nodeId())) && node.ready())
+            .setReady(
+                (isMember || membership.hasReadReplica(membership.nodeId()))
+                    && node.monitor().ready())
             .setLifeCycle(raft.lifeCycle())
             .setTerm(leadership.term())
             .setLeaderId(leadership.leaderId() == null ? "" : leadership.leaderId())
@@ -367,24 +354,14 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
             .setRowForm(standing.rowForm())
             .setNewestRowForm(Chassis.NEWEST_FORM)
             .setClusterLife(standing.clusterLife())
-            .setSymbols(standing.hasExchangeSymbols() ? Symbols.EXCHANGE : Symbols.COURSE)
-            .setBlank(node.isBlank())
-            .setSnapshots(figures(node.snapshotFigures()))
-            .setService(figures(answered, node.applyFigures()))
-            .setQuotes(figures(quotes.get()))
+            .setBlank(node.monitor().isBlank())
+            .setSnapshots(figures(node.monitor().snapshotFigures()))
+            .setService(figures(ingress.sequencer().answered(), node.monitor().applyFigures()))
+            .setQuotes(ingress.adapter().quotes())
             .setBackups(backups.figures())
-            .addAllUnheardMembers(unheard.get());
-    if (node.blueprint() instanceof Plugged plugged) {
-      status
-          .getMachineBuilder()
-          .setDigest(standing.codeDigest())
-          .setConfiguredDigest(plugged.code().map(Code::digest).orElse(""))
-          .addAllHungRules(plugged.watch().hung());
-    }
-    if (standing.newestCryptokey().startsWith(QuoteText.API_PREFIX)) {
-      status.setPriceSource(standing.newestCryptokey().substring(QuoteText.API_PREFIX.length()));
-    }
-    Succession succession = node.succession();
+            .addAllUnheardMembers(ingress.peers().clocks().unheard());
+    ingress.adapter().describe(standing, status);
+    Succession succession = node.monitor().succession();
     if (!succession.equals(Succession.NONE)) {
       status.setSuccession(figures(succession));
     }
@@ -407,7 +384,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
             .setCommit(BUILD.commit())
             .setHost(host.read())
             .setWaits(reason == null ? "" : reason);
-    for (Problem problem : node.problems().current()) {
+    for (Problem problem : node.monitor().problems().current()) {
       self.addProblemsBuilder().setCause(problem.cause().label()).setDetail(problem.detail());
     }
     return self.addAllMembers(MemberProtos.of(membership.members()))
@@ -438,17 +415,6 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
         .setEntriesApplied(applied.entries())
         .setOperationsApplied(applied.operations())
         .setApplyMicros(applied.micros())
-        .build();
-  }
-
-  private static QuoteFigures figures(QuoteDesk.Figures quotes) {
-    return QuoteFigures.newBuilder()
-        .setReceived(quotes.received())
-        .setRefused(quotes.refused())
-        .setFailed(quotes.failed())
-        .setClocksApart(quotes.clocksApart())
-        .setFetched(quotes.fetched())
-        .setFailing(quotes.isFailing())
         .build();
   }
 

@@ -150,7 +150,7 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
         request.hasAdmission()
             ? notLeaderOf(request.getClusterId())
             : objection(request.getClusterId(), replica);
-    if (objection == null && node.standing().rowForm() < Rows.SIXTH_FORM) {
+    if (objection == null && node.machine().standing().rowForm() < Rows.SIXTH_FORM) {
       objection = "read replicas need storage format 6: run `rialto cluster upgrade` first";
     }
     if (objection != null) {
@@ -169,7 +169,7 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
                 ReadReplicaReply.newBuilder()
                     .setAdmission(
                         Admission.newBuilder()
-                            .setClusterLife(node.standing().clusterLife())
+                            .setClusterLife(node.machine().standing().clusterLife())
                             .setLogIndex(index))
                     .build());
   }
@@ -177,7 +177,7 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
   private CompletableFuture<ReadReplicaReply> confirm(Member replica, Admission admission) {
     try {
       ReadReplicaReply.Builder reply = ReadReplicaReply.newBuilder();
-      if (admission.getClusterLife() == node.standing().clusterLife()
+      if (admission.getClusterLife() == node.machine().standing().clusterLife()
           && !node.replicas().wasRemoved(replica, admission.getLogIndex())) {
         reply.setAdmission(admission);
       }
@@ -220,7 +220,7 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
   }
 
   private String notLeaderOf(String clusterId) {
-    if (!node.leadership().leading()) {
+    if (!node.machine().leadership().leading()) {
       return "node " + membership.nodeId() + " does not lead";
     }
     if (!membership.clusterId().equals(clusterId)) {

@@ -6,7 +6,6 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.rialto.node.access.Token;
-import io.rialto.node.ingress.forwarding.Forwarding;
 import io.rialto.node.ingress.policy.Policy.Route;
 import io.rialto.node.ingress.policy.Refusals;
 import io.rialto.node.machine.chassis.ClusterLife;
@@ -38,6 +37,10 @@ public final class Authentication {
 
   public static final Metadata.Key<String> AUTHORIZATION =
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
+  /** On a forwarded call: the address from which it came to the follower. */
+  public static final Metadata.Key<String> FROM =
+      Metadata.Key.of("rialto-from", Metadata.ASCII_STRING_MARSHALLER);
 
   private static final String SCHEME = "Bearer ";
   private static final Refusal NOT_HEARD_OF =
@@ -210,7 +213,7 @@ public final class Authentication {
    */
   private Origin origin(ServerCall<?, ?> call, Metadata headers) {
     Origin origin = Origin.of(call);
-    String from = headers.get(Forwarding.FROM);
+    String from = headers.get(FROM);
     return from != null && transport.mayBeNode(origin) ? new Origin(from, false, "") : origin;
   }
 

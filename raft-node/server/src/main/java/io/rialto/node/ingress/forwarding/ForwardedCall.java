@@ -70,7 +70,7 @@ final class ForwardedCall<Q, R> {
     over = true;
     leader.cancel(refusal.message(), null);
     onEnd.run();
-    if (headersSent || !Forwarding.answer(caller, refusal)) {
+    if (headersSent || !Failures.answer(caller, refusal)) {
       caller.close(Failures.status(refusal), new Metadata());
     }
   }

@@ -1,11 +1,9 @@
 package io.rialto.node.ingress.forwarding;
 
-import com.google.protobuf.Message;
 import io.grpc.CallOptions;
 import io.grpc.ForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
@@ -17,14 +15,12 @@ import io.rialto.node.ops.Origin;
 import io.rialto.node.raft.Leadership;
 import io.rialto.node.sequencer.Leaders;
 import io.rialto.node.sequencer.Refusal;
-import io.rialto.node.sequencer.Replies;
 import io.rialto.proto.shape.OrderTerms;
 import io.rialto.proto.trading.CommandBatch;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.Leader;
 import io.rialto.proto.trading.QueryRequest;
-import io.rialto.proto.trading.ResolveReply;
 import io.rialto.proto.trading.SummariesRequest;
 import io.rialto.proto.trading.SummaryRequest;
 import java.util.ArrayList;
@@ -46,9 +42,6 @@ public final class Forwarding {
 
   /** On a call that a follower passes on: the follower's id. Such a call is not passed on again. */
   static final Metadata.Key<String> FORWARDED = key("rialto-forwarded");
-
-  /** On such a call: the address from which it came to the follower. */
-  public static final Metadata.Key<String> FROM = key("rialto-from");
 
   /** On its answer: the follower's id, and the endpoint of the leader that answered. */
   static final Metadata.Key<String> FORWARDED_BY = key("rialto-forwarded-by");
@@ -99,7 +92,7 @@ public final class Forwarding {
     }
     Metadata toLeader = new Metadata();
     toLeader.put(FORWARDED, leaders.nodeId());
-    toLeader.put(FROM, Origin.of(call).address());
+    toLeader.put(Authentication.FROM, Origin.of(call).address());
     String logIn = headers.get(Authentication.AUTHORIZATION);
     if (logIn != null) {
       toLeader.put(Authentication.AUTHORIZATION, logIn);
@@ -149,7 +142,7 @@ public final class Forwarding {
   /** Nothing has happened: the caller may come again, or go to the leader itself. */
   private static <Q, R> ServerCall.Listener<Q> refuse(ServerCall<Q, R> call, Metadata toCaller) {
     Refusal refusal = Refusal.overloaded("too many calls are being passed on to the leader");
-    Optional<R> answer = answer(call.getMethodDescriptor(), refusal);
+    Optional<R> answer = Failures.answer(call.getMethodDescriptor(), refusal);
     if (answer.isPresent()) {
       call.sendHeaders(toCaller);
       call.sendMessage(answer.get());
@@ -163,37 +156,9 @@ public final class Forwarding {
   private static <R> Function<Status, Optional<R>> replyWhenLost(
       MethodDescriptor<?, R> method, Refusal whenLost) {
     return status ->
-        status.getCode() == Status.Code.UNAVAILABLE ? answer(method, whenLost) : Optional.empty();
-  }
-
-  /** How a call's answer tells of a refusal; empty for a stream, which has to end instead. */
-  @SuppressWarnings("unchecked")
-  public static <R> Optional<R> answer(MethodDescriptor<?, R> method, Refusal refusal) {
-    Message kind = kind(method);
-    if (kind instanceof ResolveReply) {
-      return Optional.of((R) ResolveReply.newBuilder().setReply(Replies.reply(refusal)).build());
-    }
-    return kind != null && kind.getDescriptorForType().findFieldByName("code") != null
-        ? Optional.of((R) Replies.refused(kind, refusal))
-        : Optional.empty();
-  }
-
-  private static Message kind(MethodDescriptor<?, ?> method) {
-    return method.getResponseMarshaller() instanceof PrototypeMarshaller<?> marshaller
-        ? (Message) marshaller.getMessagePrototype()
-        : null;
-  }
-
-  /** Answers a call with a refusal; false if its kind has no such answer. */
-  public static <R> boolean answer(ServerCall<?, R> call, Refusal refusal) {
-    Optional<R> answer = answer(call.getMethodDescriptor(), refusal);
-    answer.ifPresent(
-        reply -> {
-          call.sendHeaders(new Metadata());
-          call.sendMessage(reply);
-          call.close(Status.OK, new Metadata());
-        });
-    return answer.isPresent();
+        status.getCode() == Status.Code.UNAVAILABLE
+            ? Failures.answer(method, whenLost)
+            : Optional.empty();
   }
 
   /**

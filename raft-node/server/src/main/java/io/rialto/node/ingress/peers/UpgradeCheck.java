@@ -2,7 +2,7 @@ package io.rialto.node.ingress.peers;
 
 import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
-import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.MachineMark;
@@ -84,7 +84,7 @@ public final class UpgradeCheck {
   }
 
   private Optional<String> lack(ClockReading reading) {
-    Blueprint blueprint = machine.blueprint();
+    HostedMachine blueprint = machine.blueprint();
     MachineMark own = blueprint.mark();
     String digest = blueprint.code().map(Code::digest).orElse("");
     int version = Math.max(1, reading.getNewestMachineVersion());

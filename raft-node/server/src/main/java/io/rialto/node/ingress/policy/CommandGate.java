@@ -2,9 +2,9 @@ package io.rialto.node.ingress.policy;
 
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.machine.chassis.AnswerReader;
+import io.rialto.node.machine.chassis.Body;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Result;
-import io.rialto.node.machine.trading.Summary;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.ReplicatedMachine;
@@ -118,7 +118,7 @@ public final class CommandGate {
    * A repeated DISPLAY_SUMMARY shows the account as it is now, which the caller may no longer see.
    */
   public static Result visibleTo(Identity identity, Result result) {
-    return result.shown() instanceof Summary shown && identity.mayRead(shown.user()) != null
+    return result.shown() instanceof Body.OfUser shown && identity.mayRead(shown.user()) != null
         ? new Result(result.reply(), result.duplicate(), null)
         : result;
   }

@@ -11,7 +11,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.rialto.node.ingress.forwarding.Forwarding;
+import io.rialto.node.ingress.Failures;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.proto.trading.ResultCode;
@@ -148,7 +148,7 @@ final class MessageGuard implements ServerInterceptor {
   }
 
   private static <R> Optional<InputStream> replyOf(MethodDescriptor<?, R> method, Refusal refusal) {
-    return Forwarding.answer(method, refusal).map(method::streamResponse);
+    return Failures.answer(method, refusal).map(method::streamResponse);
   }
 
   private static String description(Exception unreadable) {

@@ -3,7 +3,6 @@ package io.rialto.node.ingress.policy;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.rialto.node.ingress.Failures;
-import io.rialto.node.ingress.forwarding.Forwarding;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.proto.trading.ResultCode;
 import java.util.List;
@@ -26,7 +25,7 @@ public final class Refusals {
   /** Ends the call: with a reply where its type has a result code, else with a status. */
   public <Q, R> ServerCall.Listener<Q> refuse(ServerCall<Q, R> call, Refusal refusal) {
     count(refusal.code());
-    if (!Forwarding.answer(call, refusal)) {
+    if (!Failures.answer(call, refusal)) {
       call.close(Failures.status(refusal), new Metadata());
     }
     return new ServerCall.Listener<>() {};

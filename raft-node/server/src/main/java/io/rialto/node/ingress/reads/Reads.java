@@ -14,9 +14,6 @@ import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Standing;
-import io.rialto.node.machine.trading.AccountReader;
-import io.rialto.node.machine.trading.PriceHistory;
-import io.rialto.node.machine.trading.Summary;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
@@ -36,6 +33,7 @@ import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.QueryRequest;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummariesRequest;
+import io.rialto.proto.trading.Summary;
 import io.rialto.proto.trading.SummaryReply;
 import io.rialto.proto.trading.SummaryRequest;
 import java.util.Locale;
@@ -124,8 +122,7 @@ public final class Reads {
       String symbol, Identity identity, ServerCallStreamObserver<LatestQuote> out) {
     try (StateView view = machine.view()) {
       require(identity.in(view).refusal());
-      PriceHistory.of(view, symbol.toUpperCase(Locale.ROOT))
-          .forEach(quote -> out.onNext(Replies.latestQuote(quote)));
+      adapter.priceHistory(view, symbol.toUpperCase(Locale.ROOT)).forEach(out::onNext);
     }
     out.onCompleted();
   }
@@ -171,7 +168,9 @@ public final class Reads {
         "%s%s has not returned within %d ms; the node's log says where it hangs"
             .formatted(Contract.FAILURE, call.getType(), Limits.QUERY_MILLIS_MAX);
     return Replies.queryReply(
-        Answer.rejected(Outcome.RULE_FAILED, why), now.applied(), now.clusterLife());
+        Replies.envelope(Answer.rejected(Outcome.RULE_FAILED, why)),
+        now.applied(),
+        now.clusterLife());
   }
 
   /** Turns a read's failure into its reply, or into the call's status if it has none. */
@@ -297,12 +296,12 @@ public final class Reads {
   private void answer(String user, Identity identity, ServerCallStreamObserver<SummaryReply> out) {
     try (StateView view = machine.view()) {
       require(identity.in(view).mayRead(user));
-      Summary summary = AccountReader.summary(view, user);
+      Summary summary = adapter.summary(view, user).orElse(null);
       SummaryReply.Builder reply = marked(view.applied(), ClusterLife.idIn(view));
       if (summary == null) {
         reply.setCode(ResultCode.UNKNOWN_USER).setMessage("there is no user " + user);
       } else {
-        reply.setSummary(Replies.summary(summary));
+        reply.setSummary(summary);
       }
       out.onNext(reply.build());
     }
@@ -314,7 +313,7 @@ public final class Reads {
     try (StateView view = machine.view()) {
       require(identity.in(view).mayReadAll());
       SummariesScan scan = new SummariesScan(view, readiness, out);
-      AccountReader.users(view, scan::visit);
+      adapter.users(view, scan::visit);
       scan.finish();
     }
   }
@@ -329,7 +328,7 @@ public final class Reads {
   }
 
   /** One walk over all users, at one log index. */
-  private static final class SummariesScan {
+  private final class SummariesScan {
     private final StateView view;
     private final AppliedMark mark;
     private final long clusterLife;
@@ -350,8 +349,8 @@ public final class Reads {
       stopped = !readiness.await();
       if (!stopped) {
         anyUser = true;
-        Summary summary = AccountReader.summary(view, user);
-        out.onNext(marked(mark, clusterLife).setSummary(Replies.summary(summary)).build());
+        Summary summary = adapter.summary(view, user).orElseThrow();
+        out.onNext(marked(mark, clusterLife).setSummary(summary).build());
       }
       return !stopped;
     }

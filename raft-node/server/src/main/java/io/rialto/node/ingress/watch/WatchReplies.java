@@ -2,9 +2,7 @@ package io.rialto.node.ingress.watch;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
-import io.rialto.node.machine.trading.WatchedQuote;
 import io.rialto.node.ops.Limits;
-import io.rialto.node.sequencer.Replies;
 import io.rialto.proto.trading.LatestQuote;
 import io.rialto.proto.trading.Summary;
 import io.rialto.proto.trading.WatchReply;
@@ -47,8 +45,7 @@ public final class WatchReplies {
   }
 
   /** False if there is no use in going on. */
-  public boolean add(WatchedQuote newest) {
-    LatestQuote quote = Replies.latestQuote(newest);
+  public boolean add(LatestQuote quote) {
     reply.addQuotes(quote);
     return added(quote.getSerializedSize());
   }

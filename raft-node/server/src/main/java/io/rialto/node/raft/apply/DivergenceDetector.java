@@ -1,6 +1,6 @@
 package io.rialto.node.raft.apply;
 
-import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.ExitCode;
@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  */
 final class DivergenceDetector {
   private final HashJury jury;
-  private final Blueprint blueprint;
+  private final HostedMachine blueprint;
   private final AppliedEntries applied;
   private final Consumer<String> diverged;
   private final Runnable flush;
@@ -28,7 +28,7 @@ final class DivergenceDetector {
    */
   DivergenceDetector(
       Membership membership,
-      Blueprint blueprint,
+      HostedMachine blueprint,
       AppliedEntries applied,
       Consumer<String> diverged,
       Runnable flush,

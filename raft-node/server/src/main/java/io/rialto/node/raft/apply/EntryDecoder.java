@@ -1,47 +1,33 @@
 package io.rialto.node.raft.apply;
 
+import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.CodePart;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.Fact;
 import io.rialto.node.machine.chassis.LogClock;
-import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.OtherRevisionException;
 import io.rialto.node.machine.chassis.Rows;
-import io.rialto.node.machine.trading.Command;
-import io.rialto.node.machine.trading.CommandKind;
-import io.rialto.node.machine.trading.Detail;
-import io.rialto.node.machine.trading.MissingQuote;
-import io.rialto.node.machine.trading.Quote;
-import io.rialto.node.machine.trading.SymbolSetting;
-import io.rialto.node.machine.trading.Terms;
-import io.rialto.node.plugged.PluggedCommand;
 import io.rialto.proto.log.JarPart;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.log.LoggedOperation;
-import io.rialto.proto.log.LoggedQuote;
-import io.rialto.proto.shape.OrderTerms;
 import io.rialto.proto.trading.SessionCommand;
 import java.util.AbstractList;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Turns what is in the log into what the machine takes. One thread at a time. */
 public final class EntryDecoder {
   /** Since storage format 7; entries of earlier versions mean the same in it. */
   private static final int NEWEST_VERSION = 4;
 
-  /** The first in which commands have {@link Terms}. */
-  private static final int TERMS_VERSION = 3;
+  private final HostedMachine.Decoder own;
 
-  /** So many symbols are shared; the names of others are kept by each who needs them. */
-  private static final int SYMBOLS_MAX = 4_096;
-
-  private final Map<String, String> symbols = new HashMap<>();
+  public EntryDecoder(HostedMachine machine) {
+    own = machine.newDecoder();
+  }
 
   /**
    * Throws {@link IllegalStateException} if the entry has a format that this version does not know;
@@ -61,19 +47,11 @@ public final class EntryDecoder {
         && logged.getFormatRevision() != Rows.REVISION) {
       throw new OtherRevisionException("entry " + index, logged.getFormatRevision());
     }
-    List<Fact> facts = new ArrayList<>(logged.getQuotesCount());
-    for (LoggedQuote quote : logged.getQuotesList()) {
-      facts.add(quote(quote));
-    }
-    for (var missing : logged.getMissingQuotesList()) {
-      facts.add(new MissingQuote(missing.getSymbol(), Detail.of(missing.getReasonValue())));
-    }
+    List<Fact> facts = new ArrayList<>(own.facts(logged));
     if (logged.getRewindTime()) {
       facts.add(new LogClock.RewindRequest());
     }
-    if (logged.getExchangeSymbols()) {
-      facts.add(new SymbolSetting.SwitchToExchange());
-    }
+
     return new Entry(
         index,
         term,
@@ -134,21 +112,6 @@ public final class EntryDecoder {
     }
   }
 
-  private Quote quote(LoggedQuote quote) {
-    return new Quote(
-        shared(quote.getSymbol()),
-        quote.getPriceCents(),
-        quote.getUser(),
-        quote.getNumber(),
-        quote.getForOperation(),
-        quote.getTimeMillis(),
-        quote.getQuoteServerTimeMillis(),
-        quote.getCryptokey(),
-        quote.getProxyName(),
-        quote.getKeyId(),
-        quote.getSignature().toByteArray());
-  }
-
   private Operation operation(long index, LoggedOperation logged, int version) {
     Operation asked = asked(index, logged, version);
     return logged.getCallerVersion() == 0
@@ -164,7 +127,7 @@ public final class EntryDecoder {
           new Operation.RequestCommand(
               logged.getRequestCommand().getRequestId(),
               logged.getCaller(),
-              command(logged.getRequestCommand().getCommand(), version));
+              own.command(logged.getRequestCommand().getCommand(), version));
       case OPEN_SESSION -> new Operation.OpenSession();
       case RESOLVE ->
           new Operation.Resolve(
@@ -200,38 +163,6 @@ public final class EntryDecoder {
         logged.getLowestUnanswered(),
         logged.getPredecessor(),
         caller,
-        command(logged.getCommand(), version));
-  }
-
-  /** In an earlier version's entry, terms are unknown fields, which its replicas ignored. */
-  private MachineCommand command(io.rialto.proto.trading.Command logged, int version) {
-    if (logged.hasCall()) {
-      return new PluggedCommand(logged.getUser(), logged.getNumber(), logged.getCall());
-    }
-    return new Command(
-        CommandKind.of(logged.getKindValue()),
-        logged.getUser(),
-        shared(logged.getSymbol()),
-        logged.getAmountCents(),
-        logged.getFilename(),
-        logged.getNumber(),
-        version >= TERMS_VERSION && OrderTerms.areIn(logged)
-            ? new Terms(logged.getOrder(), logged.getShares(), logged.getLimitCents())
-            : Terms.NONE);
-  }
-
-  /**
-   * One object for each symbol: thousands of accounts name the same hundred, and what all of them
-   * share stays in the processor's caches.
-   */
-  private String shared(String symbol) {
-    String known = symbols.get(symbol);
-    if (known != null) {
-      return known;
-    }
-    if (symbols.size() < SYMBOLS_MAX) {
-      symbols.put(symbol, symbol);
-    }
-    return symbol;
+        own.command(logged.getCommand(), version));
   }
 }

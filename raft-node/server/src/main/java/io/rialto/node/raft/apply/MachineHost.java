@@ -1,7 +1,7 @@
 package io.rialto.node.raft.apply;
 
+import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.AppliedMark;
-import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
@@ -85,7 +85,7 @@ public final class MachineHost extends BaseStateMachine
   private final RaftSafety safety;
   private final DamageRecord damage;
   private final StoreOptions storeOptions;
-  private final Blueprint blueprint;
+  private final HostedMachine blueprint;
   private final Optional<TakeoverGate> gate;
   private final FailStop failStop;
   private final Runnable leadershipChanged;
@@ -97,7 +97,7 @@ public final class MachineHost extends BaseStateMachine
   private final AppliedEntries applied = new AppliedEntries();
   private final SuccessionWatch succession = new SuccessionWatch();
   private final ApplyFigures applying = new ApplyFigures();
-  private final EntryDecoder decoder = new EntryDecoder();
+  private final EntryDecoder decoder;
   private final ReentrantLock lock = new ReentrantLock();
   private volatile MachineState state;
   private volatile Standing standing;
@@ -121,7 +121,7 @@ public final class MachineHost extends BaseStateMachine
       RaftSafety safety,
       DamageRecord damage,
       StoreOptions storeOptions,
-      Blueprint blueprint,
+      HostedMachine blueprint,
       Optional<TakeoverGate> gate,
       Membership membership,
       Upkeep upkeep,
@@ -135,6 +135,7 @@ public final class MachineHost extends BaseStateMachine
     this.damage = damage;
     this.storeOptions = storeOptions;
     this.blueprint = blueprint;
+    this.decoder = new EntryDecoder(blueprint);
     this.gate = gate;
     this.membership = membership;
     this.divergence =
@@ -315,7 +316,7 @@ public final class MachineHost extends BaseStateMachine
     closing = true;
   }
 
-  public Blueprint blueprint() {
+  public HostedMachine blueprint() {
     return blueprint;
   }
 

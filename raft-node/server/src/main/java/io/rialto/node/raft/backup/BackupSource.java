@@ -1,8 +1,8 @@
 package io.rialto.node.raft.backup;
 
 import com.google.protobuf.ByteString;
+import io.rialto.node.hosting.Takeovers.Takeover;
 import io.rialto.node.machine.chassis.AppliedMark;
-import io.rialto.node.plugged.Takeovers.Takeover;
 import io.rialto.node.raft.ratis.LogPiece;
 import io.rialto.node.raft.ratis.LogSegment;
 import io.rialto.node.store.CheckpointMark;

@@ -2,13 +2,11 @@ package io.rialto.node.raft.backup;
 
 import io.rialto.node.ops.DamageRecord;
 import io.rialto.node.ops.Limits;
-import io.rialto.node.plugged.Plugged;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.apply.MachineHost;
 import io.rialto.node.raft.snapshot.SnapshotScheduler;
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
@@ -66,7 +64,7 @@ public final class NodeBackups {
             host.keptLog(),
             hashes,
             checkpoint,
-            host.blueprint() instanceof Plugged plugged ? plugged.takeovers().all() : List.of(),
+            host.blueprint().takeovers().all(),
             UUID.randomUUID().toString(),
             after,
             end.applied(),

@@ -1,7 +1,7 @@
 package io.rialto.node.raft.backup;
 
+import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.AppliedMark;
-import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.apply.EntryDecoder;
 import io.rialto.node.raft.apply.HashHistory;
@@ -31,7 +31,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
  */
 public final class ReplayedState implements AutoCloseable {
   private final MachineState state;
-  private final EntryDecoder decoder = new EntryDecoder();
+  private final EntryDecoder decoder;
   private final HashHistory hashes = new HashHistory();
 
   /** The last entry that was passed, the engine's own too. */
@@ -51,8 +51,9 @@ public final class ReplayedState implements AutoCloseable {
     boolean wants(long index, long logTimeMillis);
   }
 
-  private ReplayedState(MachineState state, StoredSnapshot checkpoint) {
+  private ReplayedState(MachineState state, EntryDecoder decoder, StoredSnapshot checkpoint) {
     this.state = state;
+    this.decoder = decoder;
     this.index = checkpoint.index();
     this.term = checkpoint.term();
     hashes.add(state.applied().index(), state.applied().hash());
@@ -68,7 +69,7 @@ public final class ReplayedState implements AutoCloseable {
    * @throws io.rialto.node.store.SnapshotDamagedException if a block is damaged
    */
   public static ReplayedState open(
-      Blueprint machine, Path work, Path checkpoint, long term, long index) throws IOException {
+      HostedMachine machine, Path work, Path checkpoint, long term, long index) throws IOException {
     List<Path> files;
     try (Stream<Path> inside = Files.list(checkpoint)) {
       files = inside.sorted().toList();
@@ -77,7 +78,7 @@ public final class ReplayedState implements AutoCloseable {
     MachineState state =
         MachineState.open(
             new LiveDirectory(work), snapshot, StoreOptions.standard(), machine, failure -> {});
-    return new ReplayedState(state, snapshot);
+    return new ReplayedState(state, new EntryDecoder(machine), snapshot);
   }
 
   /**

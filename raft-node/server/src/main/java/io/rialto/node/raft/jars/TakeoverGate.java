@@ -1,6 +1,8 @@
 package io.rialto.node.raft.jars;
 
 import io.rialto.files.DurableFiles;
+import io.rialto.node.hosting.HostedMachine;
+import io.rialto.node.hosting.Takeovers;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
@@ -9,8 +11,6 @@ import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.NodeClock;
-import io.rialto.node.plugged.Plugged;
-import io.rialto.node.plugged.Takeovers;
 import io.rialto.proto.cluster.JarReport;
 import io.rialto.proto.cluster.JarTakeover;
 import java.io.IOException;
@@ -48,7 +48,7 @@ public final class TakeoverGate {
   private static final String INFORMED = "informed";
 
   private final Path directory;
-  private final Plugged machine;
+  private final HostedMachine machine;
   private final Code configured;
   private final Membership membership;
   private final List<Member> firstOthers;
@@ -73,7 +73,7 @@ public final class TakeoverGate {
    *
    * @param machine has a jar, and the takeovers of this data directory
    */
-  public TakeoverGate(Path directory, Plugged machine, Membership membership, NodeClock clock)
+  public TakeoverGate(Path directory, HostedMachine machine, Membership membership, NodeClock clock)
       throws IOException {
     this.clock = clock;
     this.startedNanos = clock.nanos();
@@ -116,7 +116,7 @@ public final class TakeoverGate {
     }
     waits = null;
     progress.begin(index);
-    return Optional.of(isTakingOver ? Plugged.takenOver(entry, configured) : entry);
+    return Optional.of(isTakingOver ? machine.takenOver(entry) : entry);
   }
 
   /**

@@ -3,7 +3,6 @@ package io.rialto.node.raft.ratis;
 import io.rialto.files.DurableFiles;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
-import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.membership.Configuration;
 import io.rialto.node.store.Directories;
 import io.rialto.ratis.StoredConfiguration;
@@ -11,6 +10,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -21,8 +21,10 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
@@ -46,7 +48,7 @@ public record StoredReplica(
 
   /** Ratis' directory in a node's data directory. */
   public static Path group(Path directory, String clusterId) {
-    return directory.resolve("raft").resolve(RaftNode.groupId(clusterId).getUuid().toString());
+    return directory.resolve("raft").resolve(groupId(clusterId).getUuid().toString());
   }
 
   /** Writes the Raft metadata of a node that has voted for nobody in this term. */
@@ -154,5 +156,13 @@ public record StoredReplica(
           }
         });
     Directories.sync(target.getParent());
+  }
+
+  /**
+   * One Raft group serves one shard of users; its id follows from the cluster's name and the shard.
+   */
+  public static RaftGroupId groupId(String clusterId) {
+    String name = "rialto/" + clusterId + "/shard-0";
+    return RaftGroupId.valueOf(UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)));
   }
 }

@@ -3,7 +3,7 @@ package io.rialto.node.raft.ratis;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
-import io.rialto.node.raft.RaftNode;
+import io.rialto.node.ops.Schedulers;
 import io.rialto.ratis.PatchContext;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ public final class VoteFloor implements AutoCloseable {
 
   private final DirectoryMark mark;
   private final FailStop failStop;
-  private final ScheduledExecutorService thread = RaftNode.scheduler("raft-vote-floor");
+  private final ScheduledExecutorService thread = Schedulers.daemon("raft-vote-floor");
   private volatile Set<String> abandoned = Set.of();
   private volatile List<String> silent = List.of();
   private volatile TermIndex floor;

@@ -2,8 +2,8 @@ package io.rialto.node.raft.snapshot;
 
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
+import io.rialto.node.ops.Schedulers;
 import io.rialto.node.raft.EngineOrders;
-import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.apply.MachineHost;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -28,7 +28,7 @@ public final class SnapshotScheduler implements AutoCloseable {
   private final Stragglers stragglers;
   private final EngineOrders orders;
   private final FailStop failStop;
-  private final ScheduledExecutorService thread = RaftNode.scheduler("raft-maintenance");
+  private final ScheduledExecutorService thread = Schedulers.daemon("raft-maintenance");
   private volatile boolean closing;
 
   public SnapshotScheduler(

@@ -126,20 +126,20 @@ class AccessServiceTest {
 
   @Test
   void logInsAreCountedByWhetherTheyWereBelieved() {
-    long accepted = node.ingress.logIns().proven();
-    long refused = node.ingress.logIns().refused();
+    long accepted = node.ingress.access().logIns().proven();
+    long refused = node.ingress.access().logIns().refused();
 
     assertThat(logIn("root", PASSWORD).getCode()).isEqualTo(ResultCode.OK);
     assertThat(logIn("nobody", PASSWORD).getCode()).isEqualTo(ResultCode.WRONG_PASSWORD);
 
-    assertThat(node.ingress.logIns().proven()).isEqualTo(accepted + 1);
-    assertThat(node.ingress.logIns().refused()).isEqualTo(refused + 1);
+    assertThat(node.ingress.access().logIns().proven()).isEqualTo(accepted + 1);
+    assertThat(node.ingress.access().logIns().refused()).isEqualTo(refused + 1);
   }
 
   @Test
   void rightPasswordsThatFindTheNodeBusyAreNotCountedAsRefused() {
     user("fleet", Role.TRADER);
-    long refused = node.ingress.logIns().refused();
+    long refused = node.ingress.access().logIns().refused();
     LogInRequest right = LogInRequest.newBuilder().setUser("fleet").setPassword(PASSWORD).build();
     AccessGrpc.AccessFutureStub fleet = AccessGrpc.newFutureStub(node.calls().getChannel());
 
@@ -148,7 +148,7 @@ class AccessServiceTest {
     assertThat(replies)
         .extracting(reply -> reply.get().getCode())
         .containsOnly(ResultCode.OK, ResultCode.OVERLOADED);
-    assertThat(node.ingress.logIns().refused()).isEqualTo(refused);
+    assertThat(node.ingress.access().logIns().refused()).isEqualTo(refused);
   }
 
   @Test
@@ -405,7 +405,7 @@ class AccessServiceTest {
 
   @Test
   void onALowDiskUsersStillLogInReadAndAreRevoked() {
-    node.ingress.gate(() -> "the disk is nearly full");
+    node.ingress.sequencer().gate(() -> "the disk is nearly full");
     try {
       String yuri = user("yuri", Role.VIEWER);
       SummaryRequest read = SummaryRequest.newBuilder().setUser("alice").build();
@@ -418,13 +418,13 @@ class AccessServiceTest {
 
       assertThat(trading(yuri).summary(read).getCode()).isEqualTo(ResultCode.NOT_LOGGED_IN);
     } finally {
-      node.ingress.gate(() -> null);
+      node.ingress.sequencer().gate(() -> null);
     }
   }
 
   @Test
   void aGuessAtTheOldPasswordCountsAsARefusedLogin() {
-    long before = node.ingress.logIns().refused();
+    long before = node.ingress.access().logIns().refused();
     SetPasswordRequest guess =
         SetPasswordRequest.newBuilder()
             .setUser("zoe")
@@ -434,7 +434,7 @@ class AccessServiceTest {
 
     assertThat(access("").setPassword(guess).getCode()).isEqualTo(ResultCode.WRONG_PASSWORD);
 
-    assertThat(node.ingress.logIns().refused()).isEqualTo(before + 1);
+    assertThat(node.ingress.access().logIns().refused()).isEqualTo(before + 1);
   }
 
   @Test

@@ -136,7 +136,7 @@ class ForwardingTest {
             .setNewPassword("nor this one either")
             .build();
     assertThat(behind.setPassword(set).getCode()).isEqualTo(ResultCode.NOT_LEADER);
-    assertThat(follower.ingress.logIns().refused()).isZero();
+    assertThat(follower.ingress.access().logIns().refused()).isZero();
   }
 
   @Test

@@ -109,7 +109,8 @@ class ClockSkewTest {
             () ->
                 assertThat(node.ingress.clockProblems().current().map(Problem::cause))
                     .contains(Problem.Cause.CLOCK_SKEW));
-    assertThatThrownBy(() -> node.ingress.rewindTime().join()).hasMessageContaining("majority");
+    assertThatThrownBy(() -> node.ingress.sequencer().rewindTime().join())
+        .hasMessageContaining("majority");
   }
 
   @Test
@@ -133,7 +134,7 @@ class ClockSkewTest {
                 return clock.nanos();
               }
             });
-    await().atMost(PATIENCE).until(() -> node.ingress.unheardMembers().isEmpty());
+    await().atMost(PATIENCE).until(() -> node.ingress.peers().clocks().unheard().isEmpty());
 
     pauseMillis.set(10_000);
 

@@ -20,11 +20,11 @@ import io.rialto.node.TestCa;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.trading.MachineLimits;
-import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.ops.Transport;
-import io.rialto.node.quotes.QuoteKeys;
-import io.rialto.node.quotes.ScriptedQuoteProxy;
 import io.rialto.node.raft.ServingCluster;
+import io.rialto.node.trading.HostedTrading;
+import io.rialto.node.trading.quotes.QuoteKeys;
+import io.rialto.node.trading.quotes.ScriptedQuoteProxy;
 import io.rialto.proto.access.ListUsersRequest;
 import io.rialto.proto.access.PutUserRequest;
 import io.rialto.proto.access.Role;
@@ -97,7 +97,7 @@ class EveryRpcPropertyTest {
             QuoteKeys.ofFile(keys),
             NODES.toArray(String[]::new));
     for (String id : NODES) {
-      cluster.start(id, new Trading(MachineLimits.standard()));
+      cluster.start(id, new HostedTrading(MachineLimits.standard()));
     }
     assertThat(cluster.execute(TestNode.add("alice", 1_000_00)).getCode()).isEqualTo(ResultCode.OK);
     String leading = cluster.leader();
@@ -138,7 +138,7 @@ class EveryRpcPropertyTest {
             random, List.of("alice", "tom", "rex"), List.of(alicesSession, openSession(tom)));
     List<Object> before = othersState(callers.root);
     List<Long> terms = terms();
-    long from = cluster.node(cluster.leader()).standing().applied().index();
+    long from = cluster.node(cluster.leader()).machine().standing().applied().index();
 
     for (int round = 0; round < ROUNDS; round++) {
       List<Call> calls = new ArrayList<>();
@@ -223,7 +223,7 @@ class EveryRpcPropertyTest {
   }
 
   private List<Long> terms() {
-    return NODES.stream().map(id -> cluster.node(id).leadership().term()).toList();
+    return NODES.stream().map(id -> cluster.node(id).machine().leadership().term()).toList();
   }
 
   /** Pauses all nodes, on a busy host for long enough to end the term: only first and last. */

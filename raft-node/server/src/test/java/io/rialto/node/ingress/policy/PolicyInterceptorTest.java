@@ -112,7 +112,7 @@ class PolicyInterceptorTest {
     TestStream toms = new TestStream(tom, openSession(tom));
     TestStream nobodys = new TestStream(callers.nobody, toms.session);
     int operations = logged().size();
-    Refusals refusals = node.ingress.refusals();
+    Refusals refusals = node.ingress.port().refusals();
     long denied = refusals.counted(ResultCode.PERMISSION_DENIED);
     long anonymous = refusals.counted(ResultCode.NOT_LOGGED_IN);
 

@@ -10,11 +10,11 @@ import io.grpc.ManagedChannel;
 import io.rialto.node.TestCa;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.machine.trading.MachineLimits;
-import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.ops.QuorumProbe;
 import io.rialto.node.ops.Transport;
-import io.rialto.node.quotes.QuoteKeys;
 import io.rialto.node.raft.ServingCluster;
+import io.rialto.node.trading.HostedTrading;
+import io.rialto.node.trading.quotes.QuoteKeys;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummaryReply;
 import io.rialto.tls.TlsFolder;
@@ -40,8 +40,8 @@ class QuorumProbeTest {
   void start() throws Exception {
     Transport transport = new TestCa(work).transport("127.0.0.1");
     cluster = new ServingCluster(work, transport, List.of(), QuoteKeys.none(), "n1", "n2");
-    cluster.start("n1", new Trading(MachineLimits.standard()));
-    cluster.start("n2", new Trading(MachineLimits.standard()));
+    cluster.start("n1", new HostedTrading(MachineLimits.standard()));
+    cluster.start("n2", new HostedTrading(MachineLimits.standard()));
     assertThat(cluster.execute(TestNode.add("nobody", 1)).getCode()).isEqualTo(ResultCode.OK);
     leader = cluster.leader();
     follower = leader.equals("n1") ? "n2" : "n1";
@@ -60,12 +60,13 @@ class QuorumProbeTest {
   @Test
   void onlyAQuorumRefusesTheProbeAsNotLoggedIn() throws Exception {
     for (String node : List.of(leader, follower)) {
-      long before = cluster.node(node).standing().applied().index();
+      long before = cluster.node(node).machine().standing().applied().index();
       SummaryReply reply =
           await().atMost(PATIENCE).until(() -> probe(node), QuorumProbeTest::provesQuorum);
       assertThat(reply.getCode()).isEqualTo(ResultCode.NOT_LOGGED_IN);
       assertThat(reply.hasSummary()).isFalse();
-      assertThat(cluster.node(cluster.leader()).standing().applied().index()).isGreaterThan(before);
+      assertThat(cluster.node(cluster.leader()).machine().standing().applied().index())
+          .isGreaterThan(before);
     }
     await()
         .atMost(PATIENCE)
@@ -76,7 +77,7 @@ class QuorumProbeTest {
     cluster.stop(follower);
 
     assertThat(provesQuorum(probe(leader))).as("before it has stepped down").isFalse();
-    await().atMost(PATIENCE).until(() -> !cluster.node(leader).leadership().leading());
+    await().atMost(PATIENCE).until(() -> !cluster.node(leader).machine().leadership().leading());
     assertThat(provesQuorum(probe(leader))).as("without a leader").isFalse();
   }
 

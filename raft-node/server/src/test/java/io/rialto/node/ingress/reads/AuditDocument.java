@@ -4,6 +4,7 @@ import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.machine.chassis.Table;
 import io.rialto.node.machine.trading.AuditBlocks;
+import io.rialto.node.trading.TradingXml;
 
 /** Everyone's audit log as a dump has it, for tests of other packages. */
 public final class AuditDocument {
@@ -12,7 +13,7 @@ public final class AuditDocument {
 
   public static String of(StateReader state) {
     StringBuilder text = new StringBuilder(AuditXml.HEAD);
-    AuditXml xml = new AuditXml(text);
+    TradingXml xml = new TradingXml(new AuditXml(text));
     state.scan(
         Table.AUDIT,
         new byte[0],

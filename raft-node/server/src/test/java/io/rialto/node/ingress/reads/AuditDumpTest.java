@@ -13,6 +13,7 @@ import io.rialto.client.sdk.Commands;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.ingress.TestStream;
 import io.rialto.node.machine.trading.AuditEvent;
+import io.rialto.node.trading.TradingXml;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.DumpLogChunk;
@@ -274,7 +275,7 @@ class AuditDumpTest {
   @Test
   void whatCouldBreakTheDocumentIsEscaped() throws Exception {
     StringBuilder text = new StringBuilder(AuditXml.HEAD);
-    AuditXml xml = new AuditXml(text);
+    TradingXml xml = new TradingXml(new AuditXml(text));
     xml.write(
         new AuditEvent.UserCommand(
             1,

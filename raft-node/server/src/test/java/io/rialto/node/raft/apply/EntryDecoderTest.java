@@ -8,6 +8,7 @@ import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.machine.trading.Quote;
+import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.log.LoggedOperation;
 import io.rialto.proto.log.LoggedQuote;
@@ -53,7 +54,7 @@ class EntryDecoderTest {
                         Resolve.newBuilder().setSession(3).setSequence(9).setLowestUnanswered(8)))
             .build();
 
-    Entry decoded = new EntryDecoder().decode(41, 2, logged);
+    Entry decoded = new EntryDecoder(HostedTrading.forThisHeap()).decode(41, 2, logged);
 
     Command buy = new Command(CommandKind.BUY, "alice", "ABC", 20_000, "", 7);
     assertThat(decoded.index()).isEqualTo(41);
@@ -70,7 +71,7 @@ class EntryDecoderTest {
 
   @Test
   void entriesThatNameTheSameSymbolShareIt() {
-    EntryDecoder decoder = new EntryDecoder();
+    EntryDecoder decoder = new EntryDecoder(HostedTrading.forThisHeap());
 
     String first = symbolOf(decoder.decode(1, 1, buying("ABC")));
     String second = symbolOf(decoder.decode(2, 1, buying("ABC")));
@@ -108,7 +109,7 @@ class EntryDecoderTest {
                     .setSignature(com.google.protobuf.ByteString.copyFromUtf8("signed")))
             .build();
 
-    assertThat(Quote.in(new EntryDecoder().decode(1, 1, logged)))
+    assertThat(Quote.in(new EntryDecoder(HostedTrading.forThisHeap()).decode(1, 1, logged)))
         .singleElement()
         .satisfies(
             quote -> {
@@ -123,9 +124,14 @@ class EntryDecoderTest {
     LogEntry future = entry().setFormatVersion(5).build();
     LogEntry unknown = entry().addOperations(LoggedOperation.getDefaultInstance()).build();
 
-    assertThatThrownBy(() -> new EntryDecoder().decode(1, 1, future))
+    assertThatThrownBy(() -> new EntryDecoder(HostedTrading.forThisHeap()).decode(1, 1, future))
         .hasMessageContaining("version 5");
-    assertThatThrownBy(() -> new EntryDecoder().decode(1, 1, unknown).operations().get(0))
+    assertThatThrownBy(
+            () ->
+                new EntryDecoder(HostedTrading.forThisHeap())
+                    .decode(1, 1, unknown)
+                    .operations()
+                    .get(0))
         .hasMessageContaining("unknown kind");
   }
 
@@ -137,7 +143,8 @@ class EntryDecoderTest {
     role.getPutUserBuilder().setRole(999);
 
     Entry decoded =
-        new EntryDecoder().decode(7, 1, entry().addOperations(command).addOperations(role).build());
+        new EntryDecoder(HostedTrading.forThisHeap())
+            .decode(7, 1, entry().addOperations(command).addOperations(role).build());
 
     for (int place : new int[] {0, 1}) {
       assertThatThrownBy(() -> decoded.operations().get(place))

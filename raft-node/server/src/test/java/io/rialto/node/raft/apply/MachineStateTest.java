@@ -14,7 +14,6 @@ import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.RowsUpgradeTest;
-import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.model.SampleLog;
 import io.rialto.node.raft.Expectation;
 import io.rialto.node.raft.StateView;
@@ -23,6 +22,7 @@ import io.rialto.node.store.SnapshotDirectory;
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
 import io.rialto.node.store.StateStore;
 import io.rialto.node.store.StoreOptions;
+import io.rialto.node.trading.HostedTrading;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -235,7 +235,7 @@ class MachineStateTest {
         new LiveDirectory(work.resolve(name)),
         snapshot,
         StoreOptions.standard(),
-        new Trading(MachineLimits.standard()),
+        new HostedTrading(MachineLimits.standard()),
         failure -> {});
   }
 

@@ -18,6 +18,7 @@ import io.rialto.node.machine.trading.TradingMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.StoreOptions;
+import io.rialto.node.trading.HostedTrading;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -124,7 +125,7 @@ class MillionTriggersTest {
         new LiveDirectory(work.resolve("live")),
         null,
         StoreOptions.standard(),
-        new Trading(MachineLimits.standard()),
+        new HostedTrading(MachineLimits.standard()),
         failure -> {});
   }
 

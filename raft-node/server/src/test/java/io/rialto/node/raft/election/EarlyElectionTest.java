@@ -42,16 +42,19 @@ class EarlyElectionTest {
     try (InProcessCluster cluster = InProcessCluster.withOneCandidate(directory, PATIENT)) {
       cluster.awaitAgreementAt(cluster.add("alice", "first").index());
       String first = cluster.leader();
-      long term = cluster.node(first).leadership().term();
+      long term = cluster.node(first).machine().leadership().term();
 
       cluster.stop(first);
 
       await()
           .atMost(SOON)
-          .until(() -> cluster.running().stream().anyMatch(node -> node.leadership().leading()));
+          .until(
+              () ->
+                  cluster.running().stream()
+                      .anyMatch(node -> node.machine().leadership().leading()));
       RaftNode successor = cluster.node(cluster.leader());
-      assertThat(successor.leadership().term()).isEqualTo(term + 1);
-      Succession succession = successor.succession();
+      assertThat(successor.machine().leadership().term()).isEqualTo(term + 1);
+      Succession succession = successor.monitor().succession();
       assertThat(succession.lostMillis()).isPositive();
       assertThat(succession.electedMillis()).isGreaterThanOrEqualTo(succession.lostMillis());
       assertThat(succession.readyMillis()).isGreaterThanOrEqualTo(succession.electedMillis());
@@ -64,12 +67,12 @@ class EarlyElectionTest {
   void aFollowerThatLeavesCausesNoElection() throws Exception {
     try (InProcessCluster cluster = InProcessCluster.withOneCandidate(directory, PATIENT)) {
       cluster.awaitAgreementAt(cluster.add("alice", "first").index());
-      Leadership before = cluster.node(cluster.leader()).leadership();
+      Leadership before = cluster.node(cluster.leader()).machine().leadership();
 
       cluster.stop(cluster.follower());
 
       cluster.add("alice", "second");
-      assertThat(cluster.node(cluster.leader()).leadership()).isEqualTo(before);
+      assertThat(cluster.node(cluster.leader()).machine().leadership()).isEqualTo(before);
       assertThat(cluster.halts()).isEmpty();
     }
   }
@@ -78,17 +81,19 @@ class EarlyElectionTest {
   void aLossThatOnlyOthersClaimDeposesNobody() throws Exception {
     try (InProcessCluster cluster = InProcessCluster.withOneCandidate(directory, PATIENT)) {
       cluster.awaitAgreementAt(cluster.add("alice", "first").index());
-      Leadership before = cluster.node(cluster.leader()).leadership();
+      Leadership before = cluster.node(cluster.leader()).machine().leadership();
       RaftNode follower = cluster.node(cluster.follower());
 
       for (String liar : cluster.ids()) {
-        follower.leaderLostBy(
-            new LeaderLoss(liar, before.leaderId(), before.term(), before.term(), 0, 0));
+        follower
+            .machine()
+            .leaderLostBy(
+                new LeaderLoss(liar, before.leaderId(), before.term(), before.term(), 0, 0));
       }
 
       cluster.awaitAgreementAt(cluster.add("alice", "second").index());
-      assertThat(cluster.node(cluster.leader()).leadership()).isEqualTo(before);
-      assertThat(follower.leadership().leaderId()).isEqualTo(before.leaderId());
+      assertThat(cluster.node(cluster.leader()).machine().leadership()).isEqualTo(before);
+      assertThat(follower.machine().leadership().leaderId()).isEqualTo(before.leaderId());
       assertThat(cluster.halts()).isEmpty();
     }
   }

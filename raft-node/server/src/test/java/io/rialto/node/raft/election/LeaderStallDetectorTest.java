@@ -41,7 +41,7 @@ class LeaderStallDetectorTest {
                 () ->
                     cluster.ids().stream()
                         .filter(id -> !id.equals(held))
-                        .anyMatch(id -> cluster.node(id).leadership().leading()));
+                        .anyMatch(id -> cluster.node(id).machine().leadership().leading()));
         assertThat(cluster.add("alice", "after").results()).hasSize(1);
       } finally {
         cluster.release(held);

@@ -3,12 +3,14 @@ package io.rialto.node.raft.jars;
 import static io.rialto.node.plugged.Edition.jar;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.node.hosting.Takeovers;
 import io.rialto.node.ingress.TestClock;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.LogClock;
+import io.rialto.node.machine.chassis.Machine;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Limits;
@@ -16,7 +18,6 @@ import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.plugged.Edition;
 import io.rialto.node.plugged.Plugged;
-import io.rialto.node.plugged.Takeovers;
 import io.rialto.proto.cluster.JarReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -168,8 +169,7 @@ class TakeoverGateTest {
             new MachineMark("board", 1),
             FIRST.digest(),
             0,
-            false,
-            "",
+            Machine.Status.NONE,
             LogClock.UNBROKEN);
     TakeoverGate gate = gates.get(id);
     Optional<Entry> admitted =

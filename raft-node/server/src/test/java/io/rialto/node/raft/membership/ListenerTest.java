@@ -42,7 +42,7 @@ class ListenerTest {
   void start(@TempDir Path directory) throws IOException {
     cluster = new InProcessCluster(directory, SETTINGS);
     cluster.awaitAgreementAt(cluster.add("alice", "first").index());
-    cluster.running().forEach(node -> node.takeSnapshot().join());
+    cluster.running().forEach(node -> node.storage().takeSnapshot().join());
     newcomer = cluster.startNewcomer("n4");
   }
 
@@ -55,7 +55,7 @@ class ListenerTest {
   @Test
   void getsAVoteWhenItHasAppliedTheLogAndCanUseItAtOnce() throws Exception {
     // A long read, such as a dump from the archive, outlasts the snapshot's installation.
-    StateView reading = cluster.node("n4").view();
+    StateView reading = cluster.node("n4").machine().view();
     cluster.hold("n4");
     try {
       cluster.add("alice", "not applied");
@@ -69,7 +69,7 @@ class ListenerTest {
     }
     askUntil(true);
 
-    assertThat(cluster.node("n4").snapshotFigures().installed()).isPositive();
+    assertThat(cluster.node("n4").monitor().snapshotFigures().installed()).isPositive();
     reading.close();
     // Three of four are needed.
     cluster.stop(cluster.leader());
@@ -88,7 +88,7 @@ class ListenerTest {
     cluster.start("n4");
     await()
         .atMost(InProcessCluster.PATIENCE)
-        .until(() -> cluster.node("n4").status().role().equals("CANDIDATE"));
+        .until(() -> cluster.node("n4").monitor().status().role().equals("CANDIDATE"));
     cluster.start("n2");
     askUntil(true);
 
@@ -98,7 +98,7 @@ class ListenerTest {
         .ignoreExceptions()
         .until(
             () -> {
-              leader().transferLeadership("n4").join();
+              leader().leader().transferLeadership("n4").join();
               return cluster.leader().equals("n4");
             });
   }
@@ -128,7 +128,7 @@ class ListenerTest {
     String follower = cluster.follower();
     RaftNode leaving = cluster.node(follower);
     RaftNode leader = leader();
-    long before = leader.lastLogIndex();
+    long before = leader.machine().lastLogIndex();
 
     CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> cluster.stop(follower));
     await()
@@ -138,7 +138,10 @@ class ListenerTest {
     change.accept(leader.members());
     await()
         .atMost(InProcessCluster.PATIENCE)
-        .until(() -> cluster.node("n4").lastLogIndex() > before && !leader.leadership().leading());
+        .until(
+            () ->
+                cluster.node("n4").machine().lastLogIndex() > before
+                    && !leader.machine().leadership().leading());
     stopped.join();
     cluster.stop("n4");
     cluster.start("n4");
@@ -161,18 +164,22 @@ class ListenerTest {
 
   private void letTheListenerGo() throws IOException {
     RaftNode leader = leader();
-    long before = leader.lastLogIndex();
+    long before = leader.machine().lastLogIndex();
     leader
         .members()
         .look(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Limits.LISTENER_SILENT_MILLIS_MAX));
     // A change is two entries.
-    await().atMost(InProcessCluster.PATIENCE).until(() -> leader.appliedIndex() >= before + 2);
+    await()
+        .atMost(InProcessCluster.PATIENCE)
+        .until(() -> leader.monitor().appliedIndex() >= before + 2);
   }
 
   private void assertServesWithTheNewcomer() {
     long index = cluster.add("alice", UUID.randomUUID().toString()).index();
     cluster.awaitAgreementAt(index);
-    assertThat(cluster.node("n4").hashAt(index)).isNotNull().isEqualTo(leader().hashAt(index));
+    assertThat(cluster.node("n4").monitor().hashAt(index))
+        .isNotNull()
+        .isEqualTo(leader().monitor().hashAt(index));
   }
 
   private void askUntil(boolean hasVote) {
@@ -185,7 +192,7 @@ class ListenerTest {
   private boolean ask(Member node) throws ExecutionException, InterruptedException {
     return leader()
         .members()
-        .admit(node, cluster.node(node.id()).appliedIndex(), ListenerTest::pass)
+        .admit(node, cluster.node(node.id()).monitor().appliedIndex(), ListenerTest::pass)
         .get();
   }
 
@@ -195,7 +202,7 @@ class ListenerTest {
 
   private static boolean takesEntries(RaftNode node) {
     try {
-      return node.status().lifeCycle().equals("RUNNING");
+      return node.monitor().status().lifeCycle().equals("RUNNING");
     } catch (IOException closed) {
       return false;
     }

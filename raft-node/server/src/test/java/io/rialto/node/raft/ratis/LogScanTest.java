@@ -181,7 +181,7 @@ class LogScanTest {
       EntryResult next = add();
 
       assertThat(cash(cluster.node(follower))).isEqualTo(100L * commands);
-      assertThat(cluster.node(follower).hashAt(next.index())).isEqualTo(next.hash());
+      assertThat(cluster.node(follower).monitor().hashAt(next.index())).isEqualTo(next.hash());
       assertThat(cluster.halts()).isEmpty();
     }
   }
@@ -330,7 +330,7 @@ class LogScanTest {
   }
 
   private static long cash(RaftNode node) {
-    try (StateView view = node.view()) {
+    try (StateView view = node.machine().view()) {
       return AccountReader.summary(view, "alice").cashCents();
     }
   }

@@ -32,7 +32,10 @@ class SenderTest {
         long index = last;
         await()
             .atMost(InProcessCluster.PATIENCE)
-            .until(() -> cluster.running().stream().allMatch(node -> node.appliedIndex() >= index));
+            .until(
+                () ->
+                    cluster.running().stream()
+                        .allMatch(node -> node.monitor().appliedIndex() >= index));
       }
     }
   }

@@ -63,6 +63,7 @@ class ClusterScenariosTest {
         () ->
             follower
                 .raft()
+                .storage()
                 .voteFloor()
                 .waits(follower.id)
                 .orElseThrow()
@@ -84,7 +85,7 @@ class ClusterScenariosTest {
   @Test
   void theOverrideElectsTheMostCompleteLogThatIsLeft() throws IOException {
     commitOnTwoOfThree();
-    leader.raft().takeSnapshot().join();
+    leader.raft().storage().takeSnapshot().join();
     leader.kill();
     follower.damage(
         "the loss of all segments",
@@ -96,7 +97,7 @@ class ClusterScenariosTest {
     leader.start();
     follower.start();
 
-    follower.raft().voteFloor().riskDataLossWithout(Set.of(lagging.id));
+    follower.raft().storage().voteFloor().riskDataLossWithout(Set.of(lagging.id));
 
     cluster.checkDeposits();
   }
@@ -153,7 +154,7 @@ class ClusterScenariosTest {
     leader = cluster.awaitLeader();
     long term = leader.durable().term();
     cluster.testbed.network.loseAcknowledgements();
-    leader.raft().stepDown();
+    leader.raft().leader().stepDown();
     cluster.trace.await(
         "all have the next leader's first entry",
         () -> cluster.running().stream().allMatch(node -> node.durable().last().getTerm() > term));
@@ -169,8 +170,15 @@ class ClusterScenariosTest {
   void aWipedNodeAndANewcomerGetASnapshotWithACommittedConfiguration() throws IOException {
     commitOnTwoOfThree();
     lagging.wipe();
-    cluster.commit();
-    cluster.running().forEach(node -> node.raft().takeSnapshot().join());
+    // Only closed segments are purged, and only some time after the snapshot.
+    cluster.trace.await(
+        "no log is complete any more",
+        () -> {
+          cluster.commit();
+          cluster.running().forEach(node -> node.raft().storage().takeSnapshot().join());
+          return cluster.running().stream()
+              .allMatch(node -> node.server().getRaftLog().getStartIndex() > 0);
+        });
     lagging.start();
     TestNode newcomer = cluster.startNewcomer();
 

@@ -48,7 +48,7 @@ final class ClusterSearch {
       // How many numbers a step draws depends on timing, and must not affect the next step.
       Random random = new Random(steps.nextLong());
       cluster.running().stream()
-          .filter(node -> node.raft().leadership().leading())
+          .filter(node -> node.raft().machine().leadership().leading())
           .forEach(this::work);
       step(random, Testbed.any(nodes, random));
       int events = trace.size() + random.nextInt(EVENTS_PER_STEP);
@@ -72,7 +72,7 @@ final class ClusterSearch {
             .filter(Objects::nonNull)
             .map(node -> node.id)
             .collect(Collectors.toSet());
-    cluster.running().forEach(node -> node.raft().voteFloor().riskDataLossWithout(gone));
+    cluster.running().forEach(node -> node.raft().storage().voteFloor().riskDataLossWithout(gone));
     if (wiped != null) {
       cluster.commit();
       wiped.start();
@@ -108,9 +108,9 @@ final class ClusterSearch {
       cluster
           .leader()
           .map(TestNode::raft)
-          .ifPresent(leader -> Testbed.async(() -> leader.transferLeadership(any.id)));
+          .ifPresent(leader -> Testbed.async(() -> leader.leader().transferLeadership(any.id)));
     } else if (choice < 70) {
-      node.raft().takeSnapshot();
+      node.raft().storage().takeSnapshot();
     } else if (choice < 77) {
       changeMembers(any);
     } else if (choice < 82) {

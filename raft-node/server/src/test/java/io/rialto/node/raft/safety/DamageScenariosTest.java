@@ -28,7 +28,7 @@ class DamageScenariosTest extends Scenario {
     assertThat(votesFor("n3", 2, leader.at(19))).isFalse();
     trace.await(
         "it names the silent voters",
-        () -> node.raft().voteFloor().waits("n1").orElseThrow().contains("n2 and n3"));
+        () -> node.raft().storage().voteFloor().waits("n1").orElseThrow().contains("n2 and n3"));
     ScriptedLeader successor = leader.successor(3, 20);
     assertThat(votesFor("n2", 4, successor.at(21))).isTrue();
 

@@ -80,7 +80,7 @@ final class FollowerSearch {
     } else if (choice < 75) {
       sendSnapshot();
     } else if (choice < 77) {
-      node.raft().takeSnapshot();
+      node.raft().storage().takeSnapshot();
     } else if (choice < 85) {
       node.injectDiskFault(random);
     } else if (choice < 96) {

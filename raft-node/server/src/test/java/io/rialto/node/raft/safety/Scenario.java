@@ -54,7 +54,7 @@ abstract class Scenario {
     assertThat(peers.succeeds(peers.send(from.snapshot(index))))
         .as("the snapshot is accepted")
         .isTrue();
-    trace.await("the snapshot is in use", () -> node.raft().appliedIndex() >= index);
+    trace.await("the snapshot is in use", () -> node.raft().monitor().appliedIndex() >= index);
   }
 
   boolean votesFor(String candidate, long term, TermIndex last) {

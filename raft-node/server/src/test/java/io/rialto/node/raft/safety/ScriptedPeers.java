@@ -1,7 +1,6 @@
 package io.rialto.node.raft.safety;
 
 import io.rialto.node.machine.trading.MachineLimits;
-import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.raft.InProcessCluster;
@@ -9,6 +8,7 @@ import io.rialto.node.raft.apply.MachineState;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.SnapshotDirectory;
 import io.rialto.node.store.StoreOptions;
+import io.rialto.node.trading.HostedTrading;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -89,7 +89,7 @@ final class ScriptedPeers implements AutoCloseable {
               new LiveDirectory(directory.resolve("live")),
               null,
               StoreOptions.standard(),
-              new Trading(MachineLimits.standard()),
+              new HostedTrading(MachineLimits.standard()),
               failure -> {})) {
         for (Path file :
             state.snapshot(new SnapshotDirectory(directory.resolve("sm")), 0, 0).files()) {
@@ -153,7 +153,8 @@ final class ScriptedPeers implements AutoCloseable {
     trace.await(
         "6: n1 accepts the next entry",
         () -> succeeds(send(leader.append(firstMissing(leader), leader.lastIndex()))));
-    trace.await("6: n1 applies it", () -> node.raft().appliedIndex() == leader.lastIndex());
+    trace.await(
+        "6: n1 applies it", () -> node.raft().monitor().appliedIndex() == leader.lastIndex());
     node.checkConfiguration();
   }
 

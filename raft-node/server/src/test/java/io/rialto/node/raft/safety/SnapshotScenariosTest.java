@@ -94,9 +94,9 @@ class SnapshotScenariosTest extends Scenario {
     install(successor, 5);
     CompletableFuture<Boolean> first =
         stalledAt("force log_", () -> peers.send(successor.append(6, 6)));
-    trace.await("entry 6 is queued", () -> node.raft().lastLogIndex() == 6);
+    trace.await("entry 6 is queued", () -> node.raft().machine().lastLogIndex() == 6);
     peers.send(successor.append(7, 7));
-    trace.await("entry 7 is queued", () -> node.raft().lastLogIndex() == 7);
+    trace.await("entry 7 is queued", () -> node.raft().machine().lastLogIndex() == 7);
 
     assertWaitsForTheDisk(first);
   }
@@ -124,7 +124,7 @@ class SnapshotScenariosTest extends Scenario {
   @Test
   void anOwnSnapshotThatAKillLeftUnsyncedIsSyncedAtStartup() {
     peers.bringUpToDate(leader);
-    stalledAt("force sm", () -> node.raft().takeSnapshot().thenApply(index -> true));
+    stalledAt("force sm", () -> node.raft().storage().takeSnapshot().thenApply(index -> true));
     node.kill();
 
     peers.start();
@@ -147,7 +147,7 @@ class SnapshotScenariosTest extends Scenario {
     replicate(leader, 0, 20);
     assertThat(peers.succeeds(stalledAt("move log_", () -> peers.send(leader.snapshot(25)))))
         .isTrue();
-    trace.await("the first snapshot is in use", () -> node.raft().appliedIndex() == 25);
+    trace.await("the first snapshot is in use", () -> node.raft().monitor().appliedIndex() == 25);
     install(leader, 29);
     node.disk.resume();
 

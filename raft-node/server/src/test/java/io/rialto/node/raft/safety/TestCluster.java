@@ -53,8 +53,8 @@ final class TestCluster implements AutoCloseable {
 
   Optional<TestNode> leader() {
     return running().stream()
-        .filter(node -> node.raft().leadership().leading())
-        .max(Comparator.comparingLong(node -> node.raft().leadership().term()));
+        .filter(node -> node.raft().machine().leadership().leading())
+        .max(Comparator.comparingLong(node -> node.raft().machine().leadership().term()));
   }
 
   TestNode awaitLeader() {
@@ -77,7 +77,7 @@ final class TestCluster implements AutoCloseable {
   /** One step of a join, as the newcomer would ask for it. True once it has a vote. */
   CompletableFuture<Boolean> admit(TestNode newcomer, TestNode leader) {
     RaftNode raft = leader.raft();
-    long applied = newcomer.raft().appliedIndex();
+    long applied = newcomer.raft().monitor().appliedIndex();
     return Testbed.async(
         () ->
             raft.members()
@@ -88,7 +88,7 @@ final class TestCluster implements AutoCloseable {
   CompletableFuture<EntryResult> deposit(TestNode node) {
     String user = USER + deposits++;
     RaftNode raft = node.raft();
-    return Testbed.async(() -> raft.submit(InProcessCluster.addition(raft, user, user)))
+    return Testbed.async(() -> raft.machine().submit(InProcessCluster.addition(raft, user, user)))
         .thenApply(
             result -> {
               acknowledged.add(user);
@@ -115,13 +115,16 @@ final class TestCluster implements AutoCloseable {
     TestNode leader = awaitLeader();
     Set<String> users = Set.copyOf(acknowledged);
     long index =
-        running().stream().mapToLong(node -> node.raft().appliedIndex()).max().orElseThrow();
+        running().stream()
+            .mapToLong(node -> node.raft().monitor().appliedIndex())
+            .max()
+            .orElseThrow();
     for (TestNode node : running()) {
       if (leader.server().getRaftConf().getCurrentPeers().contains(node.server().getPeer())
           && !node.mayHalt()) {
         // A real leader writes a clock tick every second, which also prompts it to resend.
         BooleanSupplier hasCaughtUp =
-            () -> node.raft().appliedIndex() >= index && !node.hasIncompleteLog();
+            () -> node.raft().monitor().appliedIndex() >= index && !node.hasIncompleteLog();
         trace.await(
             node.id + " catches up",
             () ->
@@ -134,7 +137,7 @@ final class TestCluster implements AutoCloseable {
   }
 
   private boolean checkBalances(TestNode node, Set<String> users) {
-    try (StateView view = node.raft().view()) {
+    try (StateView view = node.raft().machine().view()) {
       for (String user : users) {
         var account = AccountReader.summary(view, user);
         trace.require(

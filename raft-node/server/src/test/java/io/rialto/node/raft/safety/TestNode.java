@@ -4,7 +4,6 @@ import io.rialto.files.DurableFiles;
 import io.rialto.node.FreePorts;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.trading.MachineLimits;
-import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
@@ -17,6 +16,7 @@ import io.rialto.node.raft.ratis.RaftPort;
 import io.rialto.node.raft.ratis.SegmentScan;
 import io.rialto.node.raft.ratis.StoredReplica;
 import io.rialto.node.store.StoreOptions;
+import io.rialto.node.trading.HostedTrading;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ import org.apache.ratis.util.function.CheckedRunnable;
 /** A production {@link RaftNode} on a {@link Disk}, which can crash and start again. */
 final class TestNode {
   static final String CLUSTER = "safety";
-  static final RaftGroupId GROUP = RaftNode.groupId(CLUSTER);
+  static final RaftGroupId GROUP = StoredReplica.groupId(CLUSTER);
 
   /** Room for about eight entries, so that segments are closed and purged often. */
   private static final int SEGMENT_BYTES = 512;
@@ -97,7 +97,7 @@ final class TestNode {
   }
 
   boolean hasIncompleteLog() {
-    return raft.voteFloor().waits(id).isPresent();
+    return raft.storage().voteFloor().waits(id).isPresent();
   }
 
   void expectHalt(ExitCode... codes) {
@@ -129,16 +129,17 @@ final class TestNode {
               membership.get(),
               settings,
               StoreOptions.standard(),
-              new Trading(MachineLimits.standard()),
+              new HostedTrading(MachineLimits.standard()),
               (code, reason, cause) -> halt(run, code, reason + ": " + cause),
               this::applies,
               new RaftPort(testbed.network.portOf(id, run::get)));
-      raft.onLeaderLost(
-          loss ->
-              testbed.nodes.stream()
-                  .map(TestNode::raft)
-                  .filter(Objects::nonNull)
-                  .forEach(other -> other.leaderLostBy(loss)));
+      raft.machine()
+          .onLeaderLost(
+              loss ->
+                  testbed.nodes.stream()
+                      .map(TestNode::raft)
+                      .filter(Objects::nonNull)
+                      .forEach(other -> other.machine().leaderLostBy(loss)));
       raft.start();
       server = InProcessCluster.division(raft);
       if (hasIncompleteLog()) {

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.rialto.node.FreePorts;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.trading.MachineLimits;
-import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.model.SampleLog;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
@@ -18,6 +17,7 @@ import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.SnapshotDirectory;
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
 import io.rialto.node.store.StoreOptions;
+import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.log.LogEntry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -81,11 +81,11 @@ class SnapshotAfterInstallTest {
       throws Exception {
     int port = FreePorts.next();
     try (RaftNode follower = started(port);
-        Leader leader = new Leader(port, follower.status().groupId())) {
+        Leader leader = new Leader(port, follower.monitor().status().groupId())) {
       leader.append(TermIndex.INITIAL_VALUE, trading(0), trading(1));
       await()
           .atMost(Duration.ofSeconds(PATIENCE_SECONDS))
-          .until(() -> follower.withMachine(Chassis::applied).index() == 1);
+          .until(() -> follower.machine().withMachine(Chassis::applied).index() == 1);
 
       StoredSnapshot sent = snapshotWithAnEntryOfTheEngineLast();
       leader.install(sent);
@@ -95,7 +95,7 @@ class SnapshotAfterInstallTest {
           await()
               .atMost(Duration.ofSeconds(PATIENCE_SECONDS))
               .until(
-                  () -> follower.takeSnapshot().get(PATIENCE_SECONDS, SECONDS),
+                  () -> follower.storage().takeSnapshot().get(PATIENCE_SECONDS, SECONDS),
                   index -> index != sent.index());
       assertThat(taken).isEqualTo(sent.index() + 1);
       assertThat(halts).isEmpty();
@@ -116,7 +116,7 @@ class SnapshotAfterInstallTest {
                     new Member("n3", new Member.Address("127.0.0.1", 3), nobody))),
             RaftSettings.standard(),
             StoreOptions.standard(),
-            new Trading(MachineLimits.standard()),
+            new HostedTrading(MachineLimits.standard()),
             (code, reason, cause) -> halts.add(code + " " + reason + " " + cause),
             UnaryOperator.identity());
     follower.start();
@@ -129,7 +129,7 @@ class SnapshotAfterInstallTest {
             new LiveDirectory(directory.resolve("live")),
             null,
             StoreOptions.standard(),
-            new Trading(MachineLimits.standard()),
+            new HostedTrading(MachineLimits.standard()),
             failure -> {})) {
       SampleLog.of(7, 20).entries().forEach(entry -> state.apply(entry, false));
       return state.snapshot(

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.trading.MachineLimits;
-import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.model.SampleLog;
 import io.rialto.node.raft.apply.MachineState;
 import io.rialto.node.raft.ratis.SnapshotStorage;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.StoreOptions;
+import io.rialto.node.trading.HostedTrading;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,7 +75,7 @@ class SnapshotMakerTest {
             new LiveDirectory(work.resolve("live")),
             null,
             StoreOptions.standard(),
-            new Trading(MachineLimits.standard()),
+            new HostedTrading(MachineLimits.standard()),
             failure -> {});
     SampleLog.of(7, 20).entries().forEach(entry -> state.apply(entry, false));
     return state;

@@ -45,7 +45,7 @@ class TakeoverTest {
       }
       long sold = cluster.execute(pin("old sale")).getLogIndex();
       for (String id : IDS) {
-        cluster.node(id).whenApplied(sold).get();
+        cluster.node(id).machine().whenApplied(sold).get();
       }
       backUp(cluster);
       cluster
@@ -64,9 +64,9 @@ class TakeoverTest {
       assertThat(cluster.execute(pin("older")).getMessage()).endsWith("too old");
       long index = after.getLogIndex();
       for (String id : IDS) {
-        cluster.node(id).whenApplied(index).get();
+        cluster.node(id).machine().whenApplied(index).get();
       }
-      byte[] hash = cluster.node("n1").hashAt(index);
+      byte[] hash = cluster.node("n1").monitor().hashAt(index);
 
       backUp(cluster);
       Path restored = directory.resolve("restored");
@@ -87,7 +87,8 @@ class TakeoverTest {
       cluster.start(follower, Plugged.of(FIRST));
       await()
           .atMost(PATIENCE)
-          .untilAsserted(() -> assertThat(cluster.node(follower).hashAt(index)).isEqualTo(hash));
+          .untilAsserted(
+              () -> assertThat(cluster.node(follower).monitor().hashAt(index)).isEqualTo(hash));
       assertThat(cluster.status(follower).getMachine().getDigest()).isEqualTo(TIGHTER.digest());
       await()
           .atMost(PATIENCE)
@@ -123,7 +124,9 @@ class TakeoverTest {
 
   /** Nobody names a jar. */
   private void backUp(ServingCluster cluster) {
-    await().atMost(PATIENCE).until(() -> IDS.stream().allMatch(id -> cluster.node(id).ready()));
+    await()
+        .atMost(PATIENCE)
+        .until(() -> IDS.stream().allMatch(id -> cluster.node(id).monitor().ready()));
     run("backup", directory.resolve("backup"), "--endpoints", cluster.endpoint("n1"));
   }
 

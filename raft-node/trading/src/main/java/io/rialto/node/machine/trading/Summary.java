@@ -20,7 +20,7 @@ public record Summary(
     List<StandingLine> buyTriggers,
     List<StandingLine> sellTriggers,
     List<TransactionLine> transactions)
-    implements Body {
+    implements Body.OfUser {
 
   /** The one that goes with a result; null if none does. */
   public static Summary in(Result result) {

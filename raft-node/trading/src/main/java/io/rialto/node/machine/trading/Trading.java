@@ -12,7 +12,6 @@ import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.StateReader;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** The machine that is built in. */
@@ -25,20 +24,14 @@ public record Trading(MachineLimits limits) implements Blueprint {
 
   /**
    * By symbol, the time from which its newest quote counts, valid or not: milliseconds of log time.
-   * Another machine has none.
    */
   public static Map<String, Long> quoteTimes(Chassis chassis) {
-    return chassis.machine() instanceof TradingMachine trading
-        ? trading.quoteTimes()
-        : new TreeMap<>();
+    return ((TradingMachine) chassis.machine()).quoteTimes();
   }
 
-  /**
-   * Symbols with an armed trigger, sorted, each with the first trigger in firing order. Another
-   * machine has none.
-   */
+  /** Symbols with an armed trigger, sorted, each with the first trigger in firing order. */
   public static List<TradingMachine.ArmedSymbol> armedSymbols(Chassis chassis) {
-    return chassis.machine() instanceof TradingMachine trading ? trading.armedSymbols() : List.of();
+    return ((TradingMachine) chassis.machine()).armedSymbols();
   }
 
   @Override

@@ -92,13 +92,8 @@ public final class TradingMachine implements Machine {
   }
 
   @Override
-  public String newestCryptokey() {
-    return quotes.newestCryptokey();
-  }
-
-  @Override
-  public boolean hasExchangeSymbols() {
-    return symbols.isExchange();
+  public TradingStatus status() {
+    return new TradingStatus(symbols.isExchange(), quotes.newestCryptokey());
   }
 
   @Override

@@ -69,7 +69,7 @@ class ExchangeSymbolsTest {
     assertThat(Figures.in(floor.buy("alice", "ZZQX", 100_00)).detail()).isEqualTo(Detail.NONE);
 
     floor.restart();
-    assertThat(floor.machine().standing().hasExchangeSymbols()).isTrue();
+    assertThat(TradingStatus.of(floor.machine().standing()).hasExchangeSymbols()).isTrue();
     List<Result> later = floor.quote("ZZQX", 10_00, buy("r1", "ZZQX"), buy("r2", "ZZQX")).results();
     assertThat(later.get(0).reply()).isEqualTo(first);
     assertThat(later.get(1).reply().outcome()).isEqualTo(Outcome.OK);

@@ -1,0 +1,59 @@
+package io.rialto.node.hosting;
+
+import io.rialto.node.machine.chassis.Blueprint;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.Fact;
+import io.rialto.node.machine.chassis.MachineCommand;
+import io.rialto.node.machine.chassis.MachineMark;
+import io.rialto.proto.log.LogEntry;
+import io.rialto.proto.trading.Command;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A state machine as a node replicates it. The defaults are those of one that is built in; the rest
+ * concerns code that comes in a jar, which can hang or be replaced. Any thread.
+ */
+public interface HostedMachine extends Blueprint {
+  /** Reads the state machine's own parts of log entries. One thread at a time. */
+  @FunctionalInterface
+  interface Decoder {
+    MachineCommand command(Command logged, int entryVersion);
+
+    /** The external input and the settings that an entry brings. */
+    default List<Fact> facts(LogEntry logged) {
+      return List.of();
+    }
+  }
+
+  Decoder newDecoder();
+
+  /** A sentence for each rule that has not returned in time. */
+  default List<String> hungRules() {
+    return List.of();
+  }
+
+  /** Whether such a rule keeps entries from being applied. */
+  default boolean blocksTheLog() {
+    return false;
+  }
+
+  /** Why its code cannot be put in force on rows of that version; empty if it can. */
+  default Optional<String> whyUnfitFor(MachineMark rows) {
+    return Optional.empty();
+  }
+
+  default Takeovers takeovers() {
+    return new Takeovers();
+  }
+
+  /** The same state machine, for a log with these takeovers. */
+  default HostedMachine with(Takeovers known) {
+    return this;
+  }
+
+  /** The entry as its own {@link #code} would apply it in a takeover. */
+  default Entry takenOver(Entry entry) {
+    return entry;
+  }
+}

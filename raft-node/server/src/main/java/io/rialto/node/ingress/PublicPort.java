@@ -1,0 +1,127 @@
+package io.rialto.node.ingress;
+
+import io.grpc.BindableService;
+import io.grpc.Server;
+import io.grpc.netty.NettyServerBuilder;
+import io.grpc.protobuf.services.HealthStatusManager;
+import io.grpc.protobuf.services.ProtoReflectionServiceV1;
+import io.rialto.node.ingress.auth.AccessControl;
+import io.rialto.node.ingress.forwarding.Forwarding;
+import io.rialto.node.ingress.peers.Peers;
+import io.rialto.node.ingress.policy.PolicyInterceptor;
+import io.rialto.node.ingress.policy.Refusals;
+import io.rialto.node.ingress.policy.Rights;
+import io.rialto.node.ingress.reads.ReadThreads;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.raft.ReplicatedMachine;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The gRPC server: its threads and limits, and the policy that every call passes first. */
+public final class PublicPort {
+  private static final Logger LOG = LoggerFactory.getLogger(PublicPort.class);
+
+  private final IngressOptions options;
+  private final Executor callThreads = threads("rialto-call", Limits.CALL_THREADS);
+  private final HealthStatusManager health = new HealthStatusManager();
+  private final Refusals refusals = new Refusals();
+  private Server server;
+
+  PublicPort(IngressOptions options) {
+    this.options = options;
+  }
+
+  Executor callThreads() {
+    return callThreads;
+  }
+
+  /** What the policy has refused, since the start. Any thread. */
+  public Refusals refusals() {
+    return refusals;
+  }
+
+  /** What health checks are told; the whole node is the service named "". */
+  public HealthStatusManager health() {
+    return health;
+  }
+
+  /** Sets what it serves beside health and reflection; once, before the start. */
+  void serve(Peers peers, AccessControl access, List<BindableService> services) {
+    ReplicatedMachine machine = peers.machine();
+    Forwarding forwarding =
+        new Forwarding(peers.leaders(), peers.connections(), () -> machine.standing().rowForm());
+    machine.onLeadershipChange(now -> callThreads.execute(() -> forwarding.leadershipChanged(now)));
+    PolicyInterceptor policy =
+        new PolicyInterceptor(
+            access.authentication(refusals),
+            forwarding,
+            peers.leaders(),
+            options.transport(),
+            new Rights(machine),
+            refusals);
+    NettyServerBuilder builder =
+        options
+            .transport()
+            .serving(options.listen())
+            .executor(callThreads)
+            .callExecutor(new TradingCalls(threads("rialto-cluster", Limits.CLUSTER_CALL_THREADS)))
+            .maxInboundMessageSize(Limits.MESSAGE_BYTES_RECEIVED_MAX)
+            .maxConcurrentCallsPerConnection(Limits.CALLS_PER_CONNECTION_MAX)
+            .permitKeepAliveTime(Limits.KEEP_ALIVE_SECONDS_MIN, TimeUnit.SECONDS)
+            .permitKeepAliveWithoutCalls(true);
+    Stream.concat(
+            services.stream(),
+            Stream.of(health.getHealthService(), ProtoReflectionServiceV1.newInstance()))
+        .map(policy::guard)
+        .forEach(builder::addService);
+    server = builder.build();
+  }
+
+  /** Returns the port that was bound. */
+  int start() throws IOException {
+    if (options.transport().certificates().isEmpty()) {
+      LOG.warn("ports speak plain text: serve trusted networks only");
+    }
+    return server.start().getPort();
+  }
+
+  void refuseNewCalls() {
+    server.shutdown();
+  }
+
+  /** Gives the calls in progress a while to end. */
+  void close() {
+    try {
+      server.awaitTermination(Limits.STOP_MILLIS_MAX, TimeUnit.MILLISECONDS);
+      server.shutdownNow();
+      server.awaitTermination(Limits.STOP_MILLIS_MAX, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      server.shutdownNow();
+    }
+  }
+
+  /**
+   * Threads that end by themselves when idle: connections report their end even after the server
+   * has terminated, so there is no moment at which the executor could be shut down.
+   */
+  private static Executor threads(String name, int count) {
+    ThreadPoolExecutor threads =
+        new ThreadPoolExecutor(
+            count,
+            count,
+            10,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            ReadThreads.named(name));
+    threads.allowCoreThreadTimeOut(true);
+    return threads;
+  }
+}

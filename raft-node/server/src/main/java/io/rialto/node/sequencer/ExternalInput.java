@@ -1,0 +1,73 @@
+package io.rialto.node.sequencer;
+
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Reply;
+import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.proto.trading.Command;
+
+/**
+ * Data from outside that must be in the log before a command that needs it, such as a quote. Each
+ * piece has a key, and all commands that wait for one key share a fetch. The defaults are those of
+ * a state machine without any.
+ *
+ * <p>Called on the sequencer's thread, and must not block.
+ */
+public interface ExternalInput {
+  ExternalInput NONE = new ExternalInput() {};
+
+  /** Called once, before all else. */
+  default void connect(InputContext context) {}
+
+  /** The key of what the command would lack in an entry at this log time; null if nothing. */
+  default String missingFor(Command command, long logTime) {
+    return null;
+  }
+
+  /** Whether it is on its way for another command, so that waiting for it costs nothing more. */
+  default boolean isOnItsWay(String key) {
+    return false;
+  }
+
+  /**
+   * False if the command would be rejected anyway. Its user's earlier commands have been applied.
+   */
+  default boolean isWorthFetching(Command command, StateReader state, long logTime) {
+    return false;
+  }
+
+  /** Counts a fetch against the caller's quota; returns why the caller must wait, or null. */
+  default Refusal charge(String key, Waiting operation) {
+    return null;
+  }
+
+  /** The operation now waits for the key, until the {@link InputContext} is told the outcome. */
+  default void fetch(String key, Waiting operation, long logTime) {}
+
+  /** Puts what has arrived into the entry of this number, ahead of its commands. */
+  default void supply(EntryBuilder entry, long entryNumber, long logTime) {}
+
+  /** Sees each applied entry, on every node and on the apply thread. */
+  default void applied(EntryResult result) {}
+
+  /** The entry of this number has been applied. */
+  default void settled(long entryNumber) {}
+
+  /** The entries in flight may be lost, and their input with them. */
+  default void forgetSubmitted() {}
+
+  /** Nothing waits any more: this node has stopped taking commands. */
+  default void forgetUnapplied() {}
+
+  /** This node leads, and has applied all that was acknowledged before. */
+  default void elected() {}
+
+  /** The log time by which all applied input has expired, with all that rests on it. */
+  default long expiryMillis() {
+    return 0;
+  }
+
+  /** For metrics: when the input that a reply hands out was fetched; 0 if it has none. */
+  default long fetchedMillis(Reply reply) {
+    return 0;
+  }
+}

@@ -1,0 +1,26 @@
+package io.rialto.node.sequencer;
+
+import java.util.function.Supplier;
+
+/**
+ * Keeps commands out of the log until the replicated setting that they need is in force. Called on
+ * the sequencer's thread.
+ */
+public interface SettingGate {
+  SettingGate OPEN = new SettingGate() {};
+
+  /** This node leads, and has applied all that was acknowledged before. */
+  default void elected() {}
+
+  /** Puts a change of the setting into the entry, if one is due. */
+  default void mark(EntryBuilder entry) {}
+
+  /**
+   * Null if the applied state accepts the operation. Otherwise the sequencer asks for the refusal
+   * after a barrier: without one, a deposed leader could reject the retry of a command that its
+   * successor has applied after a change.
+   */
+  default Supplier<Refusal> refusalOf(Waiting operation) {
+    return null;
+  }
+}

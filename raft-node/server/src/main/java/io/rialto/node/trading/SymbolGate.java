@@ -1,0 +1,72 @@
+package io.rialto.node.trading;
+
+import io.rialto.node.machine.chassis.Rows;
+import io.rialto.node.machine.trading.TradingStatus;
+import io.rialto.node.raft.ReplicatedMachine;
+import io.rialto.node.sequencer.EntryBuilder;
+import io.rialto.node.sequencer.Refusal;
+import io.rialto.node.sequencer.SettingGate;
+import io.rialto.node.sequencer.Waiting;
+import io.rialto.proto.shape.SymbolRules;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Keeps long symbols out of the log until the cluster has switched to exchange symbols, and puts
+ * that switch into an entry. Used by the sequencer's thread.
+ */
+final class SymbolGate implements SettingGate {
+  private final ReplicatedMachine machine;
+  private final SymbolRules atBootstrap;
+  private boolean isSwitchDue;
+
+  /**
+   * @param atBootstrap the setting of the cluster if this node writes its first entry
+   */
+  SymbolGate(ReplicatedMachine machine, SymbolRules atBootstrap) {
+    this.machine = machine;
+    this.atBootstrap = atBootstrap;
+  }
+
+  @Override
+  public void elected() {
+    isSwitchDue = atBootstrap == SymbolRules.EXCHANGE && machine.standing().applied().index() == 0;
+  }
+
+  boolean isExchange() {
+    return TradingStatus.of(machine.standing()).hasExchangeSymbols();
+  }
+
+  /** Has the next entry switch the cluster, or says why it cannot. */
+  Optional<Refusal> requestSwitch() {
+
+    if (machine.standing().rowForm() < Rows.SIXTH_FORM) {
+      return Optional.of(
+          Refusal.invalid("exchange symbols need storage format 6: ./rialto cluster upgrade"));
+    }
+    isSwitchDue = !isExchange();
+    return Optional.empty();
+  }
+
+  @Override
+  public void mark(EntryBuilder entry) {
+    if (isSwitchDue) {
+      isSwitchDue = false;
+      entry.input(0).setExchangeSymbols(true);
+    }
+  }
+
+  @Override
+  public Supplier<Refusal> refusalOf(Waiting operation) {
+    String symbol = operation.command() == null ? "" : operation.command().getSymbol();
+    return symbol.isEmpty() || SymbolRules.COURSE.accepts(symbol) || isExchange()
+        ? null
+        : () -> refusal(operation);
+  }
+
+  private Refusal refusal(Waiting operation) {
+    return isExchange()
+        ? Refusal.overloaded("the cluster has just switched to exchange symbols")
+        : Refusal.invalid(SymbolRules.COURSE.check(operation.command().getSymbol()).orElseThrow());
+  }
+}

@@ -1,0 +1,242 @@
+package io.rialto.node.trading;
+
+import io.rialto.node.ingress.IngressOptions;
+import io.rialto.node.ingress.adapter.MachineAdapter;
+import io.rialto.node.ingress.auth.Identity;
+import io.rialto.node.ingress.reads.AuditXml;
+import io.rialto.node.ingress.reads.Reads;
+import io.rialto.node.ingress.watch.WatchReplies;
+import io.rialto.node.machine.chassis.AuditBlock;
+import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.machine.chassis.Standing;
+import io.rialto.node.machine.trading.AccountReader;
+import io.rialto.node.machine.trading.AuditBlocks;
+import io.rialto.node.machine.trading.AuditEvent;
+import io.rialto.node.machine.trading.ChangeReader;
+import io.rialto.node.machine.trading.PriceHistory;
+import io.rialto.node.machine.trading.Trading;
+import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
+import io.rialto.node.machine.trading.TradingStatus;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.raft.ReplicatedMachine;
+import io.rialto.node.raft.StateView;
+import io.rialto.node.sequencer.ExternalInput;
+import io.rialto.node.sequencer.Refusal;
+import io.rialto.node.sequencer.Sequencer;
+import io.rialto.node.sequencer.SettingGate;
+import io.rialto.node.trading.quotes.QuoteDesk;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.QuoteFigures;
+import io.rialto.proto.cluster.Symbols;
+import io.rialto.proto.shape.CommandShape;
+import io.rialto.proto.shape.OrderTerms;
+import io.rialto.proto.shape.QuoteText;
+import io.rialto.proto.trading.Command;
+import io.rialto.proto.trading.DumpLogRequest;
+import io.rialto.proto.trading.LatestQuote;
+import io.rialto.proto.trading.MachineCall;
+import io.rialto.proto.trading.QueryReply;
+import io.rialto.proto.trading.Reply;
+import io.rialto.proto.trading.Summary;
+import io.rialto.proto.trading.WatchRequest;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Trading at a node's port: watchers see accounts and quotes. */
+public final class TradingAdapter implements MachineAdapter {
+  private static final Logger LOG = LoggerFactory.getLogger(TradingAdapter.class);
+  private static final String NO_CALLS =
+      "this cluster's machine is trading, which takes no calls of another one";
+
+  private final ReplicatedMachine machine;
+  private final QuoteDesk desk;
+  private final QuoteInput input;
+  private final SymbolGate symbols;
+
+  public TradingAdapter(ReplicatedMachine machine, IngressOptions node, TradingOptions options) {
+    this.machine = machine;
+    desk =
+        new QuoteDesk(
+            node.transport(), options.quoteProxies(), options.quoteKeys(), node.clock()::nanos);
+    input = new QuoteInput(machine, desk);
+    symbols = new SymbolGate(machine, options.symbolsAtBootstrap());
+  }
+
+  @Override
+  public ExternalInput input() {
+    return input;
+  }
+
+  @Override
+  public SettingGate settings() {
+    return symbols;
+  }
+
+  @Override
+  public void start(Sequencer sequencer, ScheduledExecutorService timer) {
+    timer.scheduleWithFixedDelay(
+        () -> refreshTriggers(sequencer),
+        Limits.TRIGGER_REFRESH_MILLIS,
+        Limits.TRIGGER_REFRESH_MILLIS,
+        TimeUnit.MILLISECONDS);
+  }
+
+  private void refreshTriggers(Sequencer sequencer) {
+    try {
+      if (sequencer.leading()) {
+        List<ArmedSymbol> armed = machine.withMachine(Trading::armedSymbols);
+        sequencer.whileLeading(logTime -> input.refresh(armed, logTime));
+      }
+    } catch (RejectedExecutionException stopping) {
+      LOG.debug("no refresh: the node is stopping");
+    } catch (RuntimeException e) {
+      // The machine may be away for a moment, while a snapshot is installed; a later look succeeds.
+      LOG.warn("armed triggers could not be looked up", e);
+    }
+  }
+
+  @Override
+  public void close() {
+    desk.close();
+  }
+
+  @Override
+  public CompletableFuture<Void> switchToExchangeSymbols(Sequencer sequencer) {
+    return sequencer
+        .barrierAfter(symbols::requestSwitch)
+        .thenRun(
+            () ->
+                Reads.require(
+                    symbols.isExchange()
+                        ? null
+                        : Refusal.unavailable("the switch was lost with its entry")));
+  }
+
+  @Override
+  public void describe(Standing standing, NodeStatus.Builder status) {
+    TradingStatus own = TradingStatus.of(standing);
+    status.setSymbols(own.hasExchangeSymbols() ? Symbols.EXCHANGE : Symbols.COURSE);
+    if (own.newestCryptokey().startsWith(QuoteText.API_PREFIX)) {
+      status.setPriceSource(own.newestCryptokey().substring(QuoteText.API_PREFIX.length()));
+    }
+  }
+
+  @Override
+  public QuoteFigures quotes() {
+    QuoteDesk.Figures quotes = desk.figures();
+    return QuoteFigures.newBuilder()
+        .setReceived(quotes.received())
+        .setRefused(quotes.refused())
+        .setFailed(quotes.failed())
+        .setClocksApart(quotes.clocksApart())
+        .setFetched(quotes.fetched())
+        .setFailing(quotes.isFailing())
+        .build();
+  }
+
+  @Override
+  public Refusal fault(Command command) {
+    if (OrderTerms.areIn(command) && machine.standing().rowForm() < OrderTerms.FORMAT) {
+      return Refusal.unavailable(OrderTerms.NEED_UPGRADE);
+    }
+    return command.hasCall() ? Refusal.invalid(NO_CALLS) : null;
+  }
+
+  @Override
+  public Optional<String> fault(WatchRequest request) {
+    if (request.getUsersCount() > Limits.WATCH_USERS_MAX) {
+      return Optional.of(
+          request.getUsersCount() + " users, more than " + Limits.WATCH_USERS_MAX + " at once");
+    }
+    return request.getUsersList().stream()
+        .map(CommandShape::checkUser)
+        .flatMap(Optional::stream)
+        .findFirst();
+  }
+
+  @Override
+  public Reply reply(Result result) {
+    return TradingReplies.reply(result);
+  }
+
+  @Override
+  public Optional<Summary> summary(StateView view, String user) {
+    return Optional.ofNullable(AccountReader.summary(view, user)).map(TradingReplies::summary);
+  }
+
+  @Override
+  public void users(StateView view, Predicate<String> visitor) {
+    AccountReader.users(view, visitor::test);
+  }
+
+  @Override
+  public List<LatestQuote> priceHistory(StateView view, String symbol) {
+    return PriceHistory.of(view, symbol).stream().map(TradingReplies::latestQuote).toList();
+  }
+
+  @Override
+  public QueryReply.Builder query(MachineCall call, Identity asker, StateView view) {
+    throw new IllegalArgumentException(NO_CALLS);
+  }
+
+  @Override
+  public void dump(AuditBlock block, DumpLogRequest request, AuditXml xml) {
+    String user = request.getUser();
+    TradingXml events = new TradingXml(xml);
+    for (AuditEvent event :
+        request.getWithFills() ? AuditBlocks.decodeWithFills(block) : AuditBlocks.decode(block)) {
+      if (user.isEmpty() || event.user().equals(user)) {
+        events.write(event);
+      }
+    }
+  }
+
+  @Override
+  public Optional<News> newsBehind(StateView view, long index) {
+    return ChangeReader.behind(view, index, Limits.WATCH_ENTRIES_MAX)
+        .map(changed -> new ChangedAccounts(view, changed));
+  }
+
+  @Override
+  public boolean tellAll(StateView view, Set<String> users, WatchReplies replies) {
+    boolean[] goesOn = {users.stream().allMatch(user -> tellAccount(view, user, replies))};
+    if (users.isEmpty()) {
+      AccountReader.users(view, user -> goesOn[0] = tellAccount(view, user, replies));
+    }
+    return goesOn[0]
+        && ChangeReader.quotes(view).stream()
+            .map(TradingReplies::latestQuote)
+            .allMatch(replies::add);
+  }
+
+  private static boolean tellAccount(StateView view, String user, WatchReplies replies) {
+    var summary = AccountReader.summary(view, user);
+    return summary == null || replies.add(TradingReplies.summary(summary));
+  }
+
+  private record ChangedAccounts(StateView view, ChangeReader.Changed changed) implements News {
+    @Override
+    public int count() {
+      return changed.users().size();
+    }
+
+    @Override
+    public boolean tell(Set<String> users, WatchReplies replies) {
+      Stream<String> told =
+          users.isEmpty()
+              ? changed.users().stream()
+              : users.stream().filter(changed.users()::contains);
+      return told.allMatch(user -> tellAccount(view, user, replies))
+          && changed.quotes().stream().map(TradingReplies::latestQuote).allMatch(replies::add);
+    }
+  }
+}

@@ -1,0 +1,7 @@
+/**
+ * Connects the trading state machine to a node: decodes its log entries, fetches its quotes and
+ * answers its gRPC methods.
+ *
+ * <p>The only package of the server that imports the trading module. Holds no trading rule.
+ */
+package io.rialto.node.trading;

@@ -1,0 +1,25 @@
+package io.rialto.node.trading;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rialto.node.machine.chassis.EntryResult;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class PriceBoardTest {
+  private static final long NOW = 1_790_000_000_000L;
+
+  @Test
+  void onlyQuotesThatExpiredLongAgoAreForgotten() {
+    PriceBoard board = new PriceBoard();
+    board.know(Map.of("VALID", NOW - 60_000, "EXPIRED", NOW - 120_000, "OLD", NOW - 120_001));
+    board.applied(
+        new EntryResult(1, 1, NOW, new byte[32], List.of(), List.of(), 7, 6, 1, false, null));
+
+    assertThat(board.valid("VALID", NOW)).isTrue();
+    // What the board has not forgotten is valid at its own time.
+    assertThat(board.valid("EXPIRED", NOW - 120_000)).isTrue();
+    assertThat(board.valid("OLD", NOW - 120_001)).isFalse();
+  }
+}

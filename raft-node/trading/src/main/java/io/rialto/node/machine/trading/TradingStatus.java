@@ -1,0 +1,17 @@
+package io.rialto.node.machine.trading;
+
+import io.rialto.node.machine.chassis.Machine;
+import io.rialto.node.machine.chassis.Standing;
+
+/**
+ * What a node needs to know of trading between two entries.
+ *
+ * @param hasExchangeSymbols whether commands may name them, which the leader checks before the log
+ * @param newestCryptokey of the newest quote, which tells its source; empty without one
+ */
+public record TradingStatus(boolean hasExchangeSymbols, String newestCryptokey)
+    implements Machine.Status {
+  public static TradingStatus of(Standing standing) {
+    return (TradingStatus) standing.status();
+  }
+}
