@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.util.function.CheckedConsumer;
 import org.junit.jupiter.api.Tag;
@@ -27,6 +28,9 @@ class RaftSearchTest {
       Long.getLong("rialto.raft.seed", SECONDS == 0 ? 1 : System.currentTimeMillis());
   private static final int PRINTED_EVENTS = 60;
 
+  /** Timing decides what a seed reaches, so a search goes on until it has what it wants. */
+  private static final int EXTRA_SEEDS_MAX = 30;
+
   private final Map<RareState, Integer> reached = new EnumMap<>(RareState.class);
 
   @Test
@@ -34,16 +38,15 @@ class RaftSearchTest {
     search(
         "oneNode",
         4,
+        Set.of(
+            RareState.TRUNCATION,
+            RareState.DUPLICATE_OF_UNSYNCED_ENTRY,
+            RareState.SNAPSHOT_INSTALLED),
         seed -> {
           try (ScriptedPeers peers = new ScriptedPeers(FollowerSearch.electionTimeout(seed))) {
             run("oneNode", seed, peers.trace, new FollowerSearch(peers, seed)::run);
           }
         });
-    assertThat(reached)
-        .containsKeys(
-            RareState.TRUNCATION,
-            RareState.DUPLICATE_OF_UNSYNCED_ENTRY,
-            RareState.SNAPSHOT_INSTALLED);
   }
 
   @Test
@@ -60,6 +63,7 @@ class RaftSearchTest {
     search(
         name,
         1,
+        Set.of(),
         seed -> {
           try (TestCluster cluster = new TestCluster(size, seed)) {
             run(name, seed, cluster.trace, new ClusterSearch(cluster, seed)::run);
@@ -67,11 +71,18 @@ class RaftSearchTest {
         });
   }
 
-  private void search(String name, int seedsMin, CheckedConsumer<Long, IOException> run)
+  private void search(
+      String name, int seedsMin, Set<RareState> wanted, CheckedConsumer<Long, IOException> run)
       throws IOException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
     long seed = FIRST_SEED;
     while (seed < FIRST_SEED + seedsMin || System.nanoTime() - deadline < 0) {
+      run.accept(seed++);
+    }
+    for (int extra = 0; !reached.keySet().containsAll(wanted); extra++) {
+      assertThat(extra)
+          .as("seeds to reach %s, beyond %s", wanted, reached)
+          .isLessThan(EXTRA_SEEDS_MAX);
       run.accept(seed++);
     }
     Files.writeString(
