@@ -26,6 +26,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -41,11 +42,19 @@ import org.junit.jupiter.api.Test;
 class BookstoreIT {
   private static LinkedCheckout checkout;
   private static Path directory;
+  private static Path loadedClasses;
 
   @BeforeAll
   static void startCluster() throws IOException, InterruptedException {
     checkout = LinkedCheckout.make();
     directory = checkout.path("cluster-bookstore");
+    loadedClasses = Files.createDirectory(checkout.path("loaded-classes"));
+    String options = "RIALTO_CLUSTER_JVM_OPTIONS";
+    checkout.setVariable(
+        options,
+        System.getenv().getOrDefault(options, "")
+            + " -Xlog:class+load:file="
+            + loadedClasses.resolve("%p.log"));
     assertThat(rialto("cluster up --machine bookstore --no-console"))
         .contains("restock ITEM COPIES, price ITEM AMOUNT");
   }
@@ -53,6 +62,20 @@ class BookstoreIT {
   @AfterAll
   static void stopCluster() throws IOException, InterruptedException {
     rialto("cluster down");
+    assertThatNoNodeHasLoadedTrading();
+  }
+
+  private static void assertThatNoNodeHasLoadedTrading() throws IOException {
+    List<String> lines = new ArrayList<>();
+    try (Stream<Path> logs = Files.list(loadedClasses)) {
+      for (Path log : logs.toList()) {
+        lines.addAll(Files.readAllLines(log));
+      }
+    }
+    assertThat(lines).filteredOn(line -> line.contains(".PluggedAdapter ")).isNotEmpty();
+    assertThat(lines)
+        .filteredOn(line -> line.contains(" io.rialto.node.machine.trading."))
+        .isEmpty();
   }
 
   @Test
