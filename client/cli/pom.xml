@@ -45,4 +45,25 @@
     </dependency>
   </dependencies>
 
+
+  <profiles>
+    <!-- A build that skips compiling tests has no test jars. -->
+    <profile>
+      <id>test-support</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.rialto</groupId>
+          <artifactId>proto</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

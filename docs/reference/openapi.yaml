@@ -54,7 +54,7 @@ paths:
       operationId: sendCommand
       summary: Applies a trading command once.
       parameters:
-        - {name: Idempotency-Key, in: header, required: true, schema: {$ref: "#/components/schemas/Key"}}
+        - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/SentMillis"
       requestBody:
         required: true
@@ -104,7 +104,8 @@ paths:
   /methods/{method}:
     post:
       operationId: callMethod
-      summary: Calls a command or a query of a custom state machine, in Protocol Buffers JSON.
+      summary: Makes a typed call of trading or of a custom state machine, in Protocol Buffers JSON.
+      description: A gateway's own `/openapi.yaml` also lists each of its methods, with its schemas.
       parameters:
         - {name: method, in: path, required: true, description: As the .proto file names it., schema: {type: string}}
         - {name: user, in: query, description: Required for a command; not allowed for a query., schema: {type: string}}
@@ -131,6 +132,7 @@ components:
       in: query
       description: For reads. `strict` is linearizable; `stale` works without a quorum.
       schema: {type: string, enum: [strict, stale]}
+    IdempotencyKey: {name: Idempotency-Key, in: header, required: true, schema: {$ref: "#/components/schemas/Key"}}
     SentMillis:
       name: Rialto-Sent-Millis
       in: header
@@ -168,6 +170,7 @@ components:
         code: {type: integer, description: The result code.}
         name: {type: string, example: INSUFFICIENT_FUNDS}
         message: {type: string}
+        detail: {$ref: "#/components/schemas/TextOrNull"}
     Login:
       allOf:
         - $ref: "#/components/schemas/Outcome"

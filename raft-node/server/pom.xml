@@ -208,6 +208,13 @@
       <dependencies>
         <dependency>
           <groupId>io.rialto</groupId>
+          <artifactId>proto</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.rialto</groupId>
           <artifactId>runtime</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>

@@ -17,6 +17,15 @@
       <groupId>io.rialto</groupId>
       <artifactId>runtime</artifactId>
     </dependency>
+    <!-- For typed calls only: their messages, and Contract. -->
+    <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>proto</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>machine</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
@@ -45,6 +54,13 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>io.rialto</groupId>
+          <artifactId>proto</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>io.rialto</groupId>
           <artifactId>runtime</artifactId>

@@ -231,8 +231,9 @@ def test_an_amount_that_is_no_whole_number_of_cents_is_refused(
     assert not node.commands
 
 
-def test_a_rejection_names_its_detail(start_node: StartNode, connect: Connect) -> None:
-    node = start_node(trading.Reply(code="NO_VALID_QUOTE", detail="UNKNOWN_SYMBOL", log_index=7))
+@pytest.mark.parametrize("why", [trading.Reply(detail="UNKNOWN_SYMBOL"), trading.Reply(reason="UNKNOWN_SYMBOL")])
+def test_a_rejection_names_its_detail(start_node: StartNode, connect: Connect, why: trading.Reply) -> None:
+    node = start_node(trading.Reply(code="NO_VALID_QUOTE", detail=why.detail, reason=why.reason, log_index=7))
     with pytest.raises(RejectedError) as rejected:
         connect(node).quote("alice", "ZZQX.B")
     assert rejected.value.detail == "UNKNOWN_SYMBOL"

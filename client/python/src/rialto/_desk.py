@@ -167,6 +167,7 @@ def _result(reply: trading.Reply) -> trading.Reply:
     if reply.code == trading.OK:
         return reply
     rejected = RejectedError(reply.code, reply.message, reply.needed, reply.available, reply.log_index)
+    rejected.detail = reply.reason
     if reply.detail:
         is_known = reply.detail in trading.RejectionDetail.values()
         rejected.detail = trading.RejectionDetail.Name(reply.detail) if is_known else str(reply.detail)

@@ -30,6 +30,7 @@ public final class HelpMain {
   /** Everything that the launcher accepts, whichever program runs it. */
   static CommandLine allSubcommands() {
     CommandLine all = RialtoMain.commandLine();
+    RialtoMain.typedCalls().forEach(all::addSubcommand);
     List.of(new NodeMain(), new Completion()).forEach(all::addSubcommand);
     QuoteProxyMain.commandLine().getSubcommands().values().forEach(all::addSubcommand);
     addScripted(all, "train", "Runs a minute of load that makes later starts faster (JDK 25).");

@@ -70,11 +70,26 @@ public final class RialtoMain implements Runnable {
       return machine.isPresent()
           ? executeOf(
               machine.get(), whole, Arrays.copyOfRange(arguments, isCall ? 1 : 0, arguments.length))
-          : whole.execute(arguments);
+          : (isOurs ? whole : orTypedCall(whole, verb)).execute(arguments);
     } catch (IllegalArgumentException e) {
       whole.getErr().println(verb + ": " + e.getMessage());
       return CommandLine.ExitCode.USAGE;
     }
+  }
+
+  /** They are looked up last, so that none hides a custom state machine's method. */
+  private static CommandLine orTypedCall(CommandLine whole, String verb) {
+    if (whole.getSubcommands().containsKey(verb)) {
+      return whole;
+    }
+    CommandLine calls = commandLineOf(typedCalls());
+    return calls.getSubcommands().containsKey(verb)
+        ? calls.setOut(whole.getOut()).setErr(whole.getErr())
+        : whole;
+  }
+
+  static List<CommandSpec> typedCalls() {
+    return MachineVerbs.ofContract(MachineVerbs.tradingCalls());
   }
 
   private static Optional<MachineJar> machineThatHas(String verb, String... arguments) {

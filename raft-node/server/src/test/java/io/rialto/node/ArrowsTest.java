@@ -13,6 +13,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.rialto.machine.plugin.Contract;
 import io.rialto.node.ingress.adapter.PluggedAdapter;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Changes;
@@ -47,13 +48,18 @@ class ArrowsTest {
   }
 
   @Test
-  void theMachineImportsTheJdkAndNothingElse() {
+  void tradingImportsTheJdkTheRuntimeAndTheMessagesOfItsCalls() {
     classes()
         .that()
         .resideInAPackage("io.rialto.node.machine..")
         .should()
-        .onlyDependOnClassesThat()
-        .resideInAnyPackage("java..", "io.rialto.node.machine..")
+        .onlyDependOnClassesThat(
+            resideInAnyPackage(
+                    "java..",
+                    "io.rialto.node.machine..",
+                    "io.rialto.proto.calls",
+                    "com.google.protobuf")
+                .or(belongToAnyOf(Contract.class)))
         .check(node);
   }
 

@@ -170,6 +170,7 @@ final class MachineVerb implements Callable<Integer> {
         .setMessage(reply.getMessage())
         .setLogIndex(reply.getLogIndex())
         .setBody(reply.getBody())
+        .setReason(reply.getReason())
         .build();
   }
 
@@ -185,6 +186,9 @@ final class MachineVerb implements Callable<Integer> {
             .put("logIndex", reply.getLogIndex())
             .put("duplicate", reply.getDuplicate())
             .put("requestId", requestId);
+    if (!reply.getReason().isEmpty()) {
+      object.put("detail", reply.getReason());
+    }
     if (kind != CommandResult.Kind.DONE) {
       return object.putNull("reply");
     }

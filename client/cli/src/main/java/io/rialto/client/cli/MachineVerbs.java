@@ -1,6 +1,8 @@
 package io.rialto.client.cli;
 
+import io.rialto.machine.plugin.Contract;
 import io.rialto.machine.plugin.MachineJar;
+import io.rialto.proto.calls.CallsProto;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,7 +58,17 @@ public final class MachineVerbs {
 
   /** Fresh picocli command specifications of its methods. */
   public static List<CommandSpec> of(MachineJar machine) {
-    return machine.contract().methods().stream().map(MachineVerb::spec).toList();
+    return ofContract(machine.contract());
+  }
+
+  /** The same of any contract. */
+  public static List<CommandSpec> ofContract(Contract contract) {
+    return contract.methods().stream().map(MachineVerb::spec).toList();
+  }
+
+  /** Trading's typed calls, which clients treat as they do a custom state machine's methods. */
+  public static Contract tradingCalls() {
+    return Contract.of("trading", CallsProto.getDescriptor().findServiceByName("TradingCalls"));
   }
 
   /** Each verb with what it takes, such as {@code restock ITEM COPIES}. */

@@ -65,7 +65,7 @@ public final class ReplyJson {
     if (reply.getDetail() == RejectionDetail.UNRECOGNIZED) {
       return String.valueOf(reply.getDetailValue());
     }
-    return reply.getDetailValue() == 0 ? "" : reply.getDetail().name();
+    return reply.getDetailValue() == 0 ? reply.getReason() : reply.getDetail().name();
   }
 
   /** Money as decimal strings, shares as numbers: the code says which is short. */

@@ -5,6 +5,7 @@ import com.google.protobuf.DescriptorProtos.MethodOptions.IdempotencyLevel;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
+import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.GeneratorNames;
 import com.google.protobuf.Message;
 import io.rialto.machine.Messages;
@@ -80,6 +81,17 @@ public final class Contract {
         .contract()
         .getMethods()
         .forEach(method -> add(method, service.getClass().getClassLoader()));
+  }
+
+  private Contract(String name) {
+    this.name = name;
+  }
+
+  /** That of a .proto service alone, whose generated classes are on this class's class path. */
+  public static Contract of(String name, ServiceDescriptor service) {
+    Contract contract = new Contract(name);
+    service.getMethods().forEach(method -> contract.add(method, Contract.class.getClassLoader()));
+    return contract;
   }
 
   private void add(MethodDescriptor method, ClassLoader classes) {

@@ -54,16 +54,16 @@ import org.slf4j.LoggerFactory;
 /** Trading at a node's port: watchers see accounts and quotes. */
 public final class TradingAdapter implements MachineAdapter {
   private static final Logger LOG = LoggerFactory.getLogger(TradingAdapter.class);
-  private static final String NO_CALLS =
-      "this cluster's machine is trading, which takes no calls of another one";
 
   private final ReplicatedMachine machine;
   private final QuoteDesk desk;
   private final QuoteInput input;
   private final SymbolGate symbols;
+  private final TypedCalls calls;
 
   public TradingAdapter(ReplicatedMachine machine, IngressOptions node, TradingOptions options) {
     this.machine = machine;
+    calls = new TypedCalls(machine, ((HostedTrading) machine.blueprint()).trading().calls());
     desk =
         new QuoteDesk(
             node.transport(), options.quoteProxies(), options.quoteKeys(), node.clock()::nanos);
@@ -148,7 +148,7 @@ public final class TradingAdapter implements MachineAdapter {
     if (OrderTerms.areIn(command) && machine.standing().rowForm() < OrderTerms.FORMAT) {
       return Refusal.unavailable(OrderTerms.NEED_UPGRADE);
     }
-    return command.hasCall() ? Refusal.invalid(NO_CALLS) : null;
+    return command.hasCall() ? calls.fault(command.getCall()) : null;
   }
 
   @Override
@@ -185,7 +185,7 @@ public final class TradingAdapter implements MachineAdapter {
 
   @Override
   public QueryReply.Builder query(MachineCall call, Identity asker, StateView view) {
-    throw new IllegalArgumentException(NO_CALLS);
+    return calls.query(call, asker, view);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.rialto.node.trading;
 import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.Fact;
 import io.rialto.node.machine.chassis.MachineCommand;
+import io.rialto.node.machine.trading.Call;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.machine.trading.Detail;
@@ -10,7 +11,6 @@ import io.rialto.node.machine.trading.MissingQuote;
 import io.rialto.node.machine.trading.Quote;
 import io.rialto.node.machine.trading.SymbolSetting;
 import io.rialto.node.machine.trading.Terms;
-import io.rialto.node.plugged.PluggedCommand;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.log.LoggedQuote;
 import io.rialto.proto.shape.OrderTerms;
@@ -49,7 +49,11 @@ final class TradingDecoder implements HostedMachine.Decoder {
   @Override
   public MachineCommand command(io.rialto.proto.trading.Command logged, int version) {
     if (logged.hasCall()) {
-      return new PluggedCommand(logged.getUser(), logged.getNumber(), logged.getCall());
+      return new Call(
+          logged.getUser(),
+          logged.getNumber(),
+          logged.getCall().getType(),
+          logged.getCall().getBody());
     }
     return new Command(
         CommandKind.of(logged.getKindValue()),

@@ -1,6 +1,7 @@
 package io.rialto.node.trading;
 
 import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.machine.trading.CallReply;
 import io.rialto.node.machine.trading.Figures;
 import io.rialto.node.machine.trading.WatchedQuote;
 import io.rialto.node.sequencer.Replies;
@@ -35,6 +36,9 @@ public final class TradingReplies {
             .setAvailable(figures.available());
     if (result.shown() instanceof io.rialto.node.machine.trading.Summary shown) {
       message.setSummary(summary(shown));
+    }
+    if (result.reply().body() instanceof CallReply call) {
+      message.setBody(call.bytes()).setReason(call.reason());
     }
     return message.build();
   }

@@ -4,6 +4,7 @@ import io.rialto.node.ingress.reads.AuditXml;
 import io.rialto.node.machine.trading.AuditEvent;
 import io.rialto.node.machine.trading.Terms;
 import io.rialto.proto.shape.Money;
+import java.util.Base64;
 
 /** Writes trading's audit events as the course's schema has them, with fields in its order. */
 public record TradingXml(AuditXml xml) {
@@ -23,6 +24,8 @@ public record TradingXml(AuditXml xml) {
       write(terms);
     } else if (event instanceof AuditEvent.Fill fill) {
       write(fill);
+    } else if (event instanceof AuditEvent.TypedCall call) {
+      write(call);
     } else {
       throw new IllegalStateException("an audit event of unknown kind: " + event);
     }
@@ -48,6 +51,15 @@ public record TradingXml(AuditXml xml) {
     xml.field("command", event.command().name());
     xml.field("username", event.user());
     xml.field("debugMessage", words.strip());
+    xml.end("debugEvent");
+  }
+
+  private void write(AuditEvent.TypedCall event) {
+    String request = Base64.getEncoder().encodeToString(event.request().toByteArray());
+    begin("debugEvent", event);
+    xml.field("command", event.command().name());
+    xml.field("username", event.user());
+    xml.field("debugMessage", "call=" + event.type() + " request=" + request);
     xml.end("debugEvent");
   }
 

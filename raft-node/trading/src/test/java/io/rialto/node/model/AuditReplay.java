@@ -40,6 +40,8 @@ public final class AuditReplay {
   public void see(AuditEvent event) {
     if (event instanceof UserCommand command) {
       cause = command.command();
+    } else if (event instanceof AuditEvent.TypedCall call) {
+      cause = call.command();
     } else if (event instanceof AccountTransaction transaction) {
       seeTransaction(transaction);
     } else if (event instanceof SystemEvent system) {
@@ -52,7 +54,7 @@ public final class AuditReplay {
     long cents = transaction.fundsCents();
     cash.merge(transaction.user(), transaction.add() ? cents : -cents, Math::addExact);
     if (cause == CommandKind.ADD) {
-      addedCents += cents;
+      addedCents += transaction.add() ? cents : -cents;
     } else if (cause == CommandKind.COMMIT_BUY) {
       paidForSharesCents += cents;
     } else if (cause == CommandKind.COMMIT_SELL) {

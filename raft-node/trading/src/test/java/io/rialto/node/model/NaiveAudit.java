@@ -6,6 +6,7 @@ import io.rialto.node.machine.trading.AuditEvent.ErrorEvent;
 import io.rialto.node.machine.trading.AuditEvent.QuoteServer;
 import io.rialto.node.machine.trading.AuditEvent.SystemEvent;
 import io.rialto.node.machine.trading.AuditEvent.UserCommand;
+import io.rialto.node.machine.trading.Call;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.machine.trading.Quote;
@@ -58,6 +59,12 @@ final class NaiveAudit {
             command.symbol(),
             command.filename(),
             command.amountCents()));
+  }
+
+  void call(long number, CommandKind auditedAs, Call call) {
+    events.add(
+        new AuditEvent.TypedCall(
+            now, server, number, auditedAs, call.user(), call.type(), call.body()));
   }
 
   void rejection(long number, Command command) {

@@ -1,6 +1,7 @@
 package io.rialto.node.model;
 
 import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Operation.AccessNote;
 import io.rialto.node.machine.chassis.Operation.AccessOrder;
@@ -15,6 +16,7 @@ import io.rialto.node.machine.chassis.Reply;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.trading.AcceptedQuote;
 import io.rialto.node.machine.trading.AuditEvent;
+import io.rialto.node.machine.trading.Call;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.machine.trading.Figures;
@@ -154,22 +156,22 @@ final class NaiveModel {
     if (quote.forOperation() == 0) {
       audit.quote(quote, held.timeMillis(), quote.number(), quote.user());
     } else {
-      Command needing = command(entry.operations().get(quote.forOperation() - 1));
+      MachineCommand needing = command(entry.operations().get(quote.forOperation() - 1));
       long number = numberOf(needing, quote.forOperation());
       audit.quote(quote, held.timeMillis(), number, needing.user());
     }
     settlement.begin(held.symbol(), held.priceCents());
   }
 
-  private static Command command(Operation operation) {
+  private static MachineCommand command(Operation operation) {
     if (operation instanceof ByUser by) {
       return command(by.operation());
     }
     if (operation instanceof SessionCommand sessionCommand) {
-      return (Command) sessionCommand.command();
+      return sessionCommand.command();
     }
     if (operation instanceof RequestCommand requestCommand) {
-      return (Command) requestCommand.command();
+      return requestCommand.command();
     }
     throw new IllegalArgumentException("a quote is for a command, not for " + operation);
   }
@@ -213,11 +215,11 @@ final class NaiveModel {
     boolean settled = audit.events().size() > settledBefore;
     NaiveSessions.Ruling ruling;
     if (operation instanceof SessionCommand session) {
-      Command command = (Command) session.command();
+      MachineCommand command = session.command();
       String caller = caller(actor, command, session.caller());
       ruling = sessions.command(session, owner, () -> execute(command, caller, position));
     } else if (operation instanceof RequestCommand request) {
-      Command command = (Command) request.command();
+      MachineCommand command = request.command();
       String caller = caller(actor, command, request.caller());
       ruling = sessions.request(request, owner, () -> execute(command, caller, position));
     } else {
@@ -235,8 +237,10 @@ final class NaiveModel {
     return new Result(ruling.reply(), ruling.duplicate(), body);
   }
 
-  private static String caller(NaiveUsers.User actor, Command command, String named) {
-    return actor == null ? named : NaiveUsers.caller(actor, command.kind());
+  private static String caller(NaiveUsers.User actor, MachineCommand command, String named) {
+    return actor == null
+        ? named
+        : NaiveUsers.caller(actor, command instanceof Command known ? known.kind() : null);
   }
 
   /** Before every command of a user who exists, whatever becomes of it. */
@@ -263,8 +267,7 @@ final class NaiveModel {
 
   /** DISPLAY_SUMMARY's body is made afresh, for a duplicate too. */
   private Summary body(NaiveSessions.Ruling ruling) {
-    Command executed = ruling.executed();
-    return executed != null
+    return ruling.executed() instanceof Command executed
             && executed.kind() == CommandKind.DISPLAY_SUMMARY
             && ruling.reply().outcome() == Outcome.OK
         ? summary(executed.user())
@@ -275,14 +278,29 @@ final class NaiveModel {
    * The client's number, else the machine's own running number. A quote for an operation of its
    * entry is audited before that operation, and so takes the number for it.
    */
-  private long numberOf(Command command, int position) {
+  private long numberOf(MachineCommand command, int position) {
     return command.number() > 0
         ? command.number()
         : reservedNumbers.computeIfAbsent(position, key -> nextOwnNumber++);
   }
 
-  private Reply execute(Command command, String caller, int position) {
-    long number = numberOf(command, position);
+  private Reply execute(MachineCommand any, String caller, int position) {
+    long number = numberOf(any, position);
+    if (any instanceof Call call) {
+      NaiveCalls.Verdict verdict =
+          new NaiveCalls(rules.accounts.get(call.user()), audit, number).execute(call, caller);
+      Reply bare = reply(Answer.rejected(verdict.outcome()), number);
+      return new Reply(
+          bare.outcome(),
+          bare.message(),
+          bare.index(),
+          bare.term(),
+          now,
+          number,
+          verdict.body(),
+          0);
+    }
+    Command command = (Command) any;
     audit.command(number, command);
     Answer answer = rules.decide(command, caller, number, new Place(entry.index(), position));
     if (answer.outcome() != Outcome.OK) {

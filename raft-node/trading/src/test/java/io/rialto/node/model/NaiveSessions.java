@@ -1,12 +1,12 @@
 package io.rialto.node.model;
 
 import io.rialto.node.machine.chassis.ClusterLife;
+import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.Operation.RequestCommand;
 import io.rialto.node.machine.chassis.Operation.Resolve;
 import io.rialto.node.machine.chassis.Operation.SessionCommand;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Reply;
-import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.MachineLimits;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,10 +34,10 @@ final class NaiveSessions {
    * A reply and whether it was given before. {@code executed} is the command whose reply it is,
    * else null.
    */
-  record Ruling(Reply reply, boolean duplicate, Command executed) {}
+  record Ruling(Reply reply, boolean duplicate, MachineCommand executed) {}
 
   /** A settled sequence or request; {@code command} is null for the mark that Resolve leaves. */
-  private record Settled(Command command, Reply reply, long since) {}
+  private record Settled(MachineCommand command, Reply reply, long since) {}
 
   private static final class Session {
     private final String owner;
@@ -130,7 +130,7 @@ final class NaiveSessions {
     }
     Settled settled = session.settled.get(sequence);
     if (settled != null) {
-      return again(settled, (Command) operation.command());
+      return again(settled, operation.command());
     }
     if (sequence - lowest >= limits.sequenceWindow()) {
       return refused(Outcome.OVERLOADED);
@@ -143,25 +143,25 @@ final class NaiveSessions {
     // nothing changes.
     session.forgetBelow(lowest);
     Reply reply = execution.get();
-    session.settled.put(sequence, new Settled((Command) operation.command(), reply, now));
-    return new Ruling(reply, false, (Command) operation.command());
+    session.settled.put(sequence, new Settled(operation.command(), reply, now));
+    return new Ruling(reply, false, operation.command());
   }
 
   Ruling request(RequestCommand operation, String owner, Supplier<Reply> execution) {
     String id = owner + " " + operation.requestId();
     if (operation.requestId().isEmpty()) {
-      return new Ruling(execution.get(), false, (Command) operation.command());
+      return new Ruling(execution.get(), false, operation.command());
     }
     Settled settled = requests.get(id);
     if (settled != null) {
-      return again(settled, (Command) operation.command());
+      return again(settled, operation.command());
     }
     if (requests.size() >= limits.requestsMax()) {
       return refused(Outcome.OVERLOADED);
     }
     Reply reply = execution.get();
-    requests.put(id, new Settled((Command) operation.command(), reply, now));
-    return new Ruling(reply, false, (Command) operation.command());
+    requests.put(id, new Settled(operation.command(), reply, now));
+    return new Ruling(reply, false, operation.command());
   }
 
   Ruling resolve(Resolve operation, String owner) {
@@ -189,7 +189,7 @@ final class NaiveSessions {
   }
 
   /** Nothing but the same command may be sent again; a mark answers whatever comes. */
-  private Ruling again(Settled settled, Command command) {
+  private Ruling again(Settled settled, MachineCommand command) {
     return settled.command == null || settled.command.equals(command)
         ? new Ruling(settled.reply, true, settled.command)
         : refused(Outcome.SEQUENCE_REUSED);

@@ -16,6 +16,7 @@ import io.rialto.node.machine.trading.AcceptedQuote;
 import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.machine.trading.AuditBlocks;
 import io.rialto.node.machine.trading.AuditEvent;
+import io.rialto.node.machine.trading.CallReply;
 import io.rialto.node.machine.trading.Figures;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Summary;
@@ -41,7 +42,7 @@ public final class SideBySide {
   /** The second machine starts anew after this many entries. */
   private static final int RESTART_INTERVAL = 3;
 
-  private final MachineLimits limits;
+  private final Trading trading;
   private final RowsInMemory rows = new RowsInMemory();
   private final RowsInMemory secondRows = new RowsInMemory();
   private final Chassis machine;
@@ -53,10 +54,14 @@ public final class SideBySide {
   private long applied;
 
   public SideBySide(MachineLimits limits) {
-    this.limits = limits;
-    machine = Trading.chassis(rows, limits);
-    second = Trading.chassis(secondRows, limits);
-    model = new NaiveModel(limits);
+    this(new Trading(limits));
+  }
+
+  SideBySide(Trading trading) {
+    this.trading = trading;
+    machine = new Chassis(rows, trading);
+    second = new Chassis(secondRows, trading);
+    model = new NaiveModel(trading.limits());
   }
 
   Chassis machine() {
@@ -75,7 +80,7 @@ public final class SideBySide {
         model.apply(entry, position -> actual.results().get(position - 1).reply().session());
     rows.write(actual.changes());
     if (applied++ % RESTART_INTERVAL == 0) {
-      second = Trading.chassis(secondRows, limits);
+      second = new Chassis(secondRows, trading);
     }
     EntryResult again = second.apply(entry, false);
     secondRows.write(again.changes());
@@ -133,17 +138,19 @@ public final class SideBySide {
             reply.term(),
             reply.logTimeMillis(),
             executed ? reply.number() : 0,
-            new Figures(
-                    done ? Figures.in(reply).symbol() : "",
-                    done ? Figures.in(reply).priceCents() : 0,
-                    done ? Figures.in(reply).shares() : 0,
-                    done ? Figures.in(reply).amountCents() : 0,
-                    done ? Figures.in(reply).expiresAtMillis() : 0,
-                    done ? Figures.in(reply).quoteTimeMillis() : 0,
-                    done ? Figures.in(reply).cryptokey() : "",
-                    lacking ? Figures.in(reply).needed() : 0,
-                    lacking ? Figures.in(reply).available() : 0)
-                .orNone(),
+            reply.body() instanceof CallReply call
+                ? call
+                : new Figures(
+                        done ? Figures.in(reply).symbol() : "",
+                        done ? Figures.in(reply).priceCents() : 0,
+                        done ? Figures.in(reply).shares() : 0,
+                        done ? Figures.in(reply).amountCents() : 0,
+                        done ? Figures.in(reply).expiresAtMillis() : 0,
+                        done ? Figures.in(reply).quoteTimeMillis() : 0,
+                        done ? Figures.in(reply).cryptokey() : "",
+                        lacking ? Figures.in(reply).needed() : 0,
+                        lacking ? Figures.in(reply).available() : 0)
+                    .orNone(),
             0),
         result.duplicate(),
         Summary.in(result));

@@ -2,6 +2,7 @@ package io.rialto.client.console.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
+import io.rialto.client.cli.MachineVerbs;
 import io.rialto.client.console.access.AccessCalls;
 import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.console.web.JsonAnswer;
@@ -17,8 +18,8 @@ import io.rialto.proto.access.AccessReply;
 import io.rialto.proto.access.LogOutRequest;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,14 +50,15 @@ public final class Api implements AutoCloseable {
   private final GatewayClient cluster;
   private final AccessCalls access;
   private final TokenOwners owners;
-  private final Optional<Contract> machine;
+  private final Contract machine;
   private final Map<CommandResult.Kind, Long> answered = new ConcurrentHashMap<>();
 
   /** For the SDK's calls that block. The route policy bounds how many there are. */
   private final ExecutorService threads = Executors.newCachedThreadPool(Api::daemon);
 
   /**
-   * @param machine of a custom state machine, whose methods are served too
+   * @param machine of a custom state machine, whose methods are served instead of trading's typed
+   *     calls
    */
   public Api(
       ClientOptions nodes, ReadPreference reads, AccessCalls access, Optional<Contract> machine) {
@@ -65,7 +67,7 @@ public final class Api implements AutoCloseable {
             nodes.withDeadline(Duration.ofMillis(ConsoleLimits.CALL_MILLIS_MAX)), reads);
     this.access = access;
     this.owners = new TokenOwners(cluster);
-    this.machine = machine;
+    this.machine = machine.orElseGet(MachineVerbs::tradingCalls);
   }
 
   private static Thread daemon(Runnable task) {
@@ -98,11 +100,8 @@ public final class Api implements AutoCloseable {
     return answered.getOrDefault(kind, 0L);
   }
 
-  private static Request.Handler specification() throws IOException {
-    byte[] text;
-    try (InputStream file = Api.class.getResourceAsStream("openapi.yaml")) {
-      text = file.readAllBytes();
-    }
+  private Request.Handler specification() throws IOException {
+    byte[] text = OpenApi.of(machine).getBytes(StandardCharsets.UTF_8);
     return (request, response, callback) -> {
       response.getHeaders().put(HttpHeader.CONTENT_TYPE, "application/yaml");
       response.write(true, ByteBuffer.wrap(text), callback);

@@ -19,16 +19,15 @@ import io.rialto.proto.trading.ResultCode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.server.Request;
 
 /**
  * Commands and reads of the state machine.
  *
- * @param machine empty for trading
+ * @param machine the typed calls of trading or of a custom state machine
  */
-record CommandOperations(GatewayClient cluster, Optional<Contract> machine) {
+record CommandOperations(GatewayClient cluster, Contract machine) {
   CompletableFuture<JsonAnswer> trade(ApiRequest request) {
     request.parameters();
     Command command = JsonBody.parse(request.body().toByteArray()).command();
@@ -76,7 +75,7 @@ record CommandOperations(GatewayClient cluster, Optional<Contract> machine) {
             });
   }
 
-  /** A command or a query of a custom state machine, in Protocol Buffers' JSON. */
+  /** A typed command or query, in Protocol Buffers' JSON. */
   CompletableFuture<JsonAnswer> call(ApiRequest request) {
     String path = Request.getPathInContext(request.http());
     Contract.Method method = method(path.substring(path.lastIndexOf('/') + 1));
@@ -95,6 +94,7 @@ record CommandOperations(GatewayClient cluster, Optional<Contract> machine) {
                           .setLogIndex(reply.getLogIndex())
                           .setRetryAfterMillis(reply.getRetryAfterMillis())
                           .setBody(reply.getBody())
+                          .setReason(reply.getReason())
                           .build()));
     }
     Command command = Commands.call(ApiRequest.user(request.parameters("user")), message);
@@ -102,13 +102,7 @@ record CommandOperations(GatewayClient cluster, Optional<Contract> machine) {
   }
 
   private Contract.Method method(String name) {
-    List<Contract.Method> methods =
-        machine
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "this gateway knows no custom state machine: start it with --machine"))
-            .methods();
+    List<Contract.Method> methods = machine.methods();
     return methods.stream()
         .filter(method -> method.name().equals(name))
         .findAny()
@@ -116,7 +110,10 @@ record CommandOperations(GatewayClient cluster, Optional<Contract> machine) {
             () ->
                 new IllegalArgumentException(
                     "there is no such method; there are "
-                        + methods.stream().map(Contract.Method::name).toList()));
+                        + methods.stream().map(Contract.Method::name).toList()
+                        + (machine.name().equals("trading")
+                            ? ". For a custom state machine, start this gateway with --machine"
+                            : "")));
   }
 
   private static Message parse(Contract.Method method, byte[] body) {
@@ -136,6 +133,9 @@ record CommandOperations(GatewayClient cluster, Optional<Contract> machine) {
         JsonAnswer.of(reply.getCodeValue(), reply.getMessage())
             .retryAfter(reply.getRetryAfterMillis());
     answer.body().put("logIndex", reply.getLogIndex()).put("duplicate", reply.getDuplicate());
+    if (!reply.getReason().isEmpty()) {
+      answer.body().put("detail", reply.getReason());
+    }
     if (answer.kind() == CommandResult.Kind.DONE) {
       answer.body().set("reply", json(method, reply.getBody()));
     }

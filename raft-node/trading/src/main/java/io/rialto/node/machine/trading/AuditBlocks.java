@@ -1,5 +1,6 @@
 package io.rialto.node.machine.trading;
 
+import com.google.protobuf.ByteString;
 import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.chassis.Moment;
 import io.rialto.node.machine.chassis.RowDecoder;
@@ -24,6 +25,9 @@ public final class AuditBlocks {
   /** Since storage format 6. */
   private static final int FILL = 8;
 
+  /** Since storage format 7. */
+  private static final int CALL = 9;
+
   private AuditBlocks() {}
 
   /**
@@ -40,7 +44,7 @@ public final class AuditBlocks {
       AuditEvent event = decodeEvent(block);
       if (event instanceof AuditEvent.QuoteServer quote) {
         quotes.add(quote);
-      } else if (event instanceof AuditEvent.UserCommand) {
+      } else if (event instanceof AuditEvent.UserCommand || event instanceof AuditEvent.TypedCall) {
         break;
       }
     }
@@ -107,6 +111,15 @@ public final class AuditBlocks {
               user,
               decoder.text(),
               decoder.number());
+      case CALL ->
+          new AuditEvent.TypedCall(
+              time,
+              server,
+              number,
+              CommandKind.of(decoder.byte1()),
+              user,
+              decoder.text(),
+              ByteString.copyFrom(decoder.block()));
       default -> throw new IllegalStateException("an audit event of unknown type " + type);
     };
   }
@@ -176,6 +189,14 @@ public final class AuditBlocks {
       RowEncoder events = block.begin(USER_COMMAND, user.place(), number);
       events.byte1(command.kind().number()).text(command.symbol());
       events.text(command.filename()).number(command.amountCents());
+    }
+
+    void call(long number, AuditedUser user, CommandKind kind, Call call) {
+      block
+          .begin(CALL, user.place(), number)
+          .byte1(kind.number())
+          .text(call.type())
+          .block(call.body().toByteArray());
     }
 
     void rejected(long number, AuditedUser user, Command command, String message) {

@@ -1,5 +1,7 @@
 package io.rialto.node.machine.trading;
 
+import com.google.protobuf.ByteString;
+
 /**
  * One event of the audit log (trading rules, "Audit log"). Empty texts and zero funds are absent
  * fields.
@@ -26,6 +28,17 @@ public sealed interface AuditEvent {
       String symbol,
       String filename,
       long fundsCents)
+      implements AuditEvent {}
+
+  /** A {@link Call}, whatever comes of it; {@code command} is the closest of the 16. */
+  record TypedCall(
+      long timestampMillis,
+      String server,
+      long transactionNumber,
+      CommandKind command,
+      String user,
+      String type,
+      ByteString request)
       implements AuditEvent {}
 
   /** The terms of the command that follows, for which the course's userCommand has no fields. */

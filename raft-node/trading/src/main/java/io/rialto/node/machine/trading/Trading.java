@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** The machine that is built in. */
-public record Trading(MachineLimits limits) implements Blueprint {
+public record Trading(MachineLimits limits, CallRules calls) implements Blueprint {
+  public Trading(MachineLimits limits) {
+    this(limits, CallRules.STANDARD);
+  }
 
   /** A chassis that carries it, and starts from what {@code reader} holds. */
   public static Chassis chassis(StateReader reader, MachineLimits limits) {
@@ -51,7 +54,7 @@ public record Trading(MachineLimits limits) implements Blueprint {
 
   @Override
   public Machine build(Rows rows, Numbering numbering) {
-    return new TradingMachine(rows, numbering, limits);
+    return new TradingMachine(rows, numbering, limits, calls);
   }
 
   @Override

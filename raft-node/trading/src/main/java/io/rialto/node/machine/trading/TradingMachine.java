@@ -30,9 +30,11 @@ public final class TradingMachine implements Machine {
   private final Settlement settlement;
   private final QuoteIntake quoteIntake;
   private final TradingRules rules;
+  private final CallRules calls;
   private Trail trail;
 
-  TradingMachine(Rows rows, Numbering numbering, MachineLimits limits) {
+  TradingMachine(Rows rows, Numbering numbering, MachineLimits limits, CallRules calls) {
+    this.calls = calls;
     this.rows = rows;
     slots = new UserSlots(rows);
     accounts =
@@ -103,6 +105,14 @@ public final class TradingMachine implements Machine {
 
   @Override
   public Answer execute(MachineCommand command, String caller, long number, int place) {
+    if (command instanceof Call call) {
+      if (rows.form() < Rows.SEVENTH_FORM) {
+        throw new IllegalStateException("a typed call in the log needs storage format 7");
+      }
+      return calls
+          .command(call.type())
+          .execute(call, caller, accounts.find(call.user()), number, trail);
+    }
     return rules.execute(new Execution((Command) command, number, place, trail), caller);
   }
 

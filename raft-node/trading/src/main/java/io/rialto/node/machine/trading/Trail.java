@@ -33,6 +33,11 @@ final class Trail {
     block.command(number, user(command, account), command);
   }
 
+  /** The same for a typed call, which the log shows as that command. */
+  void call(long number, Command command, Account account, Call call) {
+    block.call(number, user(command, account), command.kind(), call);
+  }
+
   void rejected(long number, Command command, Account account, String message) {
     block.rejected(number, user(command, account), command, message);
   }

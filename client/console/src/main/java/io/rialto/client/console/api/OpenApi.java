@@ -1,0 +1,126 @@
+package io.rialto.client.console.api;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.rialto.machine.plugin.Contract;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The OpenAPI description that a gateway serves: docs/reference/openapi.yaml, and a route for each
+ * typed call. That file's paths must stand right before its components, and its schemas at its end.
+ */
+final class OpenApi {
+  private static final String COMPONENTS = "\ncomponents:\n";
+
+  private static final String ROUTE =
+      """
+    /methods/%1$s:
+      post:
+        operationId: call_%1$s
+        parameters: %2$s
+        requestBody:
+          required: true
+          content: {application/json: {schema: %3$s}}
+        responses:
+          "200":
+            description: Done.
+            content:
+              application/json:
+                schema:
+                  allOf:
+                    - $ref: "#/components/schemas/MethodReply"
+                    - {type: object, properties: {reply: %4$s}}
+          "503": {$ref: "#/components/responses/Retry"}
+          "504": {$ref: "#/components/responses/Unknown"}
+          default: {$ref: "#/components/responses/Other"}
+    """;
+
+  /** By name. They are written as JSON, which is valid YAML. */
+  private final Map<String, ObjectNode> schemas = new TreeMap<>();
+
+  private OpenApi() {}
+
+  static String of(Contract calls) throws IOException {
+    try (InputStream file = OpenApi.class.getResourceAsStream("openapi.yaml")) {
+      return new OpenApi().extend(new String(file.readAllBytes(), StandardCharsets.UTF_8), calls);
+    }
+  }
+
+  private String extend(String file, Contract calls) {
+    String routes = calls.methods().stream().map(this::route).collect(Collectors.joining());
+    StringBuilder text =
+        new StringBuilder(file).insert(file.indexOf(COMPONENTS) + 1, routes.indent(2));
+    schemas.forEach((name, schema) -> text.append((name + ": " + schema).indent(4)));
+    return text.toString();
+  }
+
+  private String route(Contract.Method method) {
+    List<String> parameters =
+        method.isQuery() ? List.of("Consistency") : List.of("User", "IdempotencyKey", "SentMillis");
+    return ROUTE.formatted(
+        method.name(),
+        parameters.stream().map(name -> reference("parameters/" + name)).toList(),
+        message(method.request().getDescriptorForType()),
+        message(method.reply().getDescriptorForType()));
+  }
+
+  private ObjectNode message(Descriptor type) {
+    if (type.getFile().getPackage().equals("google.protobuf")) {
+      // Well-known types have JSON forms of their own, such as a string for a Timestamp.
+      return JsonNodeFactory.instance.objectNode().put("description", type.getFullName());
+    }
+    // The prefix keeps a message without a package apart from the file's own schemas.
+    String name = "proto." + type.getFullName();
+    if (!schemas.containsKey(name)) {
+      schemas.put(name, ofType("object").put("additionalProperties", false));
+      ObjectNode properties = schemas.get(name).putObject("properties");
+      type.getFields().forEach(field -> properties.set(field.getJsonName(), field(field)));
+    }
+    return reference("schemas/" + name);
+  }
+
+  private ObjectNode field(FieldDescriptor field) {
+    if (field.isMapField()) {
+      return ofType("object")
+          .set("additionalProperties", value(field.getMessageType().findFieldByName("value")));
+    }
+    return field.isRepeated() ? ofType("array").set("items", value(field)) : value(field);
+  }
+
+  /** As Protocol Buffers' JSON has it. */
+  private ObjectNode value(FieldDescriptor field) {
+    return switch (field.getJavaType()) {
+      case INT -> ofType("integer").put("format", "int64");
+      case LONG -> ofType("string").put("pattern", "^-?[0-9]+$");
+      case FLOAT, DOUBLE -> ofType("number");
+      case BOOLEAN -> ofType("boolean");
+      case STRING -> ofType("string");
+      case BYTE_STRING -> ofType("string").put("format", "byte");
+      case ENUM ->
+          ofType("string")
+              .putPOJO(
+                  "enum",
+                  field.getEnumType().getValues().stream()
+                      .map(EnumValueDescriptor::getName)
+                      .toList());
+      case MESSAGE -> message(field.getMessageType());
+    };
+  }
+
+  private static ObjectNode ofType(String type) {
+    return JsonNodeFactory.instance.objectNode().put("type", type);
+  }
+
+  private static ObjectNode reference(String component) {
+    return JsonNodeFactory.instance.objectNode().put("$ref", "#/components/" + component);
+  }
+}

@@ -1,0 +1,68 @@
+package io.rialto.node.machine.trading;
+
+import com.google.protobuf.Descriptors.ServiceDescriptor;
+import io.rialto.machine.plugin.Contract;
+import io.rialto.proto.calls.CallsProto;
+import io.rialto.proto.calls.Permission;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Trading's typed calls, by the type of their request. Immutable. */
+public final class CallRules {
+  /** One for each method in calls.proto. */
+  private static final List<CallRule<?>> RULES = List.of();
+
+  public static final CallRules STANDARD =
+      new CallRules().with(CallsProto.getDescriptor().findServiceByName("TradingCalls"), RULES);
+
+  private final Map<String, DeclaredCall<?>> byType = new TreeMap<>();
+
+  private CallRules() {}
+
+  /** These and a service's calls. Throws {@link IllegalStateException} if one is incomplete. */
+  CallRules with(ServiceDescriptor service, List<CallRule<?>> rules) {
+    CallRules all = new CallRules();
+    all.byType.putAll(byType);
+    for (Contract.Method method : Contract.of("trading", service).methods()) {
+      CallRule<?> rule =
+          rules.stream()
+              .filter(each -> each.requestType().isInstance(method.request()))
+              .findFirst()
+              .orElseThrow(
+                  () -> new IllegalStateException(method.name() + " has no rule in CallRules"));
+      Permission permission =
+          service.findMethodByName(method.name()).getOptions().getExtension(CallsProto.permission);
+      all.byType.put(
+          method.request().getDescriptorForType().getFullName(),
+          new DeclaredCall<>(method, permission, rule));
+    }
+    return all;
+  }
+
+  /** The request types of all commands. */
+  public List<String> commands() {
+    return byType.keySet().stream().filter(type -> !byType.get(type).isQuery()).toList();
+  }
+
+  /** Throws {@link IllegalArgumentException} if there is none. */
+  public DeclaredCall<?> command(String type) {
+    return find(type, false);
+  }
+
+  /** Throws {@link IllegalArgumentException} if there is none. */
+  public DeclaredCall<?> query(String type) {
+    return find(type, true);
+  }
+
+  private DeclaredCall<?> find(String type, boolean isQuery) {
+    DeclaredCall<?> call = byType.get(type);
+    if (call == null || call.isQuery() != isQuery) {
+      throw new IllegalArgumentException(
+          "this cluster's state machine is trading, which has no "
+              + (isQuery ? "query " : "command ")
+              + type);
+    }
+    return call;
+  }
+}
