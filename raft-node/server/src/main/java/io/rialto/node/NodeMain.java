@@ -4,6 +4,9 @@ import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.rialto.metrics.LogRotation;
 import io.rialto.metrics.Metrics;
 import io.rialto.net.NameLookups;
+import io.rialto.node.StartChecks.DivergedException;
+import io.rialto.node.StartChecks.NativeCodeException;
+import io.rialto.node.StartChecks.RemovedException;
 import io.rialto.node.bootstrap.Bootstrap;
 import io.rialto.node.bootstrap.JoinRecord;
 import io.rialto.node.bootstrap.JoinRequester;
@@ -21,8 +24,6 @@ import io.rialto.node.metrics.ScrubMetrics;
 import io.rialto.node.offline.JarAdoption;
 import io.rialto.node.offline.JarAdoption.RefusedJarException;
 import io.rialto.node.ops.AddressException;
-import io.rialto.node.ops.Advice;
-import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.DiskFullException;
 import io.rialto.node.ops.DiskGuard;
 import io.rialto.node.ops.ExitCode;
@@ -46,7 +47,6 @@ import io.rialto.node.repair.ProcessRestart;
 import io.rialto.node.repair.RepairOptions;
 import io.rialto.node.repair.RestartRepair;
 import io.rialto.node.repair.Scrubber;
-import io.rialto.node.store.NativeLibrary;
 import io.rialto.node.store.PrivateFiles;
 import io.rialto.node.store.StoreException;
 import io.rialto.node.store.StoreOptions;
@@ -59,15 +59,12 @@ import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -240,9 +237,9 @@ public final class NodeMain implements Callable<Integer> {
         Optional.ofNullable(options.quoteKeys())
             .or(() -> joined.map(told -> JoinRecord.quoteKeys(directory)));
     QuoteKeys keys = options.quoteKeys() == null ? quoteKeys(quoteKeys) : named;
-    refuseIfDiverged(directory);
-    refuseIfRemoved(directory);
-    loadDatabase(directory.resolve("native"));
+    StartChecks.refuseIfDiverged(directory);
+    StartChecks.refuseIfRemoved(directory);
+    StartChecks.loadDatabase(directory.resolve("native"));
     repair =
         new RestartRepair(
             directory, membership, transport, repairOptions, options.diskThresholds());
@@ -330,7 +327,7 @@ public final class NodeMain implements Callable<Integer> {
         NodeMetrics.of(node, ingress, transport, directory, health)
             .with(plaintext)
             .with(new ScrubMetrics(scrubber)));
-    CountDownLatch stopped = stopOnSignal(bootstrap, scrubber, membership, node, ingress);
+    CountDownLatch stopped = CleanStop.stopOnSignal(bootstrap, scrubber, membership, node, ingress);
     boolean isNew = Identity.isUnused(directory);
     if (isNew) {
       serve(ingress, membership.self());
@@ -433,64 +430,6 @@ public final class NodeMain implements Callable<Integer> {
     return Optional.empty();
   }
 
-  private static void refuseIfDiverged(Path directory) throws IOException, DivergedException {
-    String reason = DirectoryMark.diverged(directory).reason();
-    if (reason != null) {
-      throw new DivergedException(
-          "the state in " + directory + " diverged: " + reason + ". " + Advice.REBUILD_OR_RECOVER);
-    }
-  }
-
-  private static void refuseIfRemoved(Path directory) throws IOException, RemovedException {
-    String reason = DirectoryMark.removed(directory).reason();
-    if (reason != null) {
-      throw new RemovedException(
-          "the cluster has let this node go: "
-              + reason
-              + ". It can --join again on another, empty directory. Keep this one until"
-              + " `rialto cluster status` shows a leader");
-    }
-  }
-
-  private static void loadDatabase(Path folder) throws IOException {
-    try {
-      NativeLibrary.load(folder);
-    } catch (UnsatisfiedLinkError e) {
-      throw new NativeCodeException(
-          "the database's native code cannot be run from "
-              + folder
-              + ", which is on "
-              + Files.getFileStore(folder)
-              + "; if that is mounted noexec, remount it with exec or choose another place with"
-              + " --data",
-          e);
-    }
-  }
-
-  private static final class NativeCodeException extends IOException {
-    private static final long serialVersionUID = 1L;
-
-    NativeCodeException(String message, Throwable cause) {
-      super(message, cause);
-    }
-  }
-
-  private static final class DivergedException extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    DivergedException(String message) {
-      super(message);
-    }
-  }
-
-  private static final class RemovedException extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    RemovedException(String message) {
-      super(message);
-    }
-  }
-
   private static ServingStatus health(boolean ready) {
     return ready ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
   }
@@ -534,47 +473,5 @@ public final class NodeMain implements Callable<Integer> {
         transport,
         isFirstStart() ? options.recoveryPassword() : Optional.empty(),
         options.dataDirectory().toAbsolutePath());
-  }
-
-  private static CountDownLatch stopOnSignal(
-      Bootstrap bootstrap,
-      Scrubber scrubber,
-      Membership membership,
-      RaftNode node,
-      Ingress ingress) {
-    CountDownLatch stopped = new CountDownLatch(1);
-    Runtime.getRuntime()
-        .addShutdownHook(
-            new Thread(
-                () -> {
-                  haltOnceARuleHangs(node.machine().blueprint());
-                  bootstrap.close();
-                  scrubber.close();
-                  LeadershipTransfer.beforeStop(node, ingress, membership.otherIds());
-                  ingress.close();
-                  try {
-                    node.close();
-                  } catch (IOException e) {
-                    LOG.warn("the engine did not close cleanly; the log is safe on disk", e);
-                  }
-                  stopped.countDown();
-                },
-                "stop"));
-    return stopped;
-  }
-
-  /** Entries are applied during a stop too, and the stop would wait for such a rule for ever. */
-  private static void haltOnceARuleHangs(HostedMachine machine) {
-    Executors.newSingleThreadScheduledExecutor()
-        .scheduleWithFixedDelay(
-            () -> {
-              if (machine.blocksTheLog()) {
-                FailStop.process()
-                    .halt(ExitCode.APPLY, "a rule hangs, so the node cannot stop cleanly", null);
-              }
-            },
-            0,
-            100,
-            TimeUnit.MILLISECONDS);
   }
 }

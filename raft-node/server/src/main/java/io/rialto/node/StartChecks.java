@@ -1,0 +1,71 @@
+package io.rialto.node;
+
+import io.rialto.node.ops.Advice;
+import io.rialto.node.ops.DirectoryMark;
+import io.rialto.node.store.NativeLibrary;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** What keeps a node from starting on a data directory. */
+final class StartChecks {
+  private StartChecks() {}
+
+  static void refuseIfDiverged(Path directory) throws IOException, DivergedException {
+    String reason = DirectoryMark.diverged(directory).reason();
+    if (reason != null) {
+      throw new DivergedException(
+          "the state in " + directory + " diverged: " + reason + ". " + Advice.REBUILD_OR_RECOVER);
+    }
+  }
+
+  static void refuseIfRemoved(Path directory) throws IOException, RemovedException {
+    String reason = DirectoryMark.removed(directory).reason();
+    if (reason != null) {
+      throw new RemovedException(
+          "the cluster has let this node go: "
+              + reason
+              + ". It can --join again on another, empty directory. Keep this one until"
+              + " `rialto cluster status` shows a leader");
+    }
+  }
+
+  static void loadDatabase(Path folder) throws IOException {
+    try {
+      NativeLibrary.load(folder);
+    } catch (UnsatisfiedLinkError e) {
+      throw new NativeCodeException(
+          "the database's native code cannot be run from "
+              + folder
+              + ", which is on "
+              + Files.getFileStore(folder)
+              + "; if that is mounted noexec, remount it with exec or choose another place with"
+              + " --data",
+          e);
+    }
+  }
+
+  static final class NativeCodeException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    NativeCodeException(String message, Throwable cause) {
+      super(message, cause);
+    }
+  }
+
+  static final class DivergedException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    DivergedException(String message) {
+      super(message);
+    }
+  }
+
+  static final class RemovedException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    RemovedException(String message) {
+      super(message);
+    }
+  }
+}
