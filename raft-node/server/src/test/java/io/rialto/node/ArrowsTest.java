@@ -16,11 +16,11 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.node.ingress.adapter.PluggedAdapter;
 import io.rialto.node.machine.chassis.AppliedMark;
-import io.rialto.node.machine.chassis.Changes;
 import io.rialto.node.machine.chassis.MachineMark;
-import io.rialto.node.machine.chassis.MergedScan;
-import io.rialto.node.machine.chassis.StateReader;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Changes;
+import io.rialto.node.machine.rows.MergedScan;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.Table;
 import io.rialto.node.plugged.MachineOption;
 import java.util.Map;
 import java.util.Set;
@@ -70,7 +70,8 @@ class ArrowsTest {
         .resideInAPackage("io.rialto.node.machine.chassis")
         .should()
         .onlyDependOnClassesThat()
-        .resideInAnyPackage("java..", "io.rialto.node.machine.chassis")
+        .resideInAnyPackage(
+            "java..", "io.rialto.node.machine.chassis", "io.rialto.node.machine.rows")
         .check(node);
   }
 

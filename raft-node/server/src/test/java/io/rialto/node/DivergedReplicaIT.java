@@ -2,7 +2,7 @@ package io.rialto.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.StateStore;

@@ -5,7 +5,7 @@ import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.LogRanges;
 import io.rialto.node.machine.chassis.Restore;
 import io.rialto.node.machine.chassis.Segments;
-import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.objects.ObjectStore;
 import io.rialto.node.objects.StoreAddress;
 import io.rialto.node.ops.Limits;

@@ -8,7 +8,7 @@ import io.rialto.node.machine.chassis.LogRanges;
 import io.rialto.node.machine.chassis.Restore;
 import io.rialto.node.machine.chassis.Segment;
 import io.rialto.node.machine.chassis.Segments;
-import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.ops.Limits;
 import io.rialto.proto.archive.ArchiveStatus;
 import io.rialto.proto.archive.ArchivedObject;

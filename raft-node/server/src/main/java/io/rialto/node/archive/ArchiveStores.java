@@ -4,7 +4,7 @@ import com.google.common.base.Stopwatch;
 import com.google.common.base.Ticker;
 import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.Segments;
-import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.objects.ObjectStore;
 import io.rialto.node.objects.StoreAddress;
 import io.rialto.node.ops.Limits;

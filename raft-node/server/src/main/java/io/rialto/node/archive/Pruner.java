@@ -2,10 +2,10 @@ package io.rialto.node.archive;
 
 import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.Keys;
-import io.rialto.node.machine.chassis.RowDecoder;
 import io.rialto.node.machine.chassis.Segment;
 import io.rialto.node.machine.chassis.Segments;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.Table;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;

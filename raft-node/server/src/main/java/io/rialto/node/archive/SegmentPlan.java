@@ -7,9 +7,9 @@ import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.chassis.AuditIndex;
 import io.rialto.node.machine.chassis.Keys;
 import io.rialto.node.machine.chassis.LogClock;
-import io.rialto.node.machine.chassis.RowDecoder;
-import io.rialto.node.machine.chassis.StateReader;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.Table;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,7 +3,7 @@ package io.rialto.node.archive;
 import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Segment;
-import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.objects.ObjectStore;
 import io.rialto.node.ops.Limits;
 import java.io.IOException;

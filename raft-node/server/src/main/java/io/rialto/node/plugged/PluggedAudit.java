@@ -5,9 +5,9 @@ import io.rialto.machine.Messages;
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.chassis.Outcome;
-import io.rialto.node.machine.chassis.RowDecoder;
-import io.rialto.node.machine.chassis.RowEncoder;
 import io.rialto.node.machine.chassis.Step;
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.RowEncoder;
 import io.rialto.proto.trading.MachineCall;
 import java.util.function.Consumer;
 

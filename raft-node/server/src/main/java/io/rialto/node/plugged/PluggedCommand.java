@@ -1,7 +1,7 @@
 package io.rialto.node.plugged;
 
 import io.rialto.node.machine.chassis.MachineCommand;
-import io.rialto.node.machine.chassis.RowEncoder;
+import io.rialto.node.machine.rows.RowEncoder;
 import io.rialto.proto.trading.MachineCall;
 
 /** A command of a machine that is plugged in, as the log has it. */

@@ -2,8 +2,8 @@ package io.rialto.node.plugged;
 
 import com.google.protobuf.ByteString;
 import io.rialto.node.machine.chassis.Body;
-import io.rialto.node.machine.chassis.RowDecoder;
-import io.rialto.node.machine.chassis.RowEncoder;
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.RowEncoder;
 
 /** A reply of a machine's own contract. */
 public record PluggedReply(ByteString bytes) implements Body {

@@ -1,8 +1,8 @@
 package io.rialto.node.raft;
 
 import io.rialto.node.machine.chassis.AppliedMark;
-import io.rialto.node.machine.chassis.StateReader;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.Table;
 
 /**
  * All rows as they were after one entry, whatever is applied meanwhile. Used by one thread, then

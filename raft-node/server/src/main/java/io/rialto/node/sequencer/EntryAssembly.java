@@ -2,7 +2,7 @@ package io.rialto.node.sequencer;
 
 import io.rialto.node.machine.chassis.AnswerReader;
 import io.rialto.node.machine.chassis.EntryResult;
-import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;

@@ -1,7 +1,7 @@
 package io.rialto.node.store;
 
 import io.rialto.node.machine.chassis.AppliedMark;
-import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.rows.StateReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.rialto.node.store;
 
-import io.rialto.node.machine.chassis.MergedScan;
-import io.rialto.node.machine.chassis.StateReader;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.MergedScan;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.Table;
 
 /**
  * Reads the database through the rows that have not reached it yet. They are looked at first, so a

@@ -1,6 +1,6 @@
 package io.rialto.node.store;
 
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 
 /** Stored keys: the table's id, then the row's key. */
 final class RowKeys {

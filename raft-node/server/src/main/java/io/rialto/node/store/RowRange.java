@@ -1,6 +1,6 @@
 package io.rialto.node.store;
 
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 
 /** A table's rows from one key up to another, exclusive. */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.

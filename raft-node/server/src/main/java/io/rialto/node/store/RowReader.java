@@ -1,7 +1,7 @@
 package io.rialto.node.store;
 
-import io.rialto.node.machine.chassis.StateReader;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.Table;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.rocksdb.ColumnFamilyHandle;

@@ -1,6 +1,6 @@
 package io.rialto.node.store;
 
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 import java.util.Arrays;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;

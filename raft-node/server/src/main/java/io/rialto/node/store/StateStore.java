@@ -1,8 +1,8 @@
 package io.rialto.node.store;
 
-import io.rialto.node.machine.chassis.Changes;
-import io.rialto.node.machine.chassis.StateReader;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Changes;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.Table;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.rialto.node.store;
 
-import io.rialto.node.machine.chassis.StateReader;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.Table;
 
 /** All rows as they were at one moment. Used by one thread, then closed. */
 public final class StoreView implements StateReader, AutoCloseable {

@@ -1,7 +1,7 @@
 package io.rialto.node.store;
 
-import io.rialto.node.machine.chassis.Changes;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Changes;
+import io.rialto.node.machine.rows.Table;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;

@@ -2,13 +2,13 @@ package io.rialto.node.trading;
 
 import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.Body;
-import io.rialto.node.machine.chassis.Changes;
 import io.rialto.node.machine.chassis.ChassisLimits;
 import io.rialto.node.machine.chassis.Machine;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Numbering;
 import io.rialto.node.machine.chassis.Rows;
-import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.rows.Changes;
+import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Trading;
 import java.util.function.Consumer;

@@ -1,8 +1,8 @@
 package io.rialto.node.trading;
 
 import io.rialto.node.machine.chassis.AccessReader;
-import io.rialto.node.machine.chassis.StateReader;
 import io.rialto.node.machine.chassis.Tier;
+import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;

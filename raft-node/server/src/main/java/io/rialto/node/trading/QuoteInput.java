@@ -4,7 +4,7 @@ import com.google.protobuf.CodedOutputStream;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Reply;
 import io.rialto.node.machine.chassis.Rows;
-import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.trading.Figures;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Trading;

@@ -1,6 +1,5 @@
 package io.rialto.node.archive;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -11,7 +10,7 @@ import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.machine.chassis.Keys;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.raft.ServingCluster;
 import io.rialto.node.raft.StateView;

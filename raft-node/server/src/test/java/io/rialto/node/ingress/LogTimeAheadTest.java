@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.RialtoClient;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 import io.rialto.node.ops.Problem;
 import io.rialto.node.plugged.Board;
 import io.rialto.node.raft.StateView;

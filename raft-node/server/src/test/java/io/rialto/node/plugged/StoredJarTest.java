@@ -13,7 +13,7 @@ import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.InMemoryState;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.StoredCode;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.apply.EntryDecoder;
 import io.rialto.node.trading.HostedTrading;

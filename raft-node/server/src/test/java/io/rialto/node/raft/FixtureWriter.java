@@ -8,7 +8,7 @@ import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Rows;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.model.SampleLog;

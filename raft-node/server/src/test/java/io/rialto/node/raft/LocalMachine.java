@@ -1,13 +1,13 @@
 package io.rialto.node.raft;
 
 import io.rialto.node.hosting.HostedMachine;
-import io.rialto.node.machine.chassis.Changes;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.EntryResult;
-import io.rialto.node.machine.chassis.RowDecoder;
 import io.rialto.node.machine.chassis.Segments;
-import io.rialto.node.machine.chassis.StateReader;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Changes;
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.Table;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.raft.apply.AppliedWaiters;
 import io.rialto.node.raft.apply.EntryDecoder;

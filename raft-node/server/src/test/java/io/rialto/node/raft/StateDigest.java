@@ -3,8 +3,8 @@ package io.rialto.node.raft;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rialto.node.ingress.reads.AuditDocument;
-import io.rialto.node.machine.chassis.StateReader;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.Table;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

@@ -2,7 +2,7 @@ package io.rialto.node.simulation;
 
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.node.machine.chassis.AuditBlock;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.machine.trading.AuditBlocks;
 import io.rialto.node.machine.trading.AuditEvent;

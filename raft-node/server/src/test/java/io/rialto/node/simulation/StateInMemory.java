@@ -1,11 +1,11 @@
 package io.rialto.node.simulation;
 
-import io.rialto.node.machine.chassis.Changes;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.InMemoryState;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Changes;
+import io.rialto.node.machine.rows.Table;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.raft.StateView;

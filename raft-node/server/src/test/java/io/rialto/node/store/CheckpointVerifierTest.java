@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.rialto.node.FileFault;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;

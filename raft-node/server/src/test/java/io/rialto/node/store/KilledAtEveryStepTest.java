@@ -3,7 +3,7 @@ package io.rialto.node.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;

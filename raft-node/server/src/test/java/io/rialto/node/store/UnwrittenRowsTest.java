@@ -3,7 +3,7 @@ package io.rialto.node.store;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.rialto.node.inspect;
 
 import io.rialto.node.machine.chassis.Keys;
 import io.rialto.node.machine.chassis.Segments;
-import io.rialto.node.machine.chassis.StateReader;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.Table;
 import io.rialto.node.ops.Limits;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.rialto.node.inspect;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
-import io.rialto.node.machine.chassis.StateReader;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.Table;
 import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.machine.trading.Summary;
 import io.rialto.node.offline.EntryText;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.rialto.node.ReleasedData;
 import io.rialto.node.hosting.HostedMachine;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 import io.rialto.node.offline.TestDisk;
 import io.rialto.node.offline.TestDisk.Said;
 import io.rialto.node.plugged.Board;

@@ -1,8 +1,8 @@
 package io.rialto.node.model;
 
-import io.rialto.node.machine.chassis.Changes;
-import io.rialto.node.machine.chassis.StateReader;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Changes;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.Table;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;

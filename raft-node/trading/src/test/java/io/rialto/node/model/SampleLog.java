@@ -11,7 +11,7 @@ import io.rialto.node.machine.chassis.Operation.SessionCommand;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.chassis.Rows;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 import io.rialto.node.machine.trading.AuditBlocks;
 import io.rialto.node.machine.trading.AuditEvent;
 import io.rialto.node.machine.trading.AuditEvent.SystemEvent;

@@ -11,7 +11,7 @@ import io.rialto.node.machine.chassis.Operation.OpenSession;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Reply;
 import io.rialto.node.machine.chassis.Result;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 import io.rialto.node.machine.trading.AcceptedQuote;
 import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.machine.trading.AuditBlocks;

@@ -1,5 +1,6 @@
 package io.rialto.node.machine.chassis;
 
+import io.rialto.node.machine.rows.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,5 +1,8 @@
 package io.rialto.node.machine.chassis;
 
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.RowEncoder;
+
 /**
  * Whether the cluster is closed: to everybody without a log-in.
  *

@@ -1,5 +1,8 @@
 package io.rialto.node.machine.chassis;
 
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.Table;
+
 /**
  * Reads out of a consistent view of the rows whether a command has its answer already, so that
  * nothing is spent on executing it; stateless, any thread.

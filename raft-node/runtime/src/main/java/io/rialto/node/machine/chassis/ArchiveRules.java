@@ -1,5 +1,7 @@
 package io.rialto.node.machine.chassis;
 
+import io.rialto.node.machine.rows.RowEncoder;
+import io.rialto.node.machine.rows.Table;
 import java.util.List;
 
 /**

@@ -1,5 +1,7 @@
 package io.rialto.node.machine.chassis;
 
+import io.rialto.node.machine.rows.Changes;
+import io.rialto.node.machine.rows.StateReader;
 import java.util.Optional;
 import java.util.function.Consumer;
 

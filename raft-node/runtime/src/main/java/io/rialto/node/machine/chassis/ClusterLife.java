@@ -1,5 +1,9 @@
 package io.rialto.node.machine.chassis;
 
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.Table;
+
 /**
  * A life of the cluster begins: with its first entry, with the one that brings the rows into the
  * fifth form, or with the first after a restore. What clients were told in another life says

@@ -1,5 +1,6 @@
 package io.rialto.node.machine.chassis;
 
+import io.rialto.node.machine.rows.Changes;
 import java.util.List;
 
 /**

@@ -1,5 +1,6 @@
 package io.rialto.node.machine.chassis;
 
+import io.rialto.node.machine.rows.RowEncoder;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;

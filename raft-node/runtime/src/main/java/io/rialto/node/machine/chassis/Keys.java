@@ -1,5 +1,8 @@
 package io.rialto.node.machine.chassis;
 
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.RowEncoder;
+
 /**
  * The keys of all single rows, and of the chassis' tables. A user's rows stand together: user, a
  * zero byte (which no user id contains), then what tells the rows apart, in the order in which they

@@ -1,5 +1,8 @@
 package io.rialto.node.machine.chassis;
 
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.RowEncoder;
+
 /**
  * One log-in of a user, known by the SHA-256 of its secret, in hex. It counts while its user has
  * the version that it was made with. Times are milliseconds of log time.

@@ -1,5 +1,7 @@
 package io.rialto.node.machine.chassis;
 
+import io.rialto.node.machine.rows.RowEncoder;
+
 /** What the chassis has to know of any machine's command. */
 public interface MachineCommand {
 

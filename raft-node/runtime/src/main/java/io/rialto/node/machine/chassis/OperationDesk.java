@@ -1,5 +1,6 @@
 package io.rialto.node.machine.chassis;
 
+import io.rialto.node.machine.rows.RowEncoder;
 import java.util.function.Function;
 
 /**

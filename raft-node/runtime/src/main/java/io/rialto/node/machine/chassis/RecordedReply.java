@@ -1,5 +1,8 @@
 package io.rialto.node.machine.chassis;
 
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.RowEncoder;
+
 /**
  * What a sequence or request id has come to, kept for duplicates: the reply, and what tells the
  * command that it answers from another.

@@ -1,5 +1,8 @@
 package io.rialto.node.machine.chassis;
 
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.RowEncoder;
+
 /**
  * Archived events: a row of {@link Table#SEGMENTS}, under its last log index. It is two objects,
  * the events and their per-user index.

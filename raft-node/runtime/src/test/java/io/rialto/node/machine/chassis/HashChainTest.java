@@ -2,6 +2,7 @@ package io.rialto.node.machine.chassis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.node.machine.rows.Table;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

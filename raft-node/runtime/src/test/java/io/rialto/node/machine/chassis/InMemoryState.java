@@ -1,5 +1,8 @@
 package io.rialto.node.machine.chassis;
 
+import io.rialto.node.machine.rows.Changes;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.Table;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;

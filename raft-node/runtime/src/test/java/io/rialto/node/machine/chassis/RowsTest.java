@@ -3,6 +3,7 @@ package io.rialto.node.machine.chassis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rialto.node.machine.rows.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

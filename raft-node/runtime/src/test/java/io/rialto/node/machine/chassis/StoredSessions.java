@@ -1,5 +1,7 @@
 package io.rialto.node.machine.chassis;
 
+import io.rialto.node.machine.rows.StateReader;
+
 /** What a chassis finds of its sessions in stored rows. */
 public final class StoredSessions {
   private StoredSessions() {}

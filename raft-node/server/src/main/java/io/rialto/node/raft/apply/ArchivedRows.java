@@ -4,7 +4,7 @@ import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.AuditIndex;
 import io.rialto.node.machine.chassis.Keys;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 import io.rialto.node.store.RowRange;
 import io.rialto.node.store.StateStore;
 import io.rialto.node.store.StoreView;

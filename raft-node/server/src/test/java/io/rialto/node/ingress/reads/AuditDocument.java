@@ -1,8 +1,8 @@
 package io.rialto.node.ingress.reads;
 
 import io.rialto.node.machine.chassis.AuditBlock;
-import io.rialto.node.machine.chassis.StateReader;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.Table;
 import io.rialto.node.machine.trading.AuditBlocks;
 import io.rialto.node.trading.TradingXml;
 

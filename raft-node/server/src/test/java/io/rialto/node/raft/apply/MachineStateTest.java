@@ -8,7 +8,7 @@ import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.InMemoryState;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Result;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;

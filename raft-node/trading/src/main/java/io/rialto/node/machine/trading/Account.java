@@ -1,8 +1,8 @@
 package io.rialto.node.machine.trading;
 
-import io.rialto.node.machine.chassis.RowDecoder;
-import io.rialto.node.machine.chassis.RowEncoder;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.RowEncoder;
+import io.rialto.node.machine.rows.Table;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.BiConsumer;

@@ -1,9 +1,9 @@
 package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.Keys;
-import io.rialto.node.machine.chassis.RowSink;
-import io.rialto.node.machine.chassis.StateReader;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.RowSink;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.Table;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.rialto.node.machine.trading;
 
-import io.rialto.node.machine.chassis.RowEncoder;
 import io.rialto.node.machine.chassis.Rows;
+import io.rialto.node.machine.rows.RowEncoder;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.rialto.node.machine.trading;
 
-import io.rialto.node.machine.chassis.RowDecoder;
-import io.rialto.node.machine.chassis.RowEncoder;
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.RowEncoder;
 
 /**
  * A trigger in the book. Triggers of one symbol sort in the trading rules' firing order: buys,

@@ -3,9 +3,9 @@ package io.rialto.node.machine.trading;
 import com.google.protobuf.ByteString;
 import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.chassis.Moment;
-import io.rialto.node.machine.chassis.RowDecoder;
-import io.rialto.node.machine.chassis.RowEncoder;
 import io.rialto.node.machine.chassis.Step;
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.RowEncoder;
 import java.util.ArrayList;
 import java.util.List;
 

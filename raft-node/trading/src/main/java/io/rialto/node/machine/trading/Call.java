@@ -2,7 +2,7 @@ package io.rialto.node.machine.trading;
 
 import com.google.protobuf.ByteString;
 import io.rialto.node.machine.chassis.MachineCommand;
-import io.rialto.node.machine.chassis.RowEncoder;
+import io.rialto.node.machine.rows.RowEncoder;
 
 /**
  * A typed command, as the log has it; since storage format 7.

@@ -2,7 +2,7 @@ package io.rialto.node.machine.trading;
 
 import com.google.protobuf.Message;
 import io.rialto.node.machine.chassis.Answer;
-import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.rows.StateReader;
 import java.util.Optional;
 
 /** What one method of calls.proto does. Stateless. */

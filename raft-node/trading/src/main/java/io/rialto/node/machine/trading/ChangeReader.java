@@ -1,7 +1,7 @@
 package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.AuditReader;
-import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.rows.StateReader;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

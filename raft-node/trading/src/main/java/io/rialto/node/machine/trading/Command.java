@@ -1,7 +1,7 @@
 package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.MachineCommand;
-import io.rialto.node.machine.chassis.RowEncoder;
+import io.rialto.node.machine.rows.RowEncoder;
 
 /**
  * One command, already checked for its shape (trading rules, "Values"); the symbol is upper case.

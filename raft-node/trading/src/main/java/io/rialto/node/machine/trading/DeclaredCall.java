@@ -7,7 +7,7 @@ import com.google.protobuf.Message;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.Outcome;
-import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.rows.StateReader;
 import io.rialto.proto.calls.Permission;
 import java.util.Optional;
 import java.util.Set;

@@ -5,8 +5,8 @@ import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.Body;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Reply;
-import io.rialto.node.machine.chassis.RowDecoder;
-import io.rialto.node.machine.chassis.RowEncoder;
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.RowEncoder;
 
 /**
  * What a reply of trading says. Money in cents, times in milliseconds; a figure that the command

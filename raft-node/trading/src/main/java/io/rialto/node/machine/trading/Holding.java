@@ -1,7 +1,7 @@
 package io.rialto.node.machine.trading;
 
-import io.rialto.node.machine.chassis.RowDecoder;
-import io.rialto.node.machine.chassis.RowEncoder;
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.RowEncoder;
 import java.math.BigInteger;
 
 /**

@@ -1,9 +1,9 @@
 package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.Outcome;
-import io.rialto.node.machine.chassis.RowDecoder;
-import io.rialto.node.machine.chassis.RowEncoder;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.RowEncoder;
+import io.rialto.node.machine.rows.Table;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package io.rialto.node.machine.trading;
 
-import io.rialto.node.machine.chassis.RowDecoder;
-import io.rialto.node.machine.chassis.RowEncoder;
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.RowEncoder;
 
 /**
  * A BUY or SELL that waits for its COMMIT: the price is locked, cash or shares are held.

@@ -1,11 +1,11 @@
 package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.AppliedMark;
-import io.rialto.node.machine.chassis.RowDecoder;
-import io.rialto.node.machine.chassis.RowEncoder;
 import io.rialto.node.machine.chassis.Rows;
-import io.rialto.node.machine.chassis.StateReader;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.RowEncoder;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

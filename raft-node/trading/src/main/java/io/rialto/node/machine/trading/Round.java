@@ -1,8 +1,8 @@
 package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.Moment;
-import io.rialto.node.machine.chassis.RowDecoder;
-import io.rialto.node.machine.chassis.RowEncoder;
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.RowEncoder;
 
 /**
  * The firings of one quote: all triggers of its symbol that it reaches and that were armed before

@@ -1,9 +1,9 @@
 package io.rialto.node.machine.trading;
 
-import io.rialto.node.machine.chassis.RowSink;
 import io.rialto.node.machine.chassis.Rows;
-import io.rialto.node.machine.chassis.StateReader;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.RowSink;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.Table;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

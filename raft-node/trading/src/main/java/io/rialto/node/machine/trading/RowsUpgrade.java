@@ -1,17 +1,17 @@
 package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.AppliedMark;
-import io.rialto.node.machine.chassis.Changes;
 import io.rialto.node.machine.chassis.Keys;
 import io.rialto.node.machine.chassis.RecordedReply;
 import io.rialto.node.machine.chassis.ReplyBlocks;
 import io.rialto.node.machine.chassis.RowChanges;
-import io.rialto.node.machine.chassis.RowDecoder;
-import io.rialto.node.machine.chassis.RowEncoder;
-import io.rialto.node.machine.chassis.RowSink;
 import io.rialto.node.machine.chassis.Rows;
-import io.rialto.node.machine.chassis.StateReader;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Changes;
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.RowEncoder;
+import io.rialto.node.machine.rows.RowSink;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.Table;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Moment;
-import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.rows.StateReader;
 import java.util.Collection;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.rialto.node.machine.trading;
 
-import io.rialto.node.machine.chassis.RowDecoder;
-import io.rialto.node.machine.chassis.RowEncoder;
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.RowEncoder;
 
 /**
  * A SET_BUY_AMOUNT or SET_SELL_AMOUNT of one user and symbol, with its trigger once that is set.

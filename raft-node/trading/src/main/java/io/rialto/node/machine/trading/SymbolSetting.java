@@ -3,7 +3,7 @@ package io.rialto.node.machine.trading;
 import io.rialto.node.machine.chassis.Fact;
 import io.rialto.node.machine.chassis.Keys;
 import io.rialto.node.machine.chassis.Rows;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 
 /**
  * Whether the cluster accepts exchange symbols, or only the course's three letters. The leader

@@ -2,14 +2,14 @@ package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.Blueprint;
 import io.rialto.node.machine.chassis.Body;
-import io.rialto.node.machine.chassis.Changes;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.ChassisLimits;
 import io.rialto.node.machine.chassis.Machine;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Numbering;
 import io.rialto.node.machine.chassis.Rows;
-import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.rows.Changes;
+import io.rialto.node.machine.rows.StateReader;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -1,6 +1,6 @@
 package io.rialto.node.machine.trading;
 
-import io.rialto.node.machine.chassis.RowEncoder;
+import io.rialto.node.machine.rows.RowEncoder;
 import java.nio.charset.StandardCharsets;
 
 /** The keys of trading's tables; a user's rows stand together, as {@code Keys} has it. */

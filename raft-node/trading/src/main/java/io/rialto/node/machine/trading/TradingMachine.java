@@ -8,7 +8,7 @@ import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.Numbering;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.Step;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

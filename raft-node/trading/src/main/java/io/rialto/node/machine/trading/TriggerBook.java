@@ -1,8 +1,8 @@
 package io.rialto.node.machine.trading;
 
-import io.rialto.node.machine.chassis.RowSink;
 import io.rialto.node.machine.chassis.Rows;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.RowSink;
+import io.rialto.node.machine.rows.Table;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

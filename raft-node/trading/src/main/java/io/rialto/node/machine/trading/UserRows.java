@@ -1,11 +1,11 @@
 package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.Keys;
-import io.rialto.node.machine.chassis.RowDecoder;
-import io.rialto.node.machine.chassis.RowSink;
 import io.rialto.node.machine.chassis.Rows;
-import io.rialto.node.machine.chassis.StateReader;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.RowSink;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.Table;
 
 /**
  * The rows of one user in the tables whose keys start with the user.

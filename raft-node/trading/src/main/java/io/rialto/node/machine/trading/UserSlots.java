@@ -1,10 +1,10 @@
 package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.Keys;
-import io.rialto.node.machine.chassis.RowDecoder;
-import io.rialto.node.machine.chassis.RowEncoder;
 import io.rialto.node.machine.chassis.Rows;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.RowEncoder;
+import io.rialto.node.machine.rows.Table;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.zip.CRC32;

@@ -20,7 +20,7 @@ import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.chassis.AuditIndex;
 import io.rialto.node.machine.chassis.Keys;
 import io.rialto.node.machine.chassis.Operation;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

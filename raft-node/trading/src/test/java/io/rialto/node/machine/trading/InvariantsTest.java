@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rialto.node.machine.chassis.InMemoryState;
 import io.rialto.node.machine.chassis.Outcome;
-import io.rialto.node.machine.chassis.RowEncoder;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.RowEncoder;
+import io.rialto.node.machine.rows.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

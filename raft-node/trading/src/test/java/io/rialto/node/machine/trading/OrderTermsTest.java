@@ -14,7 +14,7 @@ import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Reply;
-import io.rialto.node.machine.chassis.RowEncoder;
+import io.rialto.node.machine.rows.RowEncoder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.node.machine.chassis.InMemoryState;
 import io.rialto.node.machine.chassis.Outcome;
-import io.rialto.node.machine.chassis.RowSink;
+import io.rialto.node.machine.rows.RowSink;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Entry;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;

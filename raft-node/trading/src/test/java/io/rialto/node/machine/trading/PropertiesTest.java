@@ -11,7 +11,7 @@ import io.rialto.node.machine.chassis.Keys;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Reply;
 import io.rialto.node.machine.chassis.Result;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;

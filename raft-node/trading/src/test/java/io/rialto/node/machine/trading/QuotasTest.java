@@ -18,7 +18,7 @@ import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Reply;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.chassis.Role;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;

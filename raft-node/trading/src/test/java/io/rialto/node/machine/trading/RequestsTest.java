@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Result;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -10,7 +10,7 @@ import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Reply;
 import io.rialto.node.machine.chassis.ReplyBlocks;
 import io.rialto.node.machine.chassis.Result;
-import io.rialto.node.machine.chassis.Table;
+import io.rialto.node.machine.rows.Table;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

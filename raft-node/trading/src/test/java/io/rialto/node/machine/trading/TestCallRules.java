@@ -1,7 +1,7 @@
 package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.Answer;
-import io.rialto.node.machine.chassis.StateReader;
+import io.rialto.node.machine.rows.StateReader;
 import io.rialto.proto.testcalls.Cash;
 import io.rialto.proto.testcalls.ListUsersRequest;
 import io.rialto.proto.testcalls.ReadCashRequest;

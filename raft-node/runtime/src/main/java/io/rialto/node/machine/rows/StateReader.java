@@ -1,4 +1,4 @@
-package io.rialto.node.machine.chassis;
+package io.rialto.node.machine.rows;
 
 /** Reads rows of the state: all that earlier entries have written and nothing else. */
 public interface StateReader {

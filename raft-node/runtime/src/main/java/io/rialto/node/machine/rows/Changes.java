@@ -1,4 +1,4 @@
-package io.rialto.node.machine.chassis;
+package io.rialto.node.machine.rows;
 
 /**
  * What one entry changes, in a defined order, to be written as one batch. Arrays are owned by the

@@ -1,4 +1,4 @@
-package io.rialto.node.machine.chassis;
+package io.rialto.node.machine.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.rialto.node.machine.chassis;
+package io.rialto.node.machine.rows;
 
 /**
  * The tables that the state is made of. The id is the first byte of stored keys and part of the

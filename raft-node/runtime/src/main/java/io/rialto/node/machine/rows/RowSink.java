@@ -1,4 +1,4 @@
-package io.rialto.node.machine.chassis;
+package io.rialto.node.machine.rows;
 
 /** Takes changed rows. Arrays are given away: neither side alters them afterwards. */
 public interface RowSink {

@@ -1,4 +1,4 @@
-package io.rialto.node.machine.chassis;
+package io.rialto.node.machine.rows;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

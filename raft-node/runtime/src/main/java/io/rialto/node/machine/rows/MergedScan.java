@@ -1,6 +1,6 @@
-package io.rialto.node.machine.chassis;
+package io.rialto.node.machine.rows;
 
-import io.rialto.node.machine.chassis.StateReader.RowVisitor;
+import io.rialto.node.machine.rows.StateReader.RowVisitor;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.NavigableMap;
