@@ -1,5 +1,7 @@
 package io.rialto.chaos.bench;
 
+import io.rialto.chaos.bench.outcome.LoadFigures;
+import io.rialto.chaos.bench.plan.BenchPlan;
 import io.rialto.chaos.terminal.ProgressScreen;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.CommandResult;

@@ -5,6 +5,8 @@ import io.rialto.admin.cluster.HealthPorts;
 import io.rialto.admin.cluster.NodeRuntime;
 import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.Programs;
+import io.rialto.chaos.bench.outcome.LoadFigures;
+import io.rialto.chaos.bench.plan.BenchPlan;
 import io.rialto.chaos.cluster.Cleanup;
 import io.rialto.chaos.terminal.ProgressScreen;
 import java.io.IOException;

@@ -2,6 +2,12 @@ package io.rialto.chaos.bench;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.chaos.bench.outcome.DiskUse;
+import io.rialto.chaos.bench.outcome.LoadFigures;
+import io.rialto.chaos.bench.outcome.RestartOutcome;
+import io.rialto.chaos.bench.outcome.SnapshotOutcome;
+import io.rialto.chaos.bench.outcome.SustainedFigures;
+import io.rialto.chaos.bench.plan.BenchPlan;
 import java.util.Locale;
 
 /** Outcomes, for people and for programs. */

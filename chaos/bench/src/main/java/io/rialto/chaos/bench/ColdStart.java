@@ -1,6 +1,7 @@
 package io.rialto.chaos.bench;
 
 import io.rialto.admin.cluster.ProcessCluster;
+import io.rialto.chaos.bench.plan.Upheaval;
 import io.rialto.chaos.terminal.ProgressScreen;
 import java.io.IOException;
 import java.util.List;

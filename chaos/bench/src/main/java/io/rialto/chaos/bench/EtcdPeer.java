@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.admin.cluster.Programs;
+import io.rialto.chaos.bench.plan.EtcdBatching;
 import io.rialto.chaos.cluster.EtcdCluster;
 import io.rialto.chaos.terminal.ProgressScreen;
 import java.io.IOException;

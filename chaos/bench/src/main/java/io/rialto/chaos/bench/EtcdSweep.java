@@ -1,5 +1,6 @@
 package io.rialto.chaos.bench;
 
+import io.rialto.chaos.bench.plan.EtcdBatching;
 import io.rialto.chaos.terminal.ProgressScreen;
 import java.io.IOException;
 import java.util.ArrayList;

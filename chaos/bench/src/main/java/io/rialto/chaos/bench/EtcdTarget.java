@@ -3,6 +3,7 @@ package io.rialto.chaos.bench;
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
+import io.rialto.chaos.bench.plan.EtcdBatching;
 import io.rialto.chaos.cluster.EtcdCluster;
 import io.rialto.chaos.cluster.etcd.KVGrpc;
 import io.rialto.chaos.cluster.etcd.PutRequest;

@@ -2,6 +2,8 @@ package io.rialto.chaos.bench;
 
 import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.Programs;
+import io.rialto.chaos.bench.outcome.LoadFigures;
+import io.rialto.chaos.bench.outcome.SustainedFigures;
 import io.rialto.chaos.terminal.ProgressScreen;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Role;

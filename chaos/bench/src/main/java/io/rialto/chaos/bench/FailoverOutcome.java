@@ -1,5 +1,7 @@
 package io.rialto.chaos.bench;
 
+import io.rialto.chaos.bench.outcome.LoadFigures;
+import io.rialto.chaos.bench.outcome.SustainedFigures;
 import java.util.List;
 import java.util.stream.LongStream;
 

@@ -1,5 +1,6 @@
 package io.rialto.chaos.bench;
 
+import io.rialto.chaos.bench.plan.BenchPlan;
 import java.time.Duration;
 
 /**

@@ -1,5 +1,6 @@
 package io.rialto.chaos.bench;
 
+import io.rialto.chaos.bench.outcome.SustainedFigures;
 import java.util.Locale;
 
 /** Figures for people: a line each, behind its name. Not thread-safe. */

@@ -50,7 +50,7 @@ public record Footprint(
         (long)
             find(AUDIT, metrics(cluster, node))
                 .orElseThrow(() -> new BenchException(node + " does not report its audit bytes")),
-        DiskUse.of(measured.data(node)).bytes());
+        DiskScan.of(measured.data(node)).bytes());
   }
 
   /** The node to measure: pausing a follower causes no election. */

@@ -1,6 +1,7 @@
 package io.rialto.chaos.bench;
 
 import io.rialto.chaos.bench.LoadClients.Window;
+import io.rialto.chaos.bench.plan.LoadExtras;
 import io.rialto.chaos.terminal.ProgressScreen;
 import java.io.IOException;
 import java.util.LinkedHashMap;

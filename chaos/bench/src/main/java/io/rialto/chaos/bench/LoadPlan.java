@@ -1,5 +1,7 @@
 package io.rialto.chaos.bench;
 
+import io.rialto.chaos.bench.plan.LoadExtras;
+import io.rialto.chaos.bench.plan.Upheaval;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,8 @@ package io.rialto.chaos.bench;
 
 import io.rialto.admin.cluster.NodeRuntime;
 import io.rialto.admin.cluster.ProcessCluster;
+import io.rialto.chaos.bench.plan.BenchPlan;
+import io.rialto.chaos.bench.plan.LoadExtras;
 import io.rialto.chaos.cluster.QuoteSource;
 import io.rialto.chaos.terminal.ProgressScreen;
 import io.rialto.proto.trading.Command;

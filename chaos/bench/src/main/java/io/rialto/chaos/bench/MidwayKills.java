@@ -3,6 +3,7 @@ package io.rialto.chaos.bench;
 import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.NodeStatuses;
 import io.rialto.admin.cluster.ProcessCluster;
+import io.rialto.chaos.bench.plan.QuotesPlan;
 import io.rialto.chaos.terminal.ProgressScreen;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -8,6 +8,8 @@ import io.rialto.chaos.audit.Examination;
 import io.rialto.chaos.audit.FinalReading;
 import io.rialto.chaos.audit.QuoteNeeds;
 import io.rialto.chaos.audit.SentNumbers;
+import io.rialto.chaos.bench.outcome.QuotesOutcome;
+import io.rialto.chaos.bench.plan.QuotesPlan;
 import io.rialto.chaos.cluster.QuoteSource;
 import io.rialto.chaos.terminal.ProgressScreen;
 import io.rialto.client.sdk.RialtoClient;

@@ -2,6 +2,8 @@ package io.rialto.chaos.bench;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.chaos.bench.outcome.QuotesOutcome;
+import io.rialto.chaos.bench.plan.QuotesPlan;
 import io.rialto.proto.quotes.QuoteProxyStatus;
 import java.nio.file.Path;
 import java.util.Locale;

@@ -2,6 +2,10 @@ package io.rialto.chaos.bench;
 
 import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.Programs;
+import io.rialto.chaos.bench.outcome.LoadFigures;
+import io.rialto.chaos.bench.outcome.RestartOutcome;
+import io.rialto.chaos.bench.outcome.SustainedFigures;
+import io.rialto.chaos.bench.plan.BenchPlan;
 import io.rialto.chaos.terminal.ProgressScreen;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.SnapshotFigures;
@@ -52,7 +56,7 @@ public final class RestartBench {
           sustained,
           node,
           all,
-          DiskUse.of(cluster.data(first)),
+          DiskScan.of(cluster.data(first)),
           cluster.statuses().get(first).getSnapshots().getBytes(),
           agree,
           TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) + loaded.millis());

@@ -2,6 +2,11 @@ package io.rialto.chaos.bench;
 
 import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.Programs;
+import io.rialto.chaos.bench.outcome.DiskUse;
+import io.rialto.chaos.bench.outcome.LoadFigures;
+import io.rialto.chaos.bench.outcome.SnapshotOutcome;
+import io.rialto.chaos.bench.outcome.SustainedFigures;
+import io.rialto.chaos.bench.plan.BenchPlan;
 import io.rialto.chaos.terminal.ProgressScreen;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.SnapshotFigures;
@@ -57,7 +62,7 @@ public final class SnapshotBench {
             processes.file().endpoints(), plan.accounts(), plan.commandsPerSecond())) {
       screen.event("sustained load: " + plan.commandsPerSecond() + " commands a second");
       Collection<SnapshotFigures> taken = awaitSnapshots(cluster);
-      DiskUse disk = DiskUse.of(cluster.data(cluster.nodes().get(0)));
+      DiskUse disk = DiskScan.of(cluster.data(cluster.nodes().get(0)));
       String victim = cluster.follower();
       long installMillis = replace(victim, processes, cluster);
       SnapshotFigures victims = cluster.statuses().get(victim).getSnapshots();

@@ -82,7 +82,7 @@ public final class StateSizes {
         sample.put("commands", node.getValue().getService().getOperationsApplied());
         states.add(
             Math.round(
-                DiskUse.of(cluster.dataDirectory(node.getKey()).resolve("live")).bytes()
+                DiskScan.of(cluster.dataDirectory(node.getKey()).resolve("live")).bytes()
                     / MEGABYTE));
         snapshots.add(Math.round(node.getValue().getSnapshots().getBytes() / MEGABYTE));
       }

@@ -1,5 +1,6 @@
 package io.rialto.chaos.bench;
 
+import io.rialto.chaos.bench.outcome.SustainedFigures;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.RialtoClient;

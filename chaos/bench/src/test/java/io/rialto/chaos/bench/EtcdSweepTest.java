@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rialto.chaos.bench.EtcdSweep.Trial;
+import io.rialto.chaos.bench.plan.EtcdBatching;
+import io.rialto.chaos.bench.plan.LoadExtras;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

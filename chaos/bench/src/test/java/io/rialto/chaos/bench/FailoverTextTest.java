@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.chaos.bench.outcome.LoadFigures;
+import io.rialto.chaos.bench.outcome.SustainedFigures;
+import io.rialto.chaos.bench.plan.BenchPlan;
 import io.rialto.proto.cluster.SuccessionFigures;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.rialto.chaos.bench;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.chaos.bench.LoadClients.Window;
 import io.rialto.chaos.bench.ProcessorTimes.Stat;
+import io.rialto.chaos.bench.plan.Upheaval;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.chaos.BuiltPrograms;
 import io.rialto.chaos.RecordedEvents;
+import io.rialto.chaos.bench.plan.BenchPlan;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

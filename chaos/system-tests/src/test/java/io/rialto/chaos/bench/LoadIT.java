@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.chaos.BuiltPrograms;
 import io.rialto.chaos.RecordedEvents;
+import io.rialto.chaos.bench.plan.LoadExtras;
+import io.rialto.chaos.bench.plan.Upheaval;
 import io.rialto.chaos.cluster.EtcdCluster;
 import java.time.Duration;
 import java.util.List;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.chaos.BuiltPrograms;
 import io.rialto.chaos.RecordedEvents;
+import io.rialto.chaos.bench.outcome.QuotesOutcome;
+import io.rialto.chaos.bench.plan.QuotesPlan;
 import io.rialto.proto.quotes.SpeedPolicy;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.rialto.chaos.bench.cli;
 
-import io.rialto.chaos.bench.BenchPlan;
+import io.rialto.chaos.bench.plan.BenchPlan;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

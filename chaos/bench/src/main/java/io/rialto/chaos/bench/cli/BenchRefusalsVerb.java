@@ -1,10 +1,10 @@
 package io.rialto.chaos.bench.cli;
 
 import io.rialto.admin.cluster.NodeRuntime;
-import io.rialto.chaos.bench.LoadExtras;
 import io.rialto.chaos.bench.LoadPlan;
 import io.rialto.chaos.bench.RefusalsBench;
 import io.rialto.chaos.bench.RefusalsOutcome;
+import io.rialto.chaos.bench.plan.LoadExtras;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;

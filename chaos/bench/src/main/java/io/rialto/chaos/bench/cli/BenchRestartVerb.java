@@ -2,7 +2,7 @@ package io.rialto.chaos.bench.cli;
 
 import io.rialto.chaos.bench.BenchText;
 import io.rialto.chaos.bench.RestartBench;
-import io.rialto.chaos.bench.RestartOutcome;
+import io.rialto.chaos.bench.outcome.RestartOutcome;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -2,7 +2,7 @@ package io.rialto.chaos.bench.cli;
 
 import io.rialto.chaos.bench.BenchText;
 import io.rialto.chaos.bench.SnapshotBench;
-import io.rialto.chaos.bench.SnapshotOutcome;
+import io.rialto.chaos.bench.outcome.SnapshotOutcome;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,5 +1,6 @@
 package io.rialto.chaos.bench;
 
+import io.rialto.chaos.bench.outcome.DiskUse;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -9,17 +10,12 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashSet;
 import java.util.Set;
 
-/**
- * What a node's directory takes on the disk.
- *
- * @param bytes all files; one that has several names (snapshots share files with the live state)
- *     counts once
- * @param logBytes of which the Raft log
- */
-public record DiskUse(long bytes, long logBytes) {
-
+/** Measures a node's directory. */
+final class DiskScan {
   /** Where the engine keeps its log. */
   private static final String LOG_DIRECTORY = "current";
+
+  private DiskScan() {}
 
   /** Files may come and go meanwhile. */
   static DiskUse of(Path directory) throws IOException {

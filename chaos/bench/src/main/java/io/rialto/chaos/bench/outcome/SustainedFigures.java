@@ -1,4 +1,4 @@
-package io.rialto.chaos.bench;
+package io.rialto.chaos.bench.outcome;
 
 /**
  * What a sustained load came to.

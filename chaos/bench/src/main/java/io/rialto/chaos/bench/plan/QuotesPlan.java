@@ -1,4 +1,4 @@
-package io.rialto.chaos.bench;
+package io.rialto.chaos.bench.plan;
 
 import io.rialto.proto.quotes.SpeedPolicy;
 import java.nio.file.Path;

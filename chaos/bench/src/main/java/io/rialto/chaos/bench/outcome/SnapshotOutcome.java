@@ -1,4 +1,6 @@
-package io.rialto.chaos.bench;
+package io.rialto.chaos.bench.outcome;
+
+import io.rialto.chaos.bench.plan.BenchPlan;
 
 /**
  * What snapshots cost under a sustained load, and how long a blank node needs.

@@ -1,6 +1,7 @@
-package io.rialto.chaos.bench;
+package io.rialto.chaos.bench.outcome;
 
 import io.rialto.chaos.audit.Findings;
+import io.rialto.chaos.bench.plan.QuotesPlan;
 import io.rialto.proto.quotes.QuoteProxyStatus;
 import io.rialto.workloads.ReplayReport;
 import java.util.List;

@@ -1,10 +1,12 @@
-package io.rialto.chaos.bench;
+package io.rialto.chaos.bench.outcome;
+
+import io.rialto.chaos.bench.plan.BenchPlan;
 
 /**
  * What restarts after SIGKILL in the middle of a sustained load took.
  *
  * @param node one follower, killed and started: until it is ready and has caught up; the median of
- *     {@link BenchLimits#RESTARTS}
+ *     {@code BenchLimits.RESTARTS}
  * @param cluster all nodes, killed and started: until the first command is acknowledged that was
  *     sent since
  */
