@@ -20,6 +20,7 @@
     <module>common/tls</module>
     <module>common/metrics</module>
     <module>common/net</module>
+    <module>common/subprocess</module>
     <module>raft-node/api</module>
     <module>raft-node/parent</module>
     <module>raft-node/ratis</module>
@@ -198,6 +199,11 @@
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>net</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rialto</groupId>
+        <artifactId>subprocess</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -29,6 +29,10 @@
       <artifactId>net</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>subprocess</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty</artifactId>
     </dependency>

@@ -17,6 +17,10 @@
       <artifactId>client</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>subprocess</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

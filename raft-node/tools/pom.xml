@@ -13,13 +13,23 @@
   <description>Backup, restore, recovery and inspection: programs that work on a node's data, outside the node.</description>
 
   <dependencies>
+    <!-- A worker's class path starts with raft-node.jar, so that the node's class data archive fits. -->
     <dependency>
       <groupId>io.rialto</groupId>
       <artifactId>raft-node</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>io.rialto</groupId>
       <artifactId>sdk</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>cli</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>subprocess</artifactId>
     </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>
@@ -36,10 +46,11 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive>
-            <manifestEntries>
-              <!-- It follows raft-node.jar on the class path, and so starts from the node's class data archive. -->
-              <Class-Path>lib/sdk-${project.version}.jar</Class-Path>
-            </manifestEntries>
+            <manifest>
+              <addClasspath>true</addClasspath>
+              <classpathPrefix>lib/</classpathPrefix>
+              <useUniqueVersions>false</useUniqueVersions>
+            </manifest>
           </archive>
         </configuration>
       </plugin>

@@ -19,6 +19,7 @@ import io.rialto.client.console.ConsoleVerb;
 import io.rialto.machine.plugin.MachineJar;
 import io.rialto.metrics.Build;
 import io.rialto.proto.shape.SavedText;
+import io.rialto.subprocess.ParentWatch;
 import io.rialto.workloads.cli.WorkloadVerbs;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -50,6 +51,7 @@ public final class RialtoMain implements Runnable {
   private RialtoMain() {}
 
   public static void main(String[] arguments) {
+    ParentWatch.start();
     String[] all = SavedText.withOptionFiles(arguments);
     System.exit(execute(commandLineFor(all), all));
   }

@@ -7,6 +7,7 @@ import io.rialto.quoteproxy.http.Provider;
 import io.rialto.quoteproxy.http.RequestBudget;
 import io.rialto.quoteproxy.http.RequestTemplate;
 import io.rialto.quoteproxy.proxy.Prices;
+import io.rialto.subprocess.HttpPriceOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -17,7 +18,6 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
-import picocli.CommandLine.Help.Visibility;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code quote-proxy} that choose its price source. None of them takes a key. */
@@ -39,73 +39,7 @@ public final class PriceOptions {
               + " for another JSON API, with PRICES_API_KEY.")
   private String source;
 
-  @Option(
-      names = "--prices-key-file",
-      paramLabel = "FILE",
-      description = "Read the API key from the first line of FILE instead of the environment.")
-  private Path keyFile;
-
-  @Option(
-      names = "--prices-max-age",
-      paramLabel = "AGE",
-      description =
-          "Reject a price that is older than AGE by the source's own time, such as 90s, 15m, 2h"
-              + " or 1d. Default: off.")
-  private String ageMax;
-
-  @Option(
-      names = "--prices-per-minute",
-      paramLabel = "N",
-      description =
-          "Maximum requests in any minute; 0 for no limit. Default: 8 for twelvedata, else 60.")
-  private Integer perMinute;
-
-  @Option(
-      names = "--prices-per-day",
-      paramLabel = "N",
-      description =
-          "Maximum requests in a UTC day; 0 for no limit. Default: 800 for twelvedata, else 0.")
-  private Integer perDay;
-
-  @Option(
-      names = "--prices-url",
-      paramLabel = "URL",
-      description =
-          "For a preset, another base URL. For http, the URL with {symbol} and optionally {key}."
-              + " Plain HTTP is accepted only for loopback.")
-  private String url;
-
-  @Option(
-      names = "--prices-ca",
-      paramLabel = "FILE",
-      description = "Trust the PEM certificates in FILE instead of the JDK's CAs.")
-  private Path ca;
-
-  @Option(
-      names = "--prices-header",
-      paramLabel = "HEADER",
-      showDefaultValue = Visibility.NEVER,
-      description = "For http: a request header, such as 'X-Api-Key: {key}'. Repeatable.")
-  private List<String> headers = List.of();
-
-  @Option(
-      names = "--prices-pointer",
-      paramLabel = "POINTER",
-      description = "For http: the JSON pointer to the price in US dollars, such as /quote/price.")
-  private String price;
-
-  @Option(
-      names = "--prices-time-pointer",
-      paramLabel = "POINTER",
-      description = "For http: the JSON pointer to the price's time.")
-  private String time;
-
-  @Option(
-      names = "--prices-error-pointer",
-      paramLabel = "POINTER",
-      showDefaultValue = Visibility.NEVER,
-      description = "For http: a JSON pointer to an error code or text. Repeatable.")
-  private List<String> errors = List.of();
+  @Mixin private HttpPriceOptions options = new HttpPriceOptions();
 
   /**
    * The source that the options name.
@@ -116,7 +50,10 @@ public final class PriceOptions {
   public Prices prices(Path data, Map<String, String> environment) {
     Optional<Provider> provider = Optional.ofNullable(source).flatMap(Provider::named);
     if (provider.orElse(null) != Provider.GENERIC
-        && (price != null || time != null || !headers.isEmpty() || !errors.isEmpty())) {
+        && (options.price != null
+            || options.time != null
+            || !options.headers.isEmpty()
+            || !options.errors.isEmpty())) {
       throw new IllegalArgumentException("--prices-header and the pointers need --prices http");
     }
     return provider
@@ -133,7 +70,14 @@ public final class PriceOptions {
               throw new IllegalArgumentException(
                   "--prices is one of legacy, simulator, finnhub, twelvedata and http");
         };
-    if (Stream.of(keyFile, ageMax, perMinute, perDay, url, ca).anyMatch(Objects::nonNull)) {
+    if (Stream.of(
+            options.keyFile,
+            options.ageMax,
+            options.perMinute,
+            options.perDay,
+            options.url,
+            options.ca)
+        .anyMatch(Objects::nonNull)) {
       throw new IllegalArgumentException(
           "the --prices-* options need --prices finnhub, twelvedata or http");
     }
@@ -148,25 +92,30 @@ public final class PriceOptions {
   private HttpOptions http(Provider provider, Map<String, String> environment) {
     HttpApi api =
         switch (provider) {
-          case FINNHUB -> HttpApi.finnhub(Optional.ofNullable(url));
-          case TWELVE_DATA -> HttpApi.twelveData(Optional.ofNullable(url));
+          case FINNHUB -> HttpApi.finnhub(Optional.ofNullable(options.url));
+          case TWELVE_DATA -> HttpApi.twelveData(Optional.ofNullable(options.url));
           case GENERIC -> generic();
         };
     return new HttpOptions(
         api,
-        ApiKey.of(api, Optional.ofNullable(keyFile), environment),
-        Objects.requireNonNullElse(perMinute, provider.perMinute()),
-        Objects.requireNonNullElse(perDay, provider.perDay()),
-        Optional.ofNullable(ageMax).filter(age -> !age.equals("off")).map(PriceOptions::duration),
-        Optional.ofNullable(ca).map(PriceOptions::trusting));
+        ApiKey.of(api, Optional.ofNullable(options.keyFile), environment),
+        Objects.requireNonNullElse(options.perMinute, provider.perMinute()),
+        Objects.requireNonNullElse(options.perDay, provider.perDay()),
+        Optional.ofNullable(options.ageMax)
+            .filter(age -> !age.equals("off"))
+            .map(PriceOptions::duration),
+        Optional.ofNullable(options.ca).map(PriceOptions::trusting));
   }
 
   private HttpApi generic() {
-    if (url == null || price == null) {
+    if (options.url == null || options.price == null) {
       throw new IllegalArgumentException("--prices http needs --prices-url and --prices-pointer");
     }
     return HttpApi.generic(
-        new RequestTemplate(url, headers), price, Optional.ofNullable(time), errors);
+        new RequestTemplate(options.url, options.headers),
+        options.price,
+        Optional.ofNullable(options.time),
+        options.errors);
   }
 
   private static Duration duration(String text) {

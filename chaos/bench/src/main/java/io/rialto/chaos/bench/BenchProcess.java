@@ -2,8 +2,8 @@ package io.rialto.chaos.bench;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.rialto.admin.ExitCodes;
 import io.rialto.admin.cluster.Programs;
+import io.rialto.admin.cluster.WorkerJvm;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -14,31 +14,7 @@ import java.util.List;
 /** Runs a benchmark in a new JVM with this one's flags, so that no run inherits compiled code. */
 public final class BenchProcess {
 
-  /** Set in a JVM that {@link #run} has started. */
-  static final String CHILD = "rialto.bench.child";
-
   private BenchProcess() {}
-
-  /**
-   * In a JVM that {@link #run} has started, exits when the parent does, even by SIGKILL: that
-   * closes the pipe to standard input. Does nothing in any other JVM.
-   */
-  public static void exitWithParent() {
-    if (Boolean.getBoolean(CHILD)) {
-      Thread watch = new Thread(BenchProcess::exitAtEndOfInput, "watch-parent");
-      watch.setDaemon(true);
-      watch.start();
-    }
-  }
-
-  private static void exitAtEndOfInput() {
-    try {
-      System.in.readAllBytes();
-    } catch (IOException e) {
-      System.err.println("bench: lost the parent process: " + e.getMessage());
-    }
-    System.exit(ExitCodes.NO_VERDICT);
-  }
 
   /**
    * Returns its JSON results. Its progress goes to standard error.
@@ -51,16 +27,12 @@ public final class BenchProcess {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-    command.add("-D" + CHILD + "=true");
     command.add("-Drialto.root=" + programs.installation().root());
     command.addAll(List.of("-jar", programs.installation().jar("rialto").toString(), "bench"));
     command.addAll(arguments);
     command.add("--json");
     Process process =
-        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    // SIGTERM lets it stop its cluster and delete the data.
-    Thread stop = new Thread(process::destroy, "stop-bench");
-    Runtime.getRuntime().addShutdownHook(stop);
+        WorkerJvm.start(new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT));
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.waitFor() != 0) {
       throw new BenchException(

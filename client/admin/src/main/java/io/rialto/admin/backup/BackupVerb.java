@@ -1,12 +1,17 @@
 package io.rialto.admin.backup;
 
 import io.rialto.admin.ExitCodes;
+import io.rialto.admin.cluster.Programs;
+import io.rialto.admin.cluster.WorkerJvm;
+import io.rialto.client.cli.Checkout;
 import io.rialto.client.cli.ClusterPlace;
 import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.cli.PasswordOptions;
 import io.rialto.client.cli.Reason;
 import io.rialto.client.cli.S3Options;
 import io.rialto.client.sdk.ClientOptions;
+import io.rialto.subprocess.BackupOptions;
+import io.rialto.subprocess.ParsedOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,7 +28,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code backup}. */
@@ -49,44 +53,7 @@ public final class BackupVerb implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Parameters(
-      paramLabel = "TO",
-      description =
-          "The backup directory, created if it does not exist, or s3://BUCKET/PREFIX. It may hold"
-              + " earlier backups of this cluster.")
-  private String to;
-
-  @Option(
-      names = "--every",
-      paramLabel = "TIME",
-      description =
-          "Take a backup at this interval (such as 30m, 1h or 1d) until interrupted. The"
-              + " nodes raise an alarm when the latest good backup is older than twice the"
-              + " interval.")
-  private String every;
-
-  @Option(
-      names = "--keep",
-      paramLabel = "TIME",
-      description =
-          "Retention period (such as 12h or 7d). Any point in this period stays restorable;"
-              + " older data is deleted.")
-  private String keep;
-
-  @Option(
-      names = "--verify",
-      description =
-          "Instead of taking a backup, check every file in the directory, replay its log,"
-              + " and print the restorable ranges. Needs no cluster and changes nothing.")
-  private boolean verify;
-
-  @Option(
-      names = "--forget",
-      description =
-          "Instead of taking a backup, tell the nodes that this directory is no longer"
-              + " used, so that they stop retaining log entries and raising alarms for it."
-              + " Deletes nothing in the directory.")
-  private boolean forget;
+  @Mixin private BackupOptions options;
 
   @ArgGroup(exclusive = true)
   private ClusterPlace place = new ClusterPlace();
@@ -109,20 +76,17 @@ public final class BackupVerb implements Callable<Integer> {
 
   @Mixin private S3Options s3;
 
-  @Option(names = "--json", description = "Print one JSON object for each backup.")
-  private boolean json;
-
   @Override
   public Integer call() throws InterruptedException {
     if (passwordFile != null && user == null) {
       throw new ParameterException(spec.commandLine(), "--password-file needs --as USER");
     }
     try {
-      if (verify) {
-        return BackupProgram.run(words(Optional.empty(), List.of()), Map.of());
+      if (options.verify) {
+        return run(words(Optional.empty(), List.of()), Map.of());
       }
       ClientOptions cluster = passwordFile == null ? place.options(user) : place.options();
-      return BackupProgram.run(
+      return run(
           // From storage format 6 on, the state holds the jar.
           words(place.machine().filter(jar -> Files.exists(Path.of(jar))), reaching(cluster)),
           passwordFile == null
@@ -133,6 +97,12 @@ public final class BackupVerb implements Callable<Integer> {
       spec.commandLine().getErr().println("backup: " + reason);
       return ExitCodes.FAILED;
     }
+  }
+
+  private int run(List<String> words, Map<String, String> environment)
+      throws IOException, InterruptedException {
+    return WorkerJvm.run(
+        Programs.below(Checkout.root()).backup(words), environment, spec.commandLine().getErr());
   }
 
   /** In Base64: the environment's encoding depends on the locale. */
@@ -154,29 +124,15 @@ public final class BackupVerb implements Callable<Integer> {
   }
 
   private List<String> words(Optional<String> known, List<String> cluster) {
-    List<String> words = new ArrayList<>(List.of("backup", to));
+    List<String> words = new ArrayList<>(List.of("backup"));
     words.addAll(s3.words());
     words.addAll(cluster);
-    if (verify) {
-      words.add("--verify");
-    }
-    if (forget) {
-      words.add("--forget");
-    }
     machine
         .path()
         .map(Path::toString)
         .or(() -> known)
         .ifPresent(jar -> words.add("--machine=" + jar));
-    if (every != null) {
-      words.add("--every=" + every);
-    }
-    if (keep != null) {
-      words.add("--keep=" + keep);
-    }
-    if (json) {
-      words.add("--json");
-    }
+    words.addAll(ParsedOptions.arguments(options));
     return words;
   }
 }

@@ -1,11 +1,15 @@
 package io.rialto.admin.backup;
 
 import io.rialto.admin.ExitCodes;
+import io.rialto.admin.cluster.Programs;
+import io.rialto.admin.cluster.WorkerJvm;
+import io.rialto.client.cli.Checkout;
 import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.cli.Reason;
 import io.rialto.client.cli.S3Options;
+import io.rialto.subprocess.ParsedOptions;
+import io.rialto.subprocess.RestoreOptions;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +17,6 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code restore}. */
@@ -40,35 +42,7 @@ public final class RestoreVerb implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Parameters(
-      paramLabel = "FROM",
-      description = "A directory or s3://BUCKET/PREFIX written by ./rialto backup.")
-  private String from;
-
-  @Option(
-      names = "--at",
-      paramLabel = "INDEX|TIME",
-      description =
-          "The last log index to include, or a time: 2026-12-19T18:02:11Z, \"2026-12-19"
-              + " 18:02:11\" in this host's time zone, @SECONDS, or the output of date (default:"
-              + " the latest point in the backup).")
-  private String at;
-
-  @Option(
-      names = "--data",
-      paramLabel = "DIR",
-      description =
-          "Create the nodes' data directories under DIR, which must be empty or not exist.")
-  private Path data;
-
-  @Option(
-      names = "--accounts",
-      paramLabel = "FILE",
-      description =
-          "Instead of --data, write all accounts at that point to FILE as length-delimited"
-              + " SummaryReply messages (trading.proto). --at may then list several points,"
-              + " separated by commas.")
-  private Path accounts;
+  @Mixin private RestoreOptions options;
 
   @Mixin private MachineChoice machine;
 
@@ -77,7 +51,8 @@ public final class RestoreVerb implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     try {
-      return BackupProgram.run(words(), Map.of());
+      return WorkerJvm.run(
+          Programs.below(Checkout.root()).backup(words()), Map.of(), spec.commandLine().getErr());
     } catch (IOException e) {
       spec.commandLine().getErr().println("restore: " + Reason.of(e));
       return ExitCodes.FAILED;
@@ -85,22 +60,16 @@ public final class RestoreVerb implements Callable<Integer> {
   }
 
   private List<String> words() {
-    List<String> words = new ArrayList<>(List.of("restore", from));
+    List<String> words = new ArrayList<>(List.of("restore"));
     words.addAll(s3.words());
     machine.path().ifPresent(jar -> words.add("--machine=" + jar));
-    if (at != null) {
-      words.add("--at=" + at);
-    }
-    if (data != null) {
-      words.add("--data=" + data);
+    if (options.data != null) {
       words.add(
           "--next=./rialto cluster up --data "
-              + data
+              + options.data
               + machine.path().map(jar -> " --machine " + jar).orElse(""));
     }
-    if (accounts != null) {
-      words.add("--accounts=" + accounts);
-    }
+    words.addAll(ParsedOptions.arguments(options));
     return words;
   }
 }

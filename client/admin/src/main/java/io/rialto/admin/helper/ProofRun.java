@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.Programs;
+import io.rialto.admin.cluster.WorkerJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ final class ProofRun implements AutoCloseable {
             .redirectError(
                 ProcessBuilder.Redirect.appendTo(directory.resolve("prove.log").toFile()));
     builder.environment().put("RIALTO_TOKEN", token);
-    Process started = builder.start();
+    Process started = WorkerJvm.start(builder);
     process = started;
     killed.clear();
     state = JsonNodeFactory.instance.nullNode();

@@ -10,6 +10,9 @@ final class ClientLimits {
   /** How far a sequence may be above the lowest unanswered one. */
   static final int SEQUENCE_WINDOW = 65_535;
 
+  /** Between the pings of a {@link NodeClient}: twice the shortest interval that nodes accept. */
+  static final int KEEP_ALIVE_SECONDS = 10;
+
   /** A reply batch or a chunk of a dump; the service sends far less. */
   static final int MESSAGE_BYTES_MAX = 16 * 1024 * 1024;
 

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /** gRPC over TCP, with or without TLS. */
 final class NettyTransport implements Transport {
@@ -31,6 +32,18 @@ final class NettyTransport implements Transport {
 
   @Override
   public ManagedChannel open(String endpoint, Executor executor) {
+    return builder(endpoint, executor).build();
+  }
+
+  /** The same, with connections that fail when a node stops answering pings during a call. */
+  Transport withKeepAlive() {
+    return (endpoint, executor) ->
+        builder(endpoint, executor)
+            .keepAliveTime(ClientLimits.KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
+            .build();
+  }
+
+  private NettyChannelBuilder builder(String endpoint, Executor executor) {
     InetSocketAddress address = Channels.address(endpoint);
     // One that is set for the whole JVM is meant for the web; it would refuse or log commands.
     ProxyDetector noProxy = target -> null;
@@ -38,7 +51,6 @@ final class NettyTransport implements Transport {
         .proxyDetector(noProxy)
         .executor(executor)
         .disableRetry()
-        .maxInboundMessageSize(ClientLimits.MESSAGE_BYTES_MAX)
-        .build();
+        .maxInboundMessageSize(ClientLimits.MESSAGE_BYTES_MAX);
   }
 }

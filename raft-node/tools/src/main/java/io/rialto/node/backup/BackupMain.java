@@ -1,7 +1,7 @@
 package io.rialto.node.backup;
 
-import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.store.StoreException;
+import io.rialto.node.worker.Worker;
 import io.rialto.proto.shape.DurationText;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -10,8 +10,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -31,18 +29,7 @@ public final class BackupMain {
   private BackupMain() {}
 
   public static void main(String[] arguments) {
-    MachineOption.replayQuietly();
-    java.util.logging.Logger.getLogger("").setLevel(java.util.logging.Level.WARNING);
-    Optional.ofNullable(Long.getLong("rialto.parent")).ifPresent(BackupMain::exitWith);
-    System.exit(commandLine().execute(arguments));
-  }
-
-  /** A launcher that gets SIGKILL cannot pass it on. */
-  private static void exitWith(long parent) {
-    ProcessHandle.of(parent)
-        .map(ProcessHandle::onExit)
-        .orElse(CompletableFuture.completedFuture(null))
-        .thenRun(() -> System.exit(FAILED));
+    Worker.run(new BackupMain(), arguments);
   }
 
   /** The verbs. */

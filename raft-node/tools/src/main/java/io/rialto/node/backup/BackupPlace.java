@@ -1,12 +1,12 @@
 package io.rialto.node.backup;
 
+import io.rialto.client.cli.S3Options;
 import io.rialto.node.objects.StoreAddress;
 import io.rialto.proto.cluster.BackupTakenRequest;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
 /** Where a subcommand's backups are: in a folder, or in a bucket with a temporary local copy. */
@@ -16,27 +16,19 @@ public final class BackupPlace implements Closeable {
   /** Null for a folder. */
   private final Mirror mirror;
 
-  /** The options that say which store an {@code s3://} address is in. */
-  public static final class Options {
-    @Option(names = "--s3-endpoint", paramLabel = "URL")
-    private String endpoint = "";
-
-    @Option(names = "--s3-region", paramLabel = "REGION")
-    private String region = "";
-
-    /** Asks no store yet. Throws {@link ParameterException} if the address is malformed. */
-    public BackupPlace open(CommandSpec spec, String place) throws IOException {
-      if (!StoreAddress.isUrl(place) && endpoint.isEmpty() && region.isEmpty()) {
-        return new BackupPlace(place, null);
-      }
-      StoreAddress address;
-      try {
-        address = new StoreAddress(StoreAddress.isUrl(place) ? place : "/", endpoint, region);
-      } catch (IllegalArgumentException e) {
-        throw new ParameterException(spec.commandLine(), e.getMessage(), e);
-      }
-      return new BackupPlace(address.url(), new Mirror(address.open(), MirrorDirectory.create()));
+  /** Asks no store yet. Throws {@link ParameterException} if the address is malformed. */
+  public static BackupPlace open(CommandSpec spec, String place, S3Options s3) throws IOException {
+    if (!StoreAddress.isUrl(place) && s3.endpoint().isEmpty() && s3.region().isEmpty()) {
+      return new BackupPlace(place, null);
     }
+    StoreAddress address;
+    try {
+      address =
+          new StoreAddress(StoreAddress.isUrl(place) ? place : "/", s3.endpoint(), s3.region());
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+    }
+    return new BackupPlace(address.url(), new Mirror(address.open(), MirrorDirectory.create()));
   }
 
   private BackupPlace(String name, Mirror mirror) {

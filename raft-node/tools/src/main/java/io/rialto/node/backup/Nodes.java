@@ -1,17 +1,12 @@
 package io.rialto.node.backup;
 
-import io.grpc.ChannelCredentials;
-import io.grpc.InsecureChannelCredentials;
-import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.MetadataUtils;
-import io.rialto.node.ops.Limits;
+import io.rialto.client.sdk.AccessClient;
+import io.rialto.client.sdk.ClientOptions;
+import io.rialto.client.sdk.Credentials;
+import io.rialto.client.sdk.NodeClient;
 import io.rialto.proto.access.AccessGrpc;
-import io.rialto.proto.access.CertificateRequest;
 import io.rialto.proto.access.LogInReply;
-import io.rialto.proto.access.LogInRequest;
 import io.rialto.proto.access.LogOutRequest;
 import io.rialto.proto.cluster.BackupPart;
 import io.rialto.proto.cluster.BackupRequest;
@@ -26,7 +21,7 @@ import io.rialto.proto.cluster.StatusRequest;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.tls.TlsFolder;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -39,7 +34,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The cluster's nodes, as an administrator reaches them. For one thread. */
+/** The calls that one backup makes to the cluster's nodes, through the SDK. For one thread. */
 final class Nodes implements Sources, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Nodes.class);
   private static final long ANSWER_MILLIS_MAX = 5_000;
@@ -47,19 +42,14 @@ final class Nodes implements Sources, AutoCloseable {
   /** On a busy host, loading the classes for the first connection can take longer than that. */
   private static final long SLOW_ANSWER_MILLIS_MAX = 15_000;
 
-  private static final Metadata.Key<String> AUTHORIZATION =
-      Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+  /** Enough to get past a node that stalls, and for an election. */
+  private static final Duration LOGIN_MAX = Duration.ofSeconds(30);
 
-  private final List<String> endpoints;
-  private final ChannelCredentials credentials;
+  private final ClientOptions options;
+  private final NodeClient client;
   private final boolean hasCertificate;
-  private final LogInRequest password;
-  private final Metadata logIn = new Metadata();
-
-  /** Where this has logged in by itself; null if it has not. */
-  private String loggedInAt;
-
-  private final Map<String, ManagedChannel> channels = new LinkedHashMap<>();
+  private String token;
+  private boolean hasLoggedIn;
 
   /** Null until they were asked. */
   private List<Node> members;
@@ -67,41 +57,18 @@ final class Nodes implements Sources, AutoCloseable {
   /**
    * Connects to none of them yet.
    *
-   * @param endpoints public addresses of some of them, host:port
-   * @param tls where their authority's certificate is; null if they speak plain text. With a
-   *     client's certificate there, its user logs in for as long as this is open
-   * @param token of a log-in that is used where there is no such certificate; null or empty for
-   *     none
-   * @param password to log in with for as long as this is open, before both of those; null for none
+   * @param options their password, or else a client certificate, logs in for as long as this is
+   *     open; without both, their token is used
    */
-  Nodes(List<String> endpoints, Path tls, String token, LogInRequest password) throws IOException {
-    this.password = password;
-    this.endpoints = endpoints;
-    this.credentials =
-        tls == null ? InsecureChannelCredentials.create() : new TlsFolder(tls).ofClient();
-    this.hasCertificate = tls != null && new TlsFolder(tls).hasClient();
-    if (token != null && !token.isEmpty() && !hasCertificate && password == null) {
-      logIn.put(AUTHORIZATION, "Bearer " + token);
-    }
+  Nodes(ClientOptions options) {
+    this.options = options;
+    this.hasCertificate = options.tls() != null && new TlsFolder(options.tls()).hasClient();
+    this.token = hasCertificate ? "" : options.credentials().token();
+    this.client = NodeClient.connect(options.withDeadline(LOGIN_MAX));
   }
 
   private ClusterBlockingStub calls(String endpoint) {
-    return ClusterGrpc.newBlockingStub(channel(endpoint))
-        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(logIn));
-  }
-
-  private ManagedChannel channel(String endpoint) {
-    ManagedChannel channel =
-        channels.computeIfAbsent(
-            endpoint,
-            address ->
-                NettyChannelBuilder.forTarget(address, credentials)
-                    // An HTTP proxy that is set for a machine's programs leads out of it.
-                    .proxyDetector(target -> null)
-                    .keepAliveTime(2L * Limits.KEEP_ALIVE_SECONDS_MIN, TimeUnit.SECONDS)
-                    .build());
-    channel.resetConnectBackoff();
-    return channel;
+    return ClusterGrpc.newBlockingStub(client.channel(endpoint, token));
   }
 
   @Override
@@ -124,7 +91,7 @@ final class Nodes implements Sources, AutoCloseable {
   private List<Node> ask(long waitMillis) throws IOException {
     Map<String, Node> answering = new LinkedHashMap<>();
     List<String> reasons = new ArrayList<>();
-    List<String> known = new ArrayList<>(endpoints);
+    List<String> known = new ArrayList<>(options.endpoints());
     for (int i = 0; i < known.size(); i++) {
       String endpoint = known.get(i);
       try {
@@ -144,39 +111,27 @@ final class Nodes implements Sources, AutoCloseable {
     return List.copyOf(answering.values());
   }
 
-  /** Only the leader can say who has shown a certificate. */
   @Override
   public void logIn() throws IOException {
-    if (loggedInAt != null || (!hasCertificate && password == null)) {
+    Credentials who = options.credentials();
+    if (hasLoggedIn || (!hasCertificate && who.user().isEmpty())) {
       return;
     }
-    String leader =
-        members().stream()
-            .filter(node -> node.status().getRole() == Role.LEADER && node.status().getReady())
-            .map(Node::endpoint)
-            .findFirst()
-            .orElseThrow(() -> new IOException("no node leads, and a login needs the leader"));
-    AccessGrpc.AccessBlockingStub access =
-        AccessGrpc.newBlockingStub(channel(leader))
-            .withDeadlineAfter(SLOW_ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS);
-    try {
-      LogInReply reply =
-          password == null
-              ? access.logInWithCertificate(CertificateRequest.getDefaultInstance())
-              : access.logIn(password);
-      if (reply.getCode() != ResultCode.OK) {
-        throw new IOException("the log-in was refused: " + reply.getMessage());
-      }
-      logIn.put(AUTHORIZATION, "Bearer " + reply.getToken());
-      loggedInAt = leader;
-    } catch (StatusRuntimeException e) {
-      throw new IOException(leader + " answers no log-in: " + reason(e), e);
+    AccessClient access = client.access("");
+    LogInReply reply =
+        who.user().isEmpty()
+            ? access.logInWithCertificate()
+            : access.logIn(who.user(), who.password());
+    if (reply.getCode() != ResultCode.OK) {
+      throw new IOException("the login failed: " + reply.getMessage());
     }
+    token = reply.getToken();
+    hasLoggedIn = true;
   }
 
   /** Whether {@link #logIn} has got a token of its own. */
   boolean hasLoggedIn() {
-    return loggedInAt != null;
+    return hasLoggedIn;
   }
 
   @Override
@@ -195,20 +150,9 @@ final class Nodes implements Sources, AutoCloseable {
     }
   }
 
-  private void logOut() {
-    try {
-      AccessGrpc.newBlockingStub(channel(loggedInAt))
-          .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(logIn))
-          .withDeadlineAfter(ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS)
-          .logOut(LogOutRequest.getDefaultInstance());
-    } catch (StatusRuntimeException e) {
-      LOG.debug("the log-in ends by itself", e);
-    }
-  }
-
   /** Without the token: a node refuses any call with one that has ended. */
   private NodeStatus status(String endpoint, long waitMillis) {
-    return ClusterGrpc.newBlockingStub(channel(endpoint))
+    return ClusterGrpc.newBlockingStub(client.channel(endpoint, ""))
         .withDeadlineAfter(waitMillis, TimeUnit.MILLISECONDS)
         .status(StatusRequest.getDefaultInstance());
   }
@@ -240,9 +184,10 @@ final class Nodes implements Sources, AutoCloseable {
 
   @Override
   public void close() {
-    if (loggedInAt != null) {
-      logOut();
+    if (hasLoggedIn) {
+      // If this fails, the login expires.
+      client.access(token).call(AccessGrpc.getLogOutMethod(), LogOutRequest.getDefaultInstance());
     }
-    channels.values().forEach(ManagedChannel::shutdownNow);
+    client.close();
   }
 }

@@ -1,10 +1,12 @@
 package io.rialto.node.backup;
 
+import io.rialto.client.cli.S3Options;
 import io.rialto.files.DurableFiles;
 import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.PrivateFiles;
+import io.rialto.subprocess.RestoreOptions;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -20,7 +22,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Makes data directories for a new life of a cluster out of a backup. */
@@ -30,30 +31,9 @@ final class RestoreCommand implements Callable<Integer> {
 
   @Mixin private MachineOption machine;
 
-  @Parameters(paramLabel = "FROM", description = "The backup directory.")
-  private String from;
+  @Mixin private RestoreOptions options;
 
-  @Mixin private BackupPlace.Options store;
-
-  @Option(
-      names = "--at",
-      paramLabel = "INDEX|TIME",
-      description =
-          "The point to restore (default: the latest). Several are allowed only with"
-              + " --accounts.")
-  private List<String> at = List.of();
-
-  @Option(
-      names = "--data",
-      paramLabel = "DIR",
-      description = "Create the nodes' data directories under DIR.")
-  private Path data;
-
-  @Option(
-      names = "--accounts",
-      paramLabel = "FILE",
-      description = "Instead of --data, write all accounts at that point to FILE.")
-  private Path accounts;
+  @Mixin private S3Options s3;
 
   @Option(
       names = "--next",
@@ -66,9 +46,9 @@ final class RestoreCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     List<Moment> moments = moments();
-    try (BackupPlace opened = store.open(spec, from)) {
+    try (BackupPlace opened = BackupPlace.open(spec, options.from, s3)) {
       place = opened;
-      if (accounts != null) {
+      if (options.accounts != null) {
         writeAccounts(moments);
       } else {
         restore(moments.get(0));
@@ -78,25 +58,23 @@ final class RestoreCommand implements Callable<Integer> {
       if (e instanceof ParameterException bad) {
         throw bad;
       }
-      remark(BackupMain.reason(e, data == null ? accounts : data));
+      remark(BackupMain.reason(e, options.data == null ? options.accounts : options.data));
       return BackupMain.FAILED;
     }
   }
 
   private List<Moment> moments() {
-    if ((data == null) == (accounts == null)) {
+    if ((options.data == null) == (options.accounts == null)) {
       throw new ParameterException(spec.commandLine(), "specify either --data or --accounts");
     }
     List<Moment> moments;
     try {
       moments =
-          at.stream()
-              .flatMap(text -> Moment.parseAll(text, ZoneId.systemDefault()).stream())
-              .toList();
+          options.at == null ? List.of() : Moment.parseAll(options.at, ZoneId.systemDefault());
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), "--at: " + e.getMessage(), e);
     }
-    if (moments.size() > 1 && accounts == null) {
+    if (moments.size() > 1 && options.accounts == null) {
       throw new ParameterException(spec.commandLine(), "--data accepts only one value for --at");
     }
     return moments.isEmpty() ? List.of(Moment.LATEST) : moments;
@@ -107,7 +85,7 @@ final class RestoreCommand implements Callable<Integer> {
   }
 
   private void restore(Moment moment) throws IOException {
-    RestoreTarget target = new RestoreTarget(data);
+    RestoreTarget target = new RestoreTarget(options.data);
     Restoration restoration = new Restoration(place.toRead(), machine.blueprint(), this::remark);
     RestoreTarget.Restored restored = target.fill(restoration, moment);
     PrintWriter out = spec.commandLine().getOut();
@@ -121,7 +99,7 @@ final class RestoreCommand implements Callable<Integer> {
             + ", data of "
             + String.join(", ", restoration.latest().getMembersList())
             + " in "
-            + data);
+            + options.data);
     ArchiveState archive = restored.archive();
     if (archive.watermark() > 0) {
       out.println(
@@ -152,7 +130,8 @@ final class RestoreCommand implements Callable<Integer> {
 
   private void writeAccounts(List<Moment> moments) throws IOException {
     Restoration restoration = new Restoration(place.toRead(), machine.blueprint(), this::remark);
-    Path work = Files.createTempDirectory(accounts.toAbsolutePath().getParent(), ".accounts-");
+    Path work =
+        Files.createTempDirectory(options.accounts.toAbsolutePath().getParent(), ".accounts-");
     // A state is written down before the log behind it has proven it.
     Path unproven = work.resolve("accounts");
     try {
@@ -167,13 +146,13 @@ final class RestoreCommand implements Callable<Integer> {
               });
         }
       }
-      if (Files.exists(accounts, LinkOption.NOFOLLOW_LINKS)) {
+      if (Files.exists(options.accounts, LinkOption.NOFOLLOW_LINKS)) {
         // It may be a pipe or a link, and it keeps its mode.
-        try (OutputStream out = Files.newOutputStream(accounts)) {
+        try (OutputStream out = Files.newOutputStream(options.accounts)) {
           Files.copy(unproven, out);
         }
       } else {
-        DurableFiles.move(unproven, accounts);
+        DurableFiles.move(unproven, options.accounts);
       }
     } finally {
       Directories.deleteFully(work);

@@ -1,15 +1,17 @@
 package io.rialto.node.backup;
 
-import com.google.protobuf.ByteString;
+import io.rialto.client.cli.S3Options;
+import io.rialto.client.sdk.ClientOptions;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.store.Directories;
-import io.rialto.proto.access.LogInRequest;
 import io.rialto.proto.cluster.BackupContents;
 import io.rialto.proto.cluster.BackupTakenRequest;
+import io.rialto.subprocess.BackupOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -29,7 +31,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Takes backups of a running cluster, one or one after the other, or checks a folder. */
@@ -47,10 +48,9 @@ final class TakeCommand implements Callable<Integer> {
 
   @Mixin private MachineOption machine;
 
-  @Parameters(paramLabel = "TO", description = "The backup directory.")
-  private String to;
+  @Mixin private BackupOptions options;
 
-  @Mixin private BackupPlace.Options store;
+  @Mixin private S3Options s3;
 
   @Option(names = "--endpoints", split = ",", paramLabel = "HOST:PORT")
   private List<String> endpoints;
@@ -60,21 +60,6 @@ final class TakeCommand implements Callable<Integer> {
 
   @Option(names = "--log-in", paramLabel = "USER")
   private String user;
-
-  @Option(names = "--verify")
-  private boolean verify;
-
-  @Option(names = "--forget")
-  private boolean forget;
-
-  @Option(names = "--every", paramLabel = "DURATION")
-  private String every;
-
-  @Option(names = "--keep", paramLabel = "DURATION")
-  private String keep;
-
-  @Option(names = "--json")
-  private boolean json;
 
   private final Map<String, String> environment;
   private BackupPlace place;
@@ -98,23 +83,25 @@ final class TakeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    Duration interval = BackupMain.duration(spec, "--every", every);
-    Duration kept = BackupMain.duration(spec, "--keep", keep);
-    if ((verify && forget) || ((verify || forget) && (every != null || keep != null))) {
+    Duration interval = BackupMain.duration(spec, "--every", options.every);
+    Duration kept = BackupMain.duration(spec, "--keep", options.keep);
+    if ((options.verify && options.forget)
+        || ((options.verify || options.forget)
+            && (options.every != null || options.keep != null))) {
       throw new ParameterException(
           spec.commandLine(),
           "--verify and --forget take no backup: they cannot be combined with each other,"
               + " --every or --keep");
     }
-    if (!verify && endpoints == null) {
+    if (!options.verify && endpoints == null) {
       throw new ParameterException(spec.commandLine(), "--endpoints is missing");
     }
-    try (BackupPlace opened = store.open(spec, to)) {
+    try (BackupPlace opened = BackupPlace.open(spec, options.to, s3)) {
       place = opened;
-      if (!verify && !forget) {
+      if (!options.verify && !options.forget) {
         return takeAll(interval, kept);
       }
-      return (verify ? verify() : forget()) ? BackupMain.DONE : BackupMain.FAILED;
+      return (options.verify ? verify() : forget()) ? BackupMain.DONE : BackupMain.FAILED;
     } catch (ParameterException usage) {
       throw usage;
     } catch (IOException | RuntimeException e) {
@@ -133,7 +120,7 @@ final class TakeCommand implements Callable<Integer> {
       FolderCheck check =
           FolderCheck.of(place.toRead(), machine.blueprint(), work.resolve("replay"));
       StringWriter report = new StringWriter();
-      if (json) {
+      if (options.json) {
         CheckReport.json(check, new PrintWriter(report));
       } else {
         CheckReport.text(check, new PrintWriter(report));
@@ -155,7 +142,7 @@ final class TakeCommand implements Callable<Integer> {
         remark(
             String.join(", ", deaf)
                 + " did not take it: repeat this as an administrator when all nodes are up");
-      } else if (!json) {
+      } else if (!options.json) {
         spec.commandLine()
             .getOut()
             .println(
@@ -167,17 +154,13 @@ final class TakeCommand implements Callable<Integer> {
     }
   }
 
-  private Nodes nodes() throws IOException {
-    LogInRequest password =
+  private Nodes nodes() {
+    ClientOptions cluster = ClientOptions.of(endpoints).withTls(tls);
+    byte[] password = Base64.getDecoder().decode(environment.getOrDefault(PASSWORD, ""));
+    return new Nodes(
         user == null
-            ? null
-            : LogInRequest.newBuilder()
-                .setUser(user)
-                .setPasswordBytes(
-                    ByteString.copyFrom(
-                        Base64.getDecoder().decode(environment.getOrDefault(PASSWORD, ""))))
-                .build();
-    return new Nodes(endpoints, tls, environment.get(TOKEN), password);
+            ? cluster.withToken(environment.getOrDefault(TOKEN, ""))
+            : cluster.withLogIn(user, new String(password, StandardCharsets.UTF_8)));
   }
 
   private int takeAll(Duration interval, Duration kept) throws InterruptedException {
@@ -264,7 +247,7 @@ final class TakeCommand implements Callable<Integer> {
     BackupContents contents = taken.record().getContents();
     String hash = HexFormat.of().formatHex(contents.getHash().toByteArray());
     PrintWriter out = spec.commandLine().getOut();
-    if (json) {
+    if (options.json) {
       out.printf(
           Locale.ROOT,
           "{\"logIndex\":%d,\"logTimeMillis\":%d,\"hash\":\"%s\",\"node\":\"%s\","

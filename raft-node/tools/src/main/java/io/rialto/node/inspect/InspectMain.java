@@ -1,13 +1,15 @@
 package io.rialto.node.inspect;
 
 import com.google.common.io.Closer;
+import io.rialto.client.cli.S3Options;
 import io.rialto.node.backup.BackupPlace;
 import io.rialto.node.objects.StoreAddress;
 import io.rialto.node.offline.Scratch;
 import io.rialto.node.ops.Reasons;
-import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.raft.ratis.StoredLog.Range;
 import io.rialto.node.store.StoreException;
+import io.rialto.node.worker.Worker;
+import io.rialto.subprocess.InspectOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
@@ -24,10 +26,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The options are those of {@code ./rialto inspect}, which describes them. */
+/** The worker of {@code ./rialto inspect}. */
 @Command(name = "inspect")
 public final class InspectMain implements Callable<Integer> {
   private static final int DONE = 0;
@@ -37,28 +38,9 @@ public final class InspectMain implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Parameters(arity = "1..2")
-  private List<String> directories;
+  @Mixin private InspectOptions options;
 
-  @Mixin private BackupPlace.Options store;
-
-  @Option(names = "--diff")
-  private boolean isDiff;
-
-  @Option(names = "--log")
-  private String log;
-
-  @Option(names = "--account")
-  private String account;
-
-  @Option(names = "--rows")
-  private String prefix;
-
-  @Option(names = "--checksums")
-  private boolean withChecksums;
-
-  @Option(names = "--at")
-  private Long at;
+  @Mixin private S3Options s3;
 
   @Option(names = "--machine")
   private String machine;
@@ -66,8 +48,7 @@ public final class InspectMain implements Callable<Integer> {
   private final List<BackupPlace> buckets = new ArrayList<>();
 
   public static void main(String[] arguments) {
-    MachineOption.replayQuietly();
-    System.exit(new CommandLine(new InspectMain()).setExpandAtFiles(false).execute(arguments));
+    Worker.run(new InspectMain(), arguments);
   }
 
   @Override
@@ -80,7 +61,7 @@ public final class InspectMain implements Callable<Integer> {
             Scratch.in(Path.of(System.getProperty("java.io.tmpdir")), "rialto-inspect-");
         Closer copies = Closer.create()) {
       List<Path> local = new ArrayList<>();
-      for (String directory : directories) {
+      for (String directory : options.directories) {
         local.add(StoreAddress.isUrl(directory) ? fetch(directory, copies) : Path.of(directory));
       }
       return inspect(local, work.path(), output()) ? DONE : FAILED;
@@ -96,7 +77,7 @@ public final class InspectMain implements Callable<Integer> {
   }
 
   private Path fetch(String url, Closer copies) throws IOException {
-    BackupPlace bucket = copies.register(store.open(spec, url));
+    BackupPlace bucket = copies.register(BackupPlace.open(spec, url, s3));
     buckets.add(bucket);
     return bucket.fetch();
   }
@@ -128,29 +109,38 @@ public final class InspectMain implements Callable<Integer> {
 
   /** What is wrong with the options; null if nothing is. */
   private String misuse() {
-    boolean showsRows = isDiff || account != null || prefix != null || withChecksums;
+    boolean showsRows =
+        options.isDiff
+            || options.account != null
+            || options.prefix != null
+            || options.withChecksums;
     long views =
-        Stream.of(isDiff, log != null, account != null, prefix != null, withChecksums)
+        Stream.of(
+                options.isDiff,
+                options.log != null,
+                options.account != null,
+                options.prefix != null,
+                options.withChecksums)
             .filter(isAsked -> isAsked)
             .count();
     if (views > 1) {
       return "choose one of --log, --account, --rows, --checksums and --diff";
     }
-    if (directories.size() != (isDiff ? 2 : 1)) {
+    if (options.directories.size() != (options.isDiff ? 2 : 1)) {
       return "name one directory, or two with --diff";
     }
-    if (at != null && (!showsRows || at < 1)) {
+    if (options.at != null && (!showsRows || options.at < 1)) {
       return "--at is a log index from 1 on, for --account, --rows, --checksums or --diff";
     }
-    return log != null && range() == null
-        ? "--log takes FIRST..LAST, FIRST.., ..LAST or one index, not \"" + log + "\""
+    return options.log != null && range() == null
+        ? "--log takes FIRST..LAST, FIRST.., ..LAST or one index, not \"" + options.log + "\""
         : null;
   }
 
   /** Null if the option is no range. */
   private Range range() {
-    Matcher parts = RANGE.matcher(log);
-    if (log.isEmpty() || !parts.matches()) {
+    Matcher parts = RANGE.matcher(options.log);
+    if (options.log.isEmpty() || !parts.matches()) {
       return null;
     }
     long first = parts.group(1).isEmpty() ? 0 : Long.parseLong(parts.group(1));
@@ -163,11 +153,11 @@ public final class InspectMain implements Callable<Integer> {
   private boolean inspect(List<Path> local, Path work, PrintWriter out) throws IOException {
     Replica replica = Replica.read(local.get(0), machine, work);
     ReplicaReport report = new ReplicaReport(replica, out);
-    if (isDiff) {
+    if (options.isDiff) {
       Replica other = Replica.read(local.get(1), machine, work);
       boolean areEqual =
           new Comparison(replica, other, out)
-              .print(at == null ? OptionalLong.empty() : OptionalLong.of(at));
+              .print(options.at == null ? OptionalLong.empty() : OptionalLong.of(options.at));
       boolean isDamaged = report.damage();
       boolean isOtherDamaged = new ReplicaReport(other, out).damage();
       return areEqual && !isDamaged && !isOtherDamaged;
@@ -182,13 +172,13 @@ public final class InspectMain implements Callable<Integer> {
   }
 
   private void show(ReplicaReport report, Replica replica) throws IOException {
-    if (log != null) {
+    if (options.log != null) {
       report.log(range());
-    } else if (account != null) {
-      report.account(account, index(replica));
-    } else if (prefix != null) {
-      report.rows(prefix, index(replica));
-    } else if (withChecksums) {
+    } else if (options.account != null) {
+      report.account(options.account, index(replica));
+    } else if (options.prefix != null) {
+      report.rows(options.prefix, index(replica));
+    } else if (options.withChecksums) {
       report.verify();
       report.tableChecksums(index(replica));
     } else {
@@ -197,6 +187,6 @@ public final class InspectMain implements Callable<Integer> {
   }
 
   private long index(Replica replica) throws IOException {
-    return at == null ? replica.latest() : at;
+    return options.at == null ? replica.latest() : options.at;
   }
 }

@@ -7,10 +7,11 @@ import io.rialto.node.offline.ReplicaMachine;
 import io.rialto.node.offline.Scratch;
 import io.rialto.node.ops.NodeFiles;
 import io.rialto.node.ops.Reasons;
-import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.raft.ratis.StoredLog;
 import io.rialto.node.store.PrivateFiles;
 import io.rialto.node.store.StoreException;
+import io.rialto.node.worker.Worker;
+import io.rialto.subprocess.RecoverOptions;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -22,29 +23,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
-import picocli.CommandLine;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
  * Makes data directories for a new life of a cluster from the best one that is left. The new life
  * has another cluster id: a node of before, should its disk be found later, is no member of it.
  */
-@Command(
-    name = "recover",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
-    description =
-        "Creates data directories for all nodes of a cluster from the most up-to-date"
-            + " surviving one.",
-    exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {
-      "0:the directories were created",
-      "1:no data is left, recovery is not needed, or a directory cannot be read or" + " written",
-      "2:invalid options"
-    })
+@Command(name = "recover")
 public final class RecoverMain implements Callable<Integer> {
   private static final int DONE = 0;
   private static final int FAILED = 1;
@@ -54,20 +45,12 @@ public final class RecoverMain implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Option(
-      names = "--from",
-      paramLabel = "DIR",
-      required = true,
-      arity = "1..*",
-      description = "The surviving data directories. Their nodes must be stopped.")
-  private List<Path> from;
+  @Mixin private RecoverOptions options;
 
-  @Option(
-      names = "--to",
-      paramLabel = "DIR",
-      required = true,
-      description = "Create a data directory for each node under DIR.")
-  private Path to;
+  /**
+   * The directories of a local cluster. They may contain commas, at which {@code --from} splits.
+   */
+  @Parameters private List<Path> further = List.of();
 
   @Option(
       names = "--cluster-id",
@@ -75,22 +58,18 @@ public final class RecoverMain implements Callable<Integer> {
       description = "The cluster's new id (default: the old one with -life- and a random suffix).")
   private String clusterId;
 
-  @Option(names = "--at", paramLabel = "INDEX", description = "The last log entry to keep.")
-  private Long at;
-
   @Option(names = "--machine", paramLabel = "JAR", description = "A custom state machine.")
   private String machine;
 
   public static void main(String[] arguments) {
-    MachineOption.replayQuietly();
-    System.exit(new CommandLine(new RecoverMain()).execute(arguments));
+    Worker.run(new RecoverMain(), arguments);
   }
 
   @Override
   public Integer call() {
     try {
       requireEmptyTarget();
-      try (Scratch work = Scratch.in(PrivateFiles.createDirectory(to), WORK)) {
+      try (Scratch work = Scratch.in(PrivateFiles.createDirectory(options.to), WORK)) {
         recover(work.path());
       }
       return DONE;
@@ -101,6 +80,10 @@ public final class RecoverMain implements Callable<Integer> {
     }
   }
 
+  private List<Path> sources() {
+    return Stream.concat(options.from.stream(), further.stream()).toList();
+  }
+
   private int fail(String why) {
     spec.commandLine().getErr().println("recover: " + why);
     spec.commandLine().getErr().flush();
@@ -108,32 +91,32 @@ public final class RecoverMain implements Callable<Integer> {
   }
 
   private void requireEmptyTarget() throws IOException {
-    if (!new NodeFiles(to).isEmpty()) {
-      throw new IOException(to + " is not empty: name a new directory with --to");
+    if (!new NodeFiles(options.to).isEmpty()) {
+      throw new IOException(options.to + " is not empty: name a new directory with --to");
     }
-    Path existing = to.toAbsolutePath().normalize();
+    Path existing = options.to.toAbsolutePath().normalize();
     while (!Files.exists(existing)) {
       existing = existing.getParent();
     }
-    for (Path source : from) {
+    for (Path source : sources()) {
       if (Files.exists(source) && existing.toRealPath().startsWith(source.toRealPath())) {
-        throw new IOException(to + " is inside " + source + ", which must stay as it is");
+        throw new IOException(options.to + " is inside " + source + ", which must stay as it is");
       }
     }
   }
 
   private void recover(Path work) throws IOException {
-    DiskChoice choice = new DiskChoice(read(work), from.size() == 1);
+    DiskChoice choice = new DiskChoice(read(work), sources().size() == 1);
     NodeDisk best = choice.best();
     List<String> members = choice.members(best);
-    if (at == null) {
+    if (options.at == null) {
       choice.requireLoss(members);
     }
     ReplicaMachine code = ReplicaMachine.of(best.history(), work, machine);
-    OptionalLong last = at == null ? OptionalLong.empty() : OptionalLong.of(at);
+    OptionalLong last = options.at == null ? OptionalLong.empty() : OptionalLong.of(options.at);
     String next =
         new Recovery(best, code, last, work, this::say)
-            .into(to, members, Optional.ofNullable(clusterId));
+            .into(options.to, members, Optional.ofNullable(clusterId));
     say(
         "all nodes go on from "
             + best.name()
@@ -141,13 +124,13 @@ public final class RecoverMain implements Callable<Integer> {
     if (!code.hasCode()) {
       say("the nodes need --machine with the jar of " + code.mark());
     }
-    say("cluster id " + next + ", data directories in " + to);
+    say("cluster id " + next + ", data directories in " + options.to);
   }
 
   /** Says what each directory holds, and returns those that hold something. */
   private List<NodeDisk> read(Path work) throws IOException {
     List<NodeDisk> disks = new ArrayList<>();
-    for (Path directory : from) {
+    for (Path directory : sources()) {
       try {
         Optional<NodeDisk> disk = NodeDisk.read(directory, work);
         if (disk.isPresent()) {

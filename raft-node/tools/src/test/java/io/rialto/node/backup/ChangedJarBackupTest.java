@@ -6,6 +6,7 @@ import static io.rialto.node.raft.InProcessCluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.rialto.client.sdk.ClientOptions;
 import io.rialto.node.plugged.Edition;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.raft.ServingCluster;
@@ -59,7 +60,7 @@ class ChangedJarBackupTest {
 
   private void backUp(ServingCluster cluster, Plugged machine) throws IOException {
     await().atMost(PATIENCE).until(() -> cluster.node("n1").monitor().ready());
-    try (Nodes nodes = new Nodes(List.of(cluster.endpoint("n1")), null, null, null)) {
+    try (Nodes nodes = new Nodes(ClientOptions.of(List.of(cluster.endpoint("n1"))))) {
       BackupFolder folder = new BackupFolder(directory.resolve("backup"));
       new Backup(folder, machine, nodes, new FileChecks(), Clock.systemUTC(), remarks::add)
           .take(null);

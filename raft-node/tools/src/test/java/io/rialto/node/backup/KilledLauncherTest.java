@@ -2,6 +2,7 @@ package io.rialto.node.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.subprocess.ParentWatch;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -15,13 +16,12 @@ import org.junit.jupiter.api.io.TempDir;
 class KilledLauncherTest {
   @Test
   void aBackupServiceEndsWithItsLauncher(@TempDir Path work) throws Exception {
-    Process launcher = new ProcessBuilder("cat").start();
     try (ServerSocket node = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       Process backup =
           new ProcessBuilder(
                   Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                   "-XX:TieredStopAtLevel=1",
-                  "-Drialto.parent=" + launcher.pid(),
+                  ParentWatch.JVM_OPTION,
                   "-cp",
                   System.getProperty("java.class.path"),
                   BackupMain.class.getName(),
@@ -35,15 +35,13 @@ class KilledLauncherTest {
       try (Socket call = node.accept()) {
         assertThat(call.isConnected() && backup.isAlive()).isTrue();
 
-        launcher.destroyForcibly();
+        backup.getOutputStream().close();
 
         assertThat(backup.onExit()).succeedsWithin(Duration.ofMinutes(2));
         assertThat(backup.exitValue()).isEqualTo(BackupMain.FAILED);
       } finally {
         backup.destroyForcibly();
       }
-    } finally {
-      launcher.destroyForcibly();
     }
   }
 }

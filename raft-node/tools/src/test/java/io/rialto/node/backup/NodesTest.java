@@ -6,6 +6,7 @@ import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
+import io.rialto.client.sdk.ClientOptions;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Role;
@@ -22,7 +23,7 @@ class NodesTest {
   void aLeaderWhoseFirstAnswerIsLateIsAskedAgain() throws IOException {
     List<Server> servers = List.of(node(Role.LEADER, 1), node(Role.FOLLOWER, 0));
     List<String> endpoints = servers.stream().map(node -> "127.0.0.1:" + node.getPort()).toList();
-    try (Nodes nodes = new Nodes(endpoints, null, null, null)) {
+    try (Nodes nodes = new Nodes(ClientOptions.of(endpoints))) {
       assertThat(nodes.members()).anyMatch(node -> node.status().getRole() == Role.LEADER);
     } finally {
       servers.forEach(Server::shutdownNow);

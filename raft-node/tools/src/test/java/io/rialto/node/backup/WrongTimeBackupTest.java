@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.rialto.client.sdk.ClientOptions;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Rows;
@@ -84,7 +85,7 @@ class WrongTimeBackupTest {
   private static void backUp(ServingCluster cluster, TestFolder folder, Duration clockError)
       throws IOException {
     await().atMost(PATIENCE).until(() -> cluster.node("n1").monitor().ready());
-    try (Nodes nodes = new Nodes(List.of(cluster.endpoint("n1")), null, null, null)) {
+    try (Nodes nodes = new Nodes(ClientOptions.of(List.of(cluster.endpoint("n1"))))) {
       folder.backUp(nodes, Duration.ofDays(7), Instant.now().plus(clockError));
     }
   }

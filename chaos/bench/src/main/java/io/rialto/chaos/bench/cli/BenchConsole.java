@@ -3,7 +3,6 @@ package io.rialto.chaos.bench.cli;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.admin.ExitCodes;
 import io.rialto.admin.cluster.Programs;
-import io.rialto.chaos.bench.BenchProcess;
 import io.rialto.chaos.terminal.ProgressScreen;
 import io.rialto.chaos.terminal.ProgressView;
 import io.rialto.client.cli.Checkout;
@@ -56,7 +55,6 @@ final class BenchConsole {
    * @param next what to try next
    */
   int carryThrough(String name, String next, Bench bench) throws InterruptedException {
-    BenchProcess.exitWithParent();
     boolean symbols = Charset.defaultCharset().name().startsWith("UTF");
     try {
       ProgressView view = new ProgressView(System.err, Terminal.isStandardError(), symbols, "done");

@@ -1,13 +1,15 @@
 package io.rialto.admin.cluster.cli;
 
 import io.rialto.admin.ExitCodes;
-import io.rialto.admin.cluster.OfflineProgram;
 import io.rialto.admin.cluster.Programs;
 import io.rialto.admin.cluster.StoredCluster;
+import io.rialto.admin.cluster.WorkerJvm;
 import io.rialto.client.cli.Checkout;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.cli.Reason;
+import io.rialto.subprocess.ParsedOptions;
+import io.rialto.subprocess.RecoverOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -19,7 +21,6 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
@@ -49,49 +50,28 @@ final class ClusterRecoverVerb implements Callable<Integer> {
 
   @Mixin private ClusterChoice choice;
 
-  @Option(
-      names = "--from",
-      paramLabel = "DIR",
-      split = ",",
-      description =
-          "The surviving data directories (default: all those of a cluster on this host)."
-              + " The one with the latest log entry is used; a diverged one is used only if it is"
-              + " the only one given.")
-  private List<Path> from = List.of();
-
-  @Option(
-      names = "--to",
-      paramLabel = "DIR",
-      required = true,
-      description = "Create the nodes' new data directories under DIR.")
-  private Path to;
-
-  @Option(
-      names = "--at",
-      paramLabel = "INDEX",
-      description =
-          "The last log entry to keep; later commands are listed and dropped (default: keep"
-              + " the stored state and replay the rest of the log).")
-  private Long at;
+  @Mixin private RecoverOptions options;
 
   @Mixin private MachineChoice machine;
 
   @Override
   public Integer call() throws InterruptedException {
-    if (at != null && at < 1) {
-      throw new ParameterException(spec.commandLine(), "--at is a log index from 1 on, not " + at);
+    if (options.at != null && options.at < 1) {
+      throw new ParameterException(
+          spec.commandLine(), "--at is a log index from 1 on, not " + options.at);
     }
     PrintWriter out = spec.commandLine().getOut();
     try {
       Optional<ClusterFile> former =
-          from.isEmpty()
+          options.from.isEmpty()
               ? Optional.of(ClusterFile.load(choice.directory()))
-              : StoredCluster.fileOf(from.get(0));
+              : StoredCluster.fileOf(options.from.get(0));
       List<String> command = Programs.below(Checkout.root()).recovery(words(former));
-      int exitCode = OfflineProgram.run(command, out, spec.commandLine().getErr());
+      int exitCode = WorkerJvm.run(command, out, spec.commandLine().getErr());
       if (exitCode == ExitCodes.DONE) {
         ClusterChoice.say(out, "For nodes on other hosts see docs/operating/recovery.md.");
-        ClusterChoice.say(out, "Next: " + next(to, former.map(ClusterFile::tls).isPresent()));
+        ClusterChoice.say(
+            out, "Next: " + next(options.to, former.map(ClusterFile::tls).isPresent()));
       }
       return exitCode;
     } catch (IOException e) {
@@ -101,18 +81,15 @@ final class ClusterRecoverVerb implements Callable<Integer> {
   }
 
   private List<String> words(Optional<ClusterFile> former) {
-    List<String> words = new ArrayList<>(List.of("--to=" + to));
-    if (at != null) {
-      words.add("--at=" + at);
-    }
+    List<String> words = new ArrayList<>();
     machine
         .path()
         .or(() -> former.flatMap(StoredCluster::jarOf))
         .ifPresent(jar -> words.add("--machine=" + jar));
-    if (from.isEmpty()) {
-      former.orElseThrow().nodes().forEach(node -> words.add("--from=" + node.data()));
+    words.addAll(ParsedOptions.arguments(options));
+    if (options.from.isEmpty()) {
+      former.orElseThrow().nodes().forEach(node -> words.add(node.data()));
     }
-    from.forEach(directory -> words.add("--from=" + directory));
     return words;
   }
 

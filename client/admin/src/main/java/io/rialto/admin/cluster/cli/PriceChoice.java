@@ -8,128 +8,66 @@ import io.rialto.admin.cluster.Programs;
 import io.rialto.admin.cluster.SimulatedPrices;
 import io.rialto.admin.cluster.StoredCluster;
 import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.subprocess.HttpPriceOptions;
+import io.rialto.subprocess.ParsedOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** The options of {@code cluster up} that it passes on to the quote proxy, and remembers. */
 final class PriceChoice {
-  private final Map<String, List<String>> given = new LinkedHashMap<>();
 
   @Option(
       names = PriceSettings.SOURCE,
       paramLabel = "SOURCE",
+      converter = LocalSource.class,
       description =
           "Where prices come from: simulator (the default); finnhub, with the key in"
               + " FINNHUB_API_KEY; twelvedata, with TWELVE_DATA_API_KEY; or http for another JSON"
               + " API, with PRICES_API_KEY. The source and its options persist across restarts; the"
               + " key does not.")
-  void source(String source) {
-    if (source.equalsIgnoreCase("legacy")) {
-      throw new IllegalArgumentException("a local cluster has the simulator, and no legacy server");
+  private String source;
+
+  @Mixin private HttpPriceOptions http;
+
+  static final class LocalSource implements ITypeConverter<String> {
+    @Override
+    public String convert(String source) {
+      if (source.equalsIgnoreCase("legacy")) {
+        throw new TypeConversionException(
+            "a local cluster has the simulator, and no legacy server");
+      }
+      return source;
     }
-    put(PriceSettings.SOURCE, source);
   }
 
-  @Option(
-      names = "--prices-key-file",
-      paramLabel = "FILE",
-      description = "Read the API key from FILE instead of the environment.")
-  void keyFile(Path file) {
-    put("--prices-key-file", file.toAbsolutePath());
-  }
-
-  @Option(
-      names = "--prices-max-age",
-      paramLabel = "AGE",
-      description = "Reject prices older than AGE, such as 15m (default: off).")
-  void ageMax(String age) {
-    put("--prices-max-age", age);
-  }
-
-  @Option(
-      names = "--prices-per-minute",
-      paramLabel = "N",
-      description = "Maximum price requests in any minute (default: the free plan's).")
-  void perMinute(int requests) {
-    put("--prices-per-minute", requests);
-  }
-
-  @Option(
-      names = "--prices-per-day",
-      paramLabel = "N",
-      description = "Maximum price requests in a UTC day (default: the free plan's).")
-  void perDay(int requests) {
-    put("--prices-per-day", requests);
-  }
-
-  @Option(
-      names = "--prices-url",
-      paramLabel = "URL",
-      description =
-          "For a preset, another base URL. For http, the URL with {symbol} and optionally {key}.")
-  void url(String url) {
-    put("--prices-url", url);
-  }
-
-  @Option(
-      names = "--prices-ca",
-      paramLabel = "FILE",
-      description = "Trust the PEM certificates in FILE for the price source.")
-  void ca(Path file) {
-    put("--prices-ca", file.toAbsolutePath());
-  }
-
-  @Option(
-      names = "--prices-header",
-      paramLabel = "HEADER",
-      description = "For http: a request header, such as 'X-Api-Key: {key}'. Repeatable.")
-  void headers(List<String> headers) {
-    putAll("--prices-header", headers);
-  }
-
-  @Option(
-      names = "--prices-pointer",
-      paramLabel = "POINTER",
-      description = "For http: the JSON pointer to the price in US dollars.")
-  void price(String pointer) {
-    put("--prices-pointer", pointer);
-  }
-
-  @Option(
-      names = "--prices-time-pointer",
-      paramLabel = "POINTER",
-      description = "For http: the JSON pointer to the price's time.")
-  void time(String pointer) {
-    put("--prices-time-pointer", pointer);
-  }
-
-  @Option(
-      names = "--prices-error-pointer",
-      paramLabel = "POINTER",
-      description = "For http: a JSON pointer to an error code or text. Repeatable.")
-  void errors(List<String> pointers) {
-    putAll("--prices-error-pointer", pointers);
-  }
-
-  private void put(String option, Object value) {
-    given.put(option, List.of(value.toString()));
-  }
-
-  private void putAll(String option, List<String> values) {
-    if (!values.isEmpty()) {
-      given.put(option, List.copyOf(values));
+  private Map<String, List<String>> given() {
+    Map<String, List<String>> given = new LinkedHashMap<>();
+    if (isComplete()) {
+      given.put(PriceSettings.SOURCE, List.of(source));
     }
+    ParsedOptions.byName(http)
+        .forEach(
+            (name, values) -> given.put(name, values.stream().map(PriceChoice::stored).toList()));
+    return given;
+  }
+
+  /** The next start may have another working directory. */
+  private static String stored(Object value) {
+    return (value instanceof Path file ? file.toAbsolutePath() : value).toString();
   }
 
   /** With a source the options are complete, and can be checked before any cluster is laid out. */
   void checkIfComplete(Programs programs) throws IOException, InterruptedException {
     if (isComplete()) {
-      new PriceSettings(given).check(programs);
+      new PriceSettings(given()).check(programs);
     }
   }
 
@@ -137,14 +75,14 @@ final class PriceChoice {
   void applyTo(ProcessCluster cluster, Programs programs, Consumer<String> progress)
       throws IOException, InterruptedException {
     PriceSettings settings =
-        isComplete() ? new PriceSettings(given) : PriceSettings.of(cluster.file()).with(given);
+        isComplete() ? new PriceSettings(given()) : PriceSettings.of(cluster.file()).with(given());
     if (!isComplete()) {
       settings.check(programs);
     }
     if (!settings.isSimulator()) {
       SimulatedPrices.awaitExpiry(cluster.file(), progress);
     }
-    if (!given.isEmpty()) {
+    if (!given().isEmpty()) {
       settings.save(cluster.file());
     }
     cluster.setSimulated(settings.isSimulator());
@@ -181,6 +119,6 @@ final class PriceChoice {
   }
 
   private boolean isComplete() {
-    return given.containsKey(PriceSettings.SOURCE);
+    return source != null;
   }
 }

@@ -1,0 +1,38 @@
+package io.rialto.subprocess;
+
+import java.nio.file.Path;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The options of {@code restore} that its worker reads. */
+public final class RestoreOptions {
+  @Parameters(
+      paramLabel = "FROM",
+      description = "A directory or s3://BUCKET/PREFIX written by ./rialto backup.")
+  public String from;
+
+  @Option(
+      names = "--at",
+      paramLabel = "INDEX|TIME",
+      description =
+          "The last log index to include, or a time: 2026-12-19T18:02:11Z, \"2026-12-19"
+              + " 18:02:11\" in this host's time zone, @SECONDS, or the output of date (default:"
+              + " the latest point in the backup).")
+  public String at;
+
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description =
+          "Create the nodes' data directories under DIR, which must be empty or not exist.")
+  public Path data;
+
+  @Option(
+      names = "--accounts",
+      paramLabel = "FILE",
+      description =
+          "Instead of --data, write all accounts at that point to FILE as length-delimited"
+              + " SummaryReply messages (trading.proto). --at may then list several points,"
+              + " separated by commas.")
+  public Path accounts;
+}
