@@ -68,6 +68,9 @@ class SecureClusterIT {
     cli.ok("login", "alice", "--certificate", own);
     cli.ok("add", "alice", "5", "--as", "alice");
     requireCertificateOfAliceOnly(ClientOptions.of(cluster.endpoints()).withTls(Path.of(own)));
+    cli.ok("users", "change", "alice", "--disable", "--as", "root");
+    assertThat(cli.run("login", "alice", "--certificate", own).words())
+        .contains("no user's certificate");
     String endpoints = String.join(",", cluster.endpoints());
     cli.ok("cluster", "status", "--endpoints", endpoints, "--tls", tls.path().toString());
   }

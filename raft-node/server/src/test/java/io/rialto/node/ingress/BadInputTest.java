@@ -34,6 +34,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Bad input gets a clear error that names it; nothing changes and everyone's work goes on. */
 @Tag("P7")
@@ -281,6 +283,20 @@ class BadInputTest {
     return node.calls()
         .withCompression("gzip")
         .execute(ExecuteRequest.newBuilder().setCommand(command).build());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n9, 32, by a member", "n1, 31, has 32 bytes"})
+  void onlyAMembersWholeHashCountsInTheVoteOnDivergence(String nodeId, int bytes, String reason) {
+    HashReportRequest report =
+        HashReportRequest.newBuilder()
+            .setNodeId(nodeId)
+            .setLogIndex(1)
+            .setHash(ByteString.copyFrom(new byte[bytes]))
+            .build();
+
+    assertThatThrownBy(() -> PeersGrpc.newBlockingStub(node.channel).reportHash(report))
+        .hasMessageContainingAll("INVALID_ARGUMENT", reason);
   }
 
   @Test

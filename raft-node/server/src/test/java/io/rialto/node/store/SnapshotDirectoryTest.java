@@ -3,6 +3,7 @@ package io.rialto.node.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -90,6 +91,33 @@ class SnapshotDirectoryTest {
 
     snapshots.deleteOld(3, -1);
     assertThat(snapshots.list()).extracting(StoredSnapshot::index).containsExactly(5L, 4L, 3L);
+  }
+
+  @Test
+  void onlyChosenSnapshotsBeforeTheIndexAreDeletedAlsoDamagedOnes() throws IOException {
+    for (int index = 1; index <= 5; index++) {
+      snapshots.create(1, index, files("a.sst"));
+    }
+    Files.delete(root.resolve("1_1/a.sst"));
+
+    snapshots.deleteBefore(4, directory -> !directory.endsWith("1_2"));
+
+    assertThat(root.toFile().list()).containsExactlyInAnyOrder("1_2", "1_4", "1_5");
+  }
+
+  @Test
+  void aSecondSnapshotOfAnEntryIsDeletedAndTheFirstStays() throws IOException {
+    StoredSnapshot first = snapshots.create(1, 9, files("a.sst"));
+
+    StoredSnapshot kept =
+        snapshots.create(
+            directory -> {
+              files("b.sst").accept(directory);
+              return new AppliedMark(9, 1, 0, new byte[32]);
+            });
+
+    assertThat(kept.files()).isEqualTo(first.files()).allMatch(Files::exists);
+    assertThat(root.toFile().list()).containsExactly("1_9");
   }
 
   private static Consumer<Path> files(String... names) {

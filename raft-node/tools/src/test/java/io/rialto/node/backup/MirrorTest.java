@@ -14,6 +14,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -139,5 +140,41 @@ class MirrorTest {
     assertThat(backUp(store, 240, null)).isTrue();
 
     assertThat(bucket.restore(100).hash()).isEqualTo(cluster.stateAt(100).hash());
+  }
+
+  @Test
+  void aPullDropsTheCopyOfWhatTheStoreHasLost() throws IOException {
+    TestFolder bucket = released.copyTo(directory.resolve("losing"));
+    try (Mirror mirror =
+        new Mirror(new FolderStore(bucket.root), Files.createTempDirectory(directory, "copy-"))) {
+      mirror.pull();
+      assertThat(mirror.root().resolve("log/log_56-151")).exists();
+      Files.delete(bucket.root.resolve("log/log_56-151"));
+      Map<String, String> stored = bucket.files();
+
+      mirror.pull();
+
+      assertThat(mirror.root().resolve("log/log_56-151")).doesNotExist();
+      assertThat(bucket.files()).isEqualTo(stored);
+    }
+  }
+
+  @Test
+  void onlyTheCopiesOfDeadProcessesAreDeleted() throws IOException {
+    Path living = MirrorDirectory.create();
+    // No process has this id.
+    String ofTheDead = "rialto-s3-copy-" + Integer.MAX_VALUE + "-";
+    Path dead = Files.createTempDirectory(ofTheDead);
+    Path foreign = Files.createTempDirectory(ofTheDead + "notes");
+    Path link = Files.createSymbolicLink(Path.of(dead + "0"), foreign);
+    try {
+      MirrorDirectory.create();
+
+      assertThat(dead).doesNotExist();
+      assertThat(List.of(living, foreign, link)).allMatch(Files::exists);
+    } finally {
+      Files.deleteIfExists(link);
+      Files.deleteIfExists(foreign);
+    }
   }
 }

@@ -226,4 +226,32 @@ class RetainedLogTest {
 
     assertThat(log.holding(6)).isPresent();
   }
+
+  @Test
+  void aRestartDeletesWhatACallWasSendingAndNoLogThatWaits() throws IOException {
+    RetainedLog log = open(Long.MAX_VALUE);
+    log.backedUp(mark("/b", 5, 1, 0));
+    log.keep(50);
+    engineDeletesAllBut("log_inprogress_50");
+    Path sent = Files.createDirectories(log.forCall("killed"));
+    Files.createLink(sent.resolve("segment"), log.holding(6).orElseThrow().file());
+
+    RetainedLog restarted = open(Long.MAX_VALUE);
+
+    assertThat(sent).doesNotExist();
+    assertThat(restarted.bytes()).isEqualTo(5 * FILE_BYTES);
+    assertThat(restarted.latest().logIndex()).isEqualTo(5);
+  }
+
+  @Test
+  void aDamagedSegmentIsDiscardedAlone() throws IOException {
+    RetainedLog log = open(Long.MAX_VALUE);
+    log.backedUp(mark("/b", 5, 1, 0));
+    log.keep(50);
+    engineDeletesAllBut("log_inprogress_50");
+
+    log.discard(log.holding(25).orElseThrow());
+
+    assertThat(log.keptAlone()).extracting(LogSegment::start).containsExactly(0L, 10L, 30L, 40L);
+  }
 }
