@@ -31,6 +31,7 @@ final class Checkout {
           "raft-node/server",
           "raft-node/tools",
           "client/scripted-node",
+          "client/console",
           "client/sdk");
 
   /** Enough to catch each mutant that names the simulation, and quick without a mutant. */

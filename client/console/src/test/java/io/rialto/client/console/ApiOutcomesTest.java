@@ -7,6 +7,7 @@ import io.rialto.client.console.ops.ConsoleOptions;
 import io.rialto.client.scripted.ScriptedLog;
 import io.rialto.client.scripted.ScriptedNode;
 import io.rialto.client.sdk.ClientOptions;
+import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
 import java.net.URI;
@@ -62,6 +63,21 @@ class ApiOutcomesTest {
       assertThat(retry.body()).contains("\"kind\":\"retry\"");
       assertThat(unknown.join().statusCode()).isEqualTo(504);
       assertThat(unknown.join().body()).contains("\"kind\":\"unknown\"");
+    }
+  }
+
+  @Test
+  void aKeyThatIsRepeatedAtAnotherGatewayIsTheSameRequest() throws IOException {
+    try (ScriptedNode node = new ScriptedNode(new ScriptedLog());
+        ConsoleServer one = gatewayOf(node);
+        ConsoleServer other = gatewayOf(node)) {
+      assertThat(deposit(one).join().statusCode()).isEqualTo(200);
+      assertThat(deposit(other).join().statusCode()).isEqualTo(200);
+
+      assertThat(node.requests)
+          .hasSizeGreaterThan(1)
+          .extracting(ExecuteRequest::getRequestId)
+          .containsOnly(node.requests.get(0).getRequestId());
     }
   }
 
