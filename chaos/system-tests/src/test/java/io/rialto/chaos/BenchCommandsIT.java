@@ -23,6 +23,7 @@ class BenchCommandsIT {
   }
 
   @Tag("extended")
+  @Tag("share-17")
   @Test
   void restartTimesOneNodeAndTheWholeCluster() throws Exception {
     JsonNode figures = successful("restart" + SMALL);
@@ -32,6 +33,7 @@ class BenchCommandsIT {
   }
 
   @Tag("extended")
+  @Tag("share-18")
   @Test
   void snapshotTimesTheInstallOnAnEmptyNode() throws Exception {
     JsonNode figures = successful("snapshot" + SMALL);
@@ -41,6 +43,7 @@ class BenchCommandsIT {
   }
 
   @Tag("extended")
+  @Tag("share-17")
   @Test
   void refusalsServesTheTraderAndNobodyElse() throws Exception {
     JsonNode figures = successful("refusals --rate=20 --refused=50 --rounds=1 --warmup=5");
@@ -50,6 +53,7 @@ class BenchCommandsIT {
   }
 
   @Tag("extended")
+  @Tag("share-19")
   @Test
   void scaleAddsAGatewayKillsTheLeaderAndKeepsEveryBalance() throws Exception {
     LinkedCheckout.Ended ended = bench("scale --users=20 --gateways=3 --seconds=10");

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 /** The scripts of {@code chaos/scripts}, on a cluster of their own. */
 @Tag("full")
 @Tag("extended")
+@Tag("share-13")
 class ScriptsIT {
 
   private static LinkedCheckout checkout;

@@ -79,6 +79,7 @@ class TradingScreenIT {
     return screen;
   }
 
+  @Tag("share-14")
   @Test
   @Tag("extended")
   void randomClicksInTwoTabsFillExactlyWhatWasConfirmed() throws IOException {

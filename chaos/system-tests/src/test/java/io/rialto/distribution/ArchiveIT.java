@@ -30,6 +30,7 @@ class ArchiveIT {
     folder = Box.unpackArchive();
   }
 
+  @Tag("share-11")
   @Test
   @Tag("full")
   @Tag("extended")

@@ -107,9 +107,14 @@ class DamageMatrixIT {
                                 .map(kind -> Arguments.of(kind, fault, whom))));
   }
 
+  static List<Arguments> casesOfThisRun() {
+    return Share.of(everyCase().toList());
+  }
+
   @Tag("extended")
+  @Tag("sliced")
   @ParameterizedTest
-  @MethodSource("everyCase")
+  @MethodSource("casesOfThisRun")
   void allDamageEndsRepairedHarmlessOrNamed(Kind kind, FileFault fault, String whom)
       throws IOException {
     boolean isRunning = whom.endsWith("running");

@@ -91,6 +91,7 @@ class UnsafeRepairIT {
   }
 
   @Tag("extended")
+  @Tag("share-14")
   @Test
   void aLeaderSendsNoDamagedSnapshotAndItsIntactOneInPlaceOfADamagedLog() throws IOException {
     try (DamagedCluster cluster = new DamagedCluster()) {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("full")
 @Tag("extended")
+@Tag("share-16")
 class CapacityIT {
   @Test
   void aShortRunMeasuresEveryFigureAndLeavesNoProcess() throws Exception {

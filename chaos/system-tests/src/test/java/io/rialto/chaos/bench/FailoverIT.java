@@ -42,6 +42,7 @@ class FailoverIT {
   }
 
   @Tag("extended")
+  @Tag("share-16")
   @Test
   void aLeaderUnderFullLoadDoesNotOutrunItsFollowers() throws Exception {
     FailoverPlan plan =

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("full")
 @Tag("extended")
+@Tag("share-8")
 class InterruptedRemovalIT {
 
   @Test

@@ -80,6 +80,7 @@ class AimedKillsIT {
   }
 
   @Tag("extended")
+  @Tag("share-6")
   @ParameterizedTest
   @EnumSource(names = ".*SNAPSHOT.*", mode = EnumSource.Mode.MATCH_ALL)
   void nothingIsLostOrDoubledWhenANodeIsKilledDuringASnapshot(Moment moment)

@@ -30,6 +30,7 @@ class ChaosIT {
   }
 
   @Tag("extended")
+  @Tag("share-7")
   @Test
   void clientsOfAClusterThatIsMadeAnewGoOnInItsNextLife() throws IOException, InterruptedException {
     ShortRun run = new ShortRun(ClusterKind.PROCESSES, new Quota(1_000, 1, 1));
@@ -39,6 +40,7 @@ class ChaosIT {
   }
 
   @Tag("extended")
+  @Tag("share-7")
   @Test
   void longTickersFromAFailingHttpSourcePassTheChecker() throws IOException, InterruptedException {
     ShortRun run = new ShortRun(ClusterKind.PROCESSES, new Quota(1_500, 2, 2));
@@ -48,6 +50,7 @@ class ChaosIT {
   }
 
   @Tag("extended")
+  @Tag("share-7")
   @Test
   void aNodeIsKilledWhileArchivingToAStoreThatReturnsWrongBytes()
       throws IOException, InterruptedException {

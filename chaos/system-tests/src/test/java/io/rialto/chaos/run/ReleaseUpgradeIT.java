@@ -43,6 +43,8 @@ class ReleaseUpgradeIT {
     requirePass(release("7d54067"), Optional.empty());
   }
 
+  @Tag("extended")
+  @Tag("share-3")
   @Test
   void theBookstoreSurvivesUpgradeRollbackAndUpgradeFrom7d54067() throws Exception {
     Programs release = release("7d54067");
@@ -50,12 +52,14 @@ class ReleaseUpgradeIT {
   }
 
   @Tag("extended")
+  @Tag("share-4")
   @Test
   void tradingSurvivesUpgradeRollbackAndUpgradeFrom9b0dc7b() throws Exception {
     requirePass(release("9b0dc7b"), Optional.empty());
   }
 
   @Tag("extended")
+  @Tag("share-5")
   @Test
   void theBookstoreSurvivesUpgradeRollbackAndUpgradeFrom9b0dc7b() throws Exception {
     Programs release = release("9b0dc7b");

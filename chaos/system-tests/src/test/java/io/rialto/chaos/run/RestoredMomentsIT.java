@@ -47,6 +47,7 @@ import org.junit.jupiter.api.Test;
 @Tag("P1")
 @Tag("full")
 @Tag("extended")
+@Tag("share-2")
 class RestoredMomentsIT {
 
   private static final Pattern BACKED_UP = Pattern.compile("\"logIndex\":(\\d+)");

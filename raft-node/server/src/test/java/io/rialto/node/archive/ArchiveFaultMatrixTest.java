@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rialto.node.InMemoryTempDir;
+import io.rialto.node.Share;
 import io.rialto.node.archive.FailingStores.Fault;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.objects.FolderStore;
@@ -74,19 +75,21 @@ class ArchiveFaultMatrixTest {
   }
 
   @Tag("extended")
+  @Tag("sliced")
   @ParameterizedTest
   @EnumSource(Fault.class)
   void eachStepInAFolder(Fault fault) throws IOException {
-    eachStep(new FolderStore(work.resolve("store")), fault, Rows.SIXTH_FORM, 1);
-    eachStep(new FolderStore(work.resolve("store")), fault, Rows.SEVENTH_FORM, 1);
+    eachStep(new FolderStore(work.resolve("store")), fault, Rows.SIXTH_FORM, Share.COUNT);
+    eachStep(new FolderStore(work.resolve("store")), fault, Rows.SEVENTH_FORM, Share.COUNT);
   }
 
   @Tag("extended")
+  @Tag("sliced")
   @ParameterizedTest
   @EnumSource(Fault.class)
   void eachStepInABucket(Fault fault) throws IOException {
     try (ObjectStore bucket = bucket()) {
-      eachStep(bucket, fault, Rows.SEVENTH_FORM, 1);
+      eachStep(bucket, fault, Rows.SEVENTH_FORM, Share.COUNT);
     }
   }
 
@@ -105,6 +108,7 @@ class ArchiveFaultMatrixTest {
   }
 
   private void eachStep(ObjectStore real, Fault fault, int format, int stride) throws IOException {
+    int allCases = 0;
     for (Procedure procedure : Procedure.values()) {
       // Nothing is written to the store that is left, and a kill belongs to neither store.
       if (procedure == Procedure.MOVING_FROM_IT
@@ -117,12 +121,15 @@ class ArchiveFaultMatrixTest {
           procedure,
           fault,
           format,
-          List.of(Fault.values()).indexOf(fault) % stride + cases * stride)) {
+          (List.of(Fault.values()).indexOf(fault) + Share.INDEX) % stride + cases * stride)) {
         cases++;
       }
-      assertThat(cases).isPositive();
+      // A sample may step over a short procedure.
+      assertThat(cases > 0 || stride > 1).as("%s has steps", procedure).isTrue();
+      allCases += cases;
       LOG.info("{}, {}, format {}: {} cases", procedure, fault, format, cases);
     }
+    assertThat(allCases).isPositive();
   }
 
   /** False if the procedure has fewer steps. */

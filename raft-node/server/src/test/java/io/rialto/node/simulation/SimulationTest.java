@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class SimulationTest {
   private static final long FIRST_SEED = 1;
   private static final long SEEDS_THAT_MEET_EVERYTHING = 1_000;
-  private static final long SEEDS = Long.getLong("simulation.seeds", SEEDS_THAT_MEET_EVERYTHING);
+  private static final long SEEDS = Long.getLong("simulation.seeds", 400);
   private static final Long ONE_SEED = Long.getLong("simulation.seed");
 
   @TempDir Path directory;
@@ -53,20 +53,37 @@ final class SimulationTest {
       runs.run(ONE_SEED, System.out::println);
       return;
     }
-    SeedRuns.Summary summary = runAll(runs, FIRST_SEED, SEEDS);
+    runFirst(runs, SEEDS);
+  }
+
+  @Tag("full")
+  @Tag("extended")
+  @Tag("share-3")
+  @Test
+  @Timeout(value = 1, unit = TimeUnit.DAYS)
+  void theFirstThousandSeedsMeetEveryRareCase() {
+    runFirst(new SeedRuns(directory, PlantedFault.NONE), SEEDS_THAT_MEET_EVERYTHING);
+  }
+
+  private static void runFirst(SeedRuns runs, long seeds) {
+    SeedRuns.Summary summary = runAll(runs, FIRST_SEED, seeds);
     System.out.println(summary);
-    if (SEEDS >= SEEDS_THAT_MEET_EVERYTHING) {
+    if (seeds >= SEEDS_THAT_MEET_EVERYTHING) {
       assertEquals(List.of(), summary.coverage().missing(), "what no run has met");
     }
   }
 
   @Tag("full")
   @Tag("extended")
+  @Tag("share-6")
   @Test
   @Timeout(value = 1, unit = TimeUnit.DAYS)
   void noPromiseIsBrokenInAnotherThousandSeeds() throws IOException {
     System.out.println(
-        runAll(new SeedRuns(directory, PlantedFault.NONE), FIRST_SEED + SEEDS, 1_000));
+        runAll(
+            new SeedRuns(directory, PlantedFault.NONE),
+            FIRST_SEED + SEEDS_THAT_MEET_EVERYTHING,
+            1_000));
   }
 
   /** Each seed has a timeout of its own: one for all of them would test the host's speed. */
