@@ -315,6 +315,12 @@
         <artifactId>guava</artifactId>
         <version>33.6.0-jre</version>
       </dependency>
+      <!-- Guava's annotations: one version, since the programs share a lib folder. -->
+      <dependency>
+        <groupId>org.jspecify</groupId>
+        <artifactId>jspecify</artifactId>
+        <version>1.0.1</version>
+      </dependency>
       <!-- Protocol Buffers: the contracts and the log's entries; the run time is at least as new as protoc. -->
       <dependency>
         <groupId>com.google.protobuf</groupId>

@@ -52,7 +52,7 @@ class ArchiveIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"raft-node", "quote-proxy", "console"})
+  @ValueSource(strings = {"raft-node", "node-tools", "quote-proxy", "console"})
   void aServerHasNoTestToolsOnItsClassPath(String program) throws IOException {
     Path programs = folder.resolve("programs");
     List<String> libraries;

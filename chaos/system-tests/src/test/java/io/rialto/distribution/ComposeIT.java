@@ -184,6 +184,12 @@ class ComposeIT {
     }
   }
 
+  @Test
+  void otherSubcommandsRunInTheImage() throws IOException, InterruptedException {
+    assertThat(compose("exec -T n1 /opt/rialto/bin/rialto tiers --help"))
+        .contains("Usage: rialto tiers");
+  }
+
   private static String named(String file, String pattern) throws IOException {
     return Pattern.compile(pattern)
         .matcher(Files.readString(root.resolve(file)))

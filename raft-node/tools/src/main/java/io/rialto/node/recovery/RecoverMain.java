@@ -47,9 +47,7 @@ public final class RecoverMain implements Callable<Integer> {
 
   @Mixin private RecoverOptions options;
 
-  /**
-   * The directories of a local cluster. They may contain commas, at which {@code --from} splits.
-   */
+  /** The directories of a local cluster, which the launcher adds if {@code --from} is absent. */
   @Parameters private List<Path> further = List.of();
 
   @Option(
