@@ -80,7 +80,8 @@ class SecureClusterIT {
         RialtoClient impostor = RialtoClient.connect(options.withCertificateOf("root"))) {
       assertThat(alice.add("alice", 1_00).kind()).isEqualTo(CommandResult.Kind.DONE);
       assertThat(alice.add("bob", 1_00).kind()).isEqualTo(CommandResult.Kind.REJECTED);
-      assertThat(impostor.add("alice", 1_00).kind()).isEqualTo(CommandResult.Kind.REJECTED);
+      // The certificate says who the caller is, whatever name the options hold.
+      assertThat(impostor.add("bob", 1_00).kind()).isEqualTo(CommandResult.Kind.REJECTED);
     }
   }
 

@@ -36,6 +36,7 @@ class ModulePathIT {
   @Test
   void aClusterTakesItsSizeAndSymbolsFromItsOptions() {
     assertThat(CLUSTER.endpoints()).hasSize(1);
+    assertThat(CLUSTER.client().add("carol", 1).kind()).isEqualTo(CommandResult.Kind.DONE);
     assertThat(CLUSTER.client().quote("carol", "AAPL").kind()).isEqualTo(CommandResult.Kind.DONE);
   }
 

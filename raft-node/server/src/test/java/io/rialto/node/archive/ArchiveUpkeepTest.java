@@ -9,6 +9,7 @@ import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.Segment;
+import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.objects.FolderStore;
 import io.rialto.node.objects.ObjectStore;
 import io.rialto.node.ops.Limits;
@@ -238,5 +239,23 @@ class ArchiveUpkeepTest {
     cluster.archiveADeposit();
 
     assertThat(work.resolve("old/clusters/life-7")).exists();
+  }
+
+  @Test
+  void anObjectThatIsDamagedAfterItsConfirmationIsRewrittenBeforeTheLastCopyGoes()
+      throws IOException {
+    start(7);
+    long archived = cluster.status().getArchivedLogIndex();
+    cluster.deposit();
+    cluster.runUntil(() -> cluster.status().getArchivedLogIndex() > archived);
+    assertThat(cluster.copiesOfLastDeposit()).isPositive();
+    Segment newest = Segments.endingAt(cluster.view("n1"), cluster.status().getArchivedLogIndex());
+    Path events = work.resolve("old").resolve(ArchiveObject.events(newest).key());
+    // Of the same size, so that only reading it shows the damage.
+    Files.write(events, new byte[(int) newest.eventsBytes()]);
+
+    cluster.runUntil(() -> cluster.copiesOfLastDeposit() == 0);
+
+    assertThat(cluster.dump(0)).isEqualTo(cluster.deposits);
   }
 }

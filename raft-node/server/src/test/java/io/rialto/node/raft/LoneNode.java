@@ -13,6 +13,7 @@ import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.raft.RaftSettings.UpkeepSettings;
 import io.rialto.node.raft.apply.EntryEncoder;
+import io.rialto.node.raft.membership.MemberChanges;
 import io.rialto.node.store.StoreOptions;
 import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.log.LogEntry;
@@ -102,6 +103,10 @@ final class LoneNode implements AutoCloseable {
 
   RaftServer.Division division() throws IOException {
     return node.division();
+  }
+
+  MemberChanges members() {
+    return node.members();
   }
 
   RaftStatus status() throws IOException {

@@ -161,6 +161,16 @@ class RaftNodeTest {
   }
 
   @Test
+  void notEvenForceRemovesTheOnlyMember() throws Exception {
+    try (LoneNode node = new LoneNode(directory)) {
+      Removal removal = node.members().checkRemoval(LoneNode.ID, true).get();
+
+      assertThatThrownBy(() -> node.members().remove(removal).get())
+          .hasMessageContaining("is the only member");
+    }
+  }
+
+  @Test
   void forceGivesUpTheSpareButNeverTheMajority() throws Exception {
     try (InProcessCluster cluster = new InProcessCluster(directory, RaftSettings.standard())) {
       cluster.awaitAgreementAt(cluster.add("alice", "before").index());

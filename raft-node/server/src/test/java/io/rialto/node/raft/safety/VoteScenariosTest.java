@@ -103,6 +103,19 @@ class VoteScenariosTest extends Scenario {
     assertThat(votesFor("n4", 2, leader.configure(4).at(31))).isTrue();
   }
 
+  @Test
+  void aRebuiltNodeIsNoCandidateUntilItsLogReachesTheBarrier() {
+    node.raft().storage().standNoEarlierThan(5);
+    replicate(leader, 0, 3);
+
+    peers.succeeds(peers.send(leader.transferLeadership(3)));
+    assertThat(node.server().getInfo().isFollower()).isTrue();
+
+    replicate(leader, 4, 5);
+    assertThat(peers.succeeds(peers.send(leader.transferLeadership(5)))).isTrue();
+    peers.awaitVoteRequests();
+  }
+
   private void standForElection() {
     replicate(leader, 0, 1);
     assertThat(peers.succeeds(peers.send(leader.transferLeadership(1)))).isTrue();
