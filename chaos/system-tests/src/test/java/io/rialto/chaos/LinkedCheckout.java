@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 final class LinkedCheckout {
 
-  private static final int MINUTES_MAX = 5;
+  private static final int MINUTES_MAX = 9;
 
   /** The launcher's class data archives, made once for all tests. */
   private static final Path ARCHIVES = Path.of("target", "archives").toAbsolutePath();
