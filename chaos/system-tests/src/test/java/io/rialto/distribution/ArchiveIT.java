@@ -30,7 +30,7 @@ class ArchiveIT {
     folder = Box.unpackArchive();
   }
 
-  @Tag("share-11")
+  @Tag("share-10")
   @Test
   @Tag("full")
   @Tag("extended")
