@@ -233,6 +233,10 @@ public final class NodeOptions {
    * @throws IllegalArgumentException whose message names the option
    */
   public void check() {
+    if (dataDirectory().toAbsolutePath().toString().contains(",")) {
+      // Ratis would take it for a list of directories.
+      throw new IllegalArgumentException("--data: the path must not contain a comma");
+    }
     if (join.isEmpty()) {
       if (nodeId == null || members == null) {
         throw new IllegalArgumentException(

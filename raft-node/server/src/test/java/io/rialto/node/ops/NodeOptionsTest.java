@@ -38,6 +38,13 @@ class NodeOptionsTest {
   }
 
   @Test
+  void aCommaInTheDataDirectoryIsRefused() {
+    NodeOptions options = CommandLine.populateCommand(new NodeOptions(), "--data=a,b");
+
+    assertThatThrownBy(options::check).hasMessageContaining("must not contain a comma");
+  }
+
+  @Test
   void aNodeIsOneOfTheMembers() {
     NodeOptions stranger = parsed("--bootstrap");
     assertThatThrownBy(stranger::members)
