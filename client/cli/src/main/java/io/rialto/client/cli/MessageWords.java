@@ -27,7 +27,16 @@ final class MessageWords {
     return isMoney(field)
         ? "an amount of money, such as 123.45"
         : (field.isRepeated() ? "a [list] of " : "of type ")
-            + field.getType().name().toLowerCase(Locale.ROOT);
+            + field.getType().name().toLowerCase(Locale.ROOT)
+            + hint(field);
+  }
+
+  private static String hint(FieldDescriptor field) {
+    return switch (field.getJavaType()) {
+      case ENUM -> " " + field.getEnumType().getValues();
+      case BYTE_STRING -> ", as text in double quotes";
+      default -> "";
+    };
   }
 
   private static boolean isMoney(FieldDescriptor field) {
@@ -43,6 +52,14 @@ final class MessageWords {
   static void set(Message.Builder message, FieldDescriptor field, String typed) {
     if (field.hasPresence() && typed.equals("-")) {
       return;
+    }
+    if (field.getRealContainingOneof() != null
+        && message.hasOneof(field.getRealContainingOneof())) {
+      throw new IllegalArgumentException(
+          name(field)
+              + " and "
+              + name(message.getOneofFieldDescriptor(field.getRealContainingOneof()))
+              + " exclude each other: give - for one");
     }
     if (isMoney(field)) {
       message.setField(field, Money.parseCents(typed));

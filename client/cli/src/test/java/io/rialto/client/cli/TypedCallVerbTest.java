@@ -1,7 +1,9 @@
 package io.rialto.client.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.Value;
 import io.rialto.client.scripted.ScriptedLog;
 import io.rialto.client.scripted.ScriptedNode;
 import io.rialto.client.sdk.Commands;
@@ -41,5 +43,17 @@ class TypedCallVerbTest {
       assertThat(exitCode).isOne();
       assertThat(out.toString()).contains("\"detail\":\"ALREADY_FUNDED\"");
     }
+  }
+
+  @Test
+  void noAlternativeOfAOneofIsDroppedSilently() {
+    Value.Builder value = Value.newBuilder();
+    MessageWords.set(value, Value.getDescriptor().findFieldByName("string_value"), "a");
+
+    assertThatThrownBy(
+            () ->
+                MessageWords.set(
+                    value, Value.getDescriptor().findFieldByName("bool_value"), "true"))
+        .hasMessageContaining("exclude each other");
   }
 }

@@ -107,6 +107,14 @@ class TypedCallsTest {
       assertThat(done).contains("\"reply\":{\"cashCents\":\"500\"}");
       assertThat(rejected.statusCode()).isEqualTo(409);
       assertThat(rejected.body()).contains("\"detail\":\"ALREADY_FUNDED\"");
+      for (String user : List.of("true", "[\"ann\"]", "\"\\ud800\"")) {
+        HttpRequest query =
+            to(gateway, "/api/v1/methods/ReadCash")
+                .POST(HttpRequest.BodyPublishers.ofString("{\"user\":" + user + "}"))
+                .build();
+        assertThat(HTTP.send(query, HttpResponse.BodyHandlers.ofString()).body())
+            .contains("user must be of type string");
+      }
       OpenApiInteractionValidator api = describedBy(gateway);
       assertThat(faults(api, REQUEST, 200, done)).isEmpty();
       assertThat(faults(api, REQUEST, 409, rejected.body())).isEmpty();

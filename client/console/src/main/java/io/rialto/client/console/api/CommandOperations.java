@@ -111,15 +111,23 @@ record CommandOperations(GatewayClient cluster, Contract machine) {
                 new IllegalArgumentException(
                     "there is no such method; there are "
                         + methods.stream().map(Contract.Method::name).toList()
-                        + (machine.name().equals("trading")
+                        + (isTrading()
                             ? ". For a custom state machine, start this gateway with --machine"
                             : "")));
   }
 
-  private static Message parse(Contract.Method method, byte[] body) {
+  private boolean isTrading() {
+    return machine.name().equals("trading");
+  }
+
+  private Message parse(Contract.Method method, byte[] body) {
     Message.Builder message = method.request().newBuilderForType();
     // Protocol Buffers' own parser takes repeated fields and trailing text.
-    JsonBody.parse(body);
+    JsonBody json = JsonBody.parse(body);
+    // Custom state machines were released without this check.
+    if (isTrading()) {
+      json.requireTypesOf(message.getDescriptorForType());
+    }
     try {
       JsonFormat.parser().merge(new String(body, StandardCharsets.UTF_8), message);
       return message.build();

@@ -6,12 +6,16 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.rialto.proto.shape.Money;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -59,6 +63,39 @@ record JsonBody(ObjectNode json) {
       throw new IllegalArgumentException(name + " must be a string");
     }
     return json.path(name).asText();
+  }
+
+  /** Protocol Buffers' own parser takes {@code [3]} for 3 and {@code true} for a string. */
+  void requireTypesOf(Descriptor type) {
+    for (FieldDescriptor field : type.getFields()) {
+      for (JsonNode given : List.of(json.path(field.getJsonName()), json.path(field.getName()))) {
+        if (field.isRepeated() && given.isArray()) {
+          given.forEach(element -> requireType(field, element));
+        } else if (!given.isMissingNode() && !given.isNull()) {
+          requireType(field, given);
+        }
+      }
+    }
+  }
+
+  private static void requireType(FieldDescriptor field, JsonNode value) {
+    boolean fits =
+        switch (field.getJavaType()) {
+          case MESSAGE -> true;
+          case STRING, BYTE_STRING ->
+              value.isTextual() && StandardCharsets.UTF_8.newEncoder().canEncode(value.asText());
+          case BOOLEAN -> value.isBoolean();
+          default -> value.isNumber() || value.isTextual();
+        };
+    if (!fits) {
+      throw new IllegalArgumentException(
+          field.getJsonName()
+              + " must be of type "
+              + field.getType().name().toLowerCase(Locale.ROOT));
+    }
+    if (value instanceof ObjectNode nested && !field.isMapField()) {
+      new JsonBody(nested).requireTypesOf(field.getMessageType());
+    }
   }
 
   /** A trading command; the SDK checks which fields it takes. */

@@ -98,9 +98,10 @@ final class OpenApi {
 
   /** As Protocol Buffers' JSON has it. */
   private ObjectNode value(FieldDescriptor field) {
+    boolean isUnsigned = field.getType().name().matches("(UINT|FIXED).*");
     return switch (field.getJavaType()) {
-      case INT -> ofType("integer").put("format", "int64");
-      case LONG -> ofType("string").put("pattern", "^-?[0-9]+$");
+      case INT -> ofType("integer").put("format", isUnsigned ? "int64" : "int32");
+      case LONG -> ofType("string").put("pattern", isUnsigned ? "^[0-9]+$" : "^-?[0-9]+$");
       case FLOAT, DOUBLE -> ofType("number");
       case BOOLEAN -> ofType("boolean");
       case STRING -> ofType("string");
