@@ -55,6 +55,7 @@ public final class TestDisk implements AutoCloseable {
   private final String id;
   private final LiveDirectory live;
   private final MachineState state;
+  private final EntryDecoder decoder;
   private final ByteArrayOutputStream segment = new ByteArrayOutputStream();
   private long segmentStart;
   private long index = -1;
@@ -67,6 +68,7 @@ public final class TestDisk implements AutoCloseable {
   }
 
   public TestDisk(Path parent, String id, HostedMachine machine) throws IOException {
+    decoder = new EntryDecoder(machine);
     this.id = id;
     directory = Files.createDirectories(parent.resolve(id));
     group = StoredReplica.group(directory, CLUSTER);
@@ -120,8 +122,7 @@ public final class TestDisk implements AutoCloseable {
   /** Logs one entry and applies another. */
   public void diverge(LogEntry.Builder logged, LogEntry.Builder applied) throws IOException {
     log(logged);
-    state.apply(
-        new EntryDecoder(HostedTrading.forThisHeap()).decode(index, 1, applied.build()), false);
+    state.apply(decoder.decode(index, 1, applied.build()), false);
   }
 
   /** Logs an entry that the node never applies. */

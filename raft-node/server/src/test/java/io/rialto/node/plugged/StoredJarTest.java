@@ -16,7 +16,6 @@ import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.machine.rows.Table;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.apply.EntryDecoder;
-import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.log.ClusterLife;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.trading.ResultCode;
@@ -139,11 +138,10 @@ class StoredJarTest {
     InMemoryState state = new InMemoryState();
     long index = 0;
     for (LogEntry entry : log) {
-      Chassis chassis = new Chassis(state, Plugged.of(configured));
+      Plugged machine = Plugged.of(configured);
+      Chassis chassis = new Chassis(state, machine);
       state.write(
-          chassis
-              .apply(new EntryDecoder(HostedTrading.forThisHeap()).decode(++index, 1, entry), false)
-              .changes());
+          chassis.apply(new EntryDecoder(machine).decode(++index, 1, entry), false).changes());
     }
     return new Chassis(state, Plugged.of(configured));
   }

@@ -1,6 +1,5 @@
 package io.rialto.chaos.bench.outcome;
 
-
 /**
  * What a node's directory takes on the disk.
  *
