@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -66,7 +67,9 @@ final class OpenApi {
   private String route(Contract.Method method) {
     List<String> parameters =
         method.isQuery() ? List.of("Consistency") : List.of("User", "IdempotencyKey", "SentMillis");
-    return ROUTE.formatted(
+    return String.format(
+        Locale.ROOT,
+        ROUTE,
         method.name(),
         parameters.stream().map(name -> reference("parameters/" + name)).toList(),
         message(method.request().getDescriptorForType()),
