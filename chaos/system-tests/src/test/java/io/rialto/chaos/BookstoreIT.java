@@ -69,10 +69,14 @@ class BookstoreIT {
     List<String> lines = new ArrayList<>();
     try (Stream<Path> logs = Files.list(loadedClasses)) {
       for (Path log : logs.toList()) {
-        lines.addAll(Files.readAllLines(log));
+        // Not the tools, nor the nodes that a test starts without the bookstore's jar.
+        String loaded = Files.readString(log);
+        if (loaded.contains(".PluggedAdapter ")) {
+          lines.addAll(loaded.lines().toList());
+        }
       }
     }
-    assertThat(lines).filteredOn(line -> line.contains(".PluggedAdapter ")).isNotEmpty();
+    assertThat(lines).isNotEmpty();
     assertThat(lines)
         .filteredOn(line -> line.contains(" io.rialto.node.machine.trading."))
         .isEmpty();
