@@ -35,7 +35,7 @@ public final class EntryBuilder {
    */
   private final Map<Lane, List<Waiting>> byLane = new LinkedHashMap<>();
 
-  private final Map<Waiting, IntConsumer> placeListeners = new IdentityHashMap<>();
+  private final IdentityHashMap<Waiting, IntConsumer> placeListeners = new IdentityHashMap<>();
   private int count;
   private int bytes;
   private boolean hasInput;

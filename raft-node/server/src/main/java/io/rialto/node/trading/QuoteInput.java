@@ -161,7 +161,7 @@ public final class QuoteInput implements ExternalInput {
   /** How long a symbol's refresh waits, so that not all come at the same moment. */
   private static int spreadMillis(String symbol) {
     // Symbols that are neighbours in the alphabet have neighbouring hash codes.
-    int scattered = symbol.hashCode() * GOLDEN_RATIO >>> Byte.SIZE;
+    int scattered = (symbol.hashCode() * GOLDEN_RATIO) >>> Byte.SIZE;
     return scattered % Limits.TRIGGER_REFRESH_SPREAD_MILLIS;
   }
 

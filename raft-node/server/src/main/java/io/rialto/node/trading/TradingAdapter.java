@@ -175,7 +175,7 @@ public final class TradingAdapter implements MachineAdapter {
 
   @Override
   public void users(StateView view, Predicate<String> visitor) {
-    AccountReader.users(view, visitor::test);
+    AccountReader.users(view, visitor);
   }
 
   @Override
