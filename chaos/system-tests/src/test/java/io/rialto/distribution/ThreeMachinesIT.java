@@ -28,14 +28,14 @@ class ThreeMachinesIT {
   private static final Path PAGE = Path.of("../../docs/operating/three-machines.md");
   private static final Pattern COMMANDS = Pattern.compile("```bash\n(.*?)```", Pattern.DOTALL);
   private static final String NETWORK = "rialto-three-machines";
-  private static final String ADDRESSES = "10.79.0.";
+  private static final String ADDRESSES = "10.80.0.";
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final String ROOT = "root";
 
   /** Where the commands are typed. */
   private static final String FOLDER = "/trial";
 
-  private static final String CLUSTER = " --endpoints 10.79.0.11:7001 --tls tls";
+  private static final String CLUSTER = " --endpoints 10.80.0.11:7001 --tls tls";
 
   private final List<Box> machines = new ArrayList<>();
   private Box yours;
