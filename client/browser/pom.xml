@@ -9,7 +9,7 @@
   </parent>
   <artifactId>browser</artifactId>
   <name>browser</name>
-  <description>The system's browser, for tests of the console's page.</description>
+  <description>For tests of the console: the system's browser, and a validator of the HTTP API's answers.</description>
 
   <dependencies>
     <dependency>
@@ -20,6 +20,10 @@
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>compile</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.atlassian.oai</groupId>
+      <artifactId>swagger-request-validator-core</artifactId>
     </dependency>
   </dependencies>
 

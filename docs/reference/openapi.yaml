@@ -7,8 +7,8 @@ info:
     Any gateway serves any request. Version 1 may gain fields and routes, and never loses or renames one.
     Money is a decimal string, and a time is in milliseconds since the Unix epoch.
 
-    After 503, 504 or no answer, send the same request again with the same `Idempotency-Key`. **A key lasts ten minutes**, so stop
-    nine minutes after the first attempt, and read the account instead.
+    After 429, 503, 504 or no answer, send the same request again with the same `Idempotency-Key`. **A key lasts ten minutes**, so stop
+    nine minutes after the first attempt, and read the history instead. The `clientId` of an order or a transfer lasts longer.
 servers:
   - url: /api/v1
 security:
@@ -84,6 +84,7 @@ paths:
     get:
       operationId: readHistory
       summary: Reads a page of an account's audit log. The first page is the newest; events in a page are oldest first.
+      description: The default consistency is `strict`, or `stale` with `upTo`. An account that does not exist gives 200.
       parameters:
         - $ref: "#/components/parameters/User"
         - name: limit
@@ -92,8 +93,9 @@ paths:
           schema: {type: integer, minimum: 1, default: 50}
         - name: upTo
           in: query
-          description: The previous page's `next`.
+          description: The previous page's `next`. An index beyond the end of the log gives 400.
           schema: {type: integer, format: int64, minimum: 1}
+        - $ref: "#/components/parameters/Consistency"
       responses:
         "200":
           description: Done.
@@ -119,6 +121,7 @@ paths:
         "200":
           description: Done.
           content: {application/json: {schema: {$ref: "#/components/schemas/MethodReply"}}}
+        "429": {$ref: "#/components/responses/RateLimited"}
         "503": {$ref: "#/components/responses/Retry"}
         "504": {$ref: "#/components/responses/Unknown"}
         default: {$ref: "#/components/responses/Other"}
@@ -139,24 +142,27 @@ components:
       description: When this attempt was sent. If that is over 25 s from the gateway's clock, the answer is 503.
       schema: {type: integer, format: int64}
   responses:
+    RateLimited:
+      description: The user's tier allows no more for now, and this request did nothing. Send it again after `Retry-After` seconds.
+      headers: {Retry-After: {required: true, schema: {type: integer}}}
+      content: {application/json: {schema: {$ref: "#/components/schemas/Failure"}}}
     Retry:
-      description: This request did nothing. Send it again, with the same key.
-      headers: {Retry-After: {schema: {type: integer}}}
-      content: {application/json: {schema: {$ref: "#/components/schemas/Outcome"}}}
+      description: This request did nothing. Send it again after `Retry-After` seconds, with the same key.
+      headers: {Retry-After: {required: true, schema: {type: integer}}}
+      content: {application/json: {schema: {$ref: "#/components/schemas/Failure"}}}
     Unknown:
       description: It may or may not have been applied. Send it again, with the same key.
-      content: {application/json: {schema: {$ref: "#/components/schemas/Outcome"}}}
+      content: {application/json: {schema: {$ref: "#/components/schemas/Failure"}}}
     Other:
       description: |
         4xx is a rejection: 400 malformed, 401 no valid token or password, 403 not allowed, 404 no such account, 409 a rule failed,
-        413 too large, 422 the key belongs to another command. 500 is an unknown outcome. The answer to a well-formed command
-        has the fields of `CommandReply` too.
-      content: {application/json: {schema: {$ref: "#/components/schemas/Outcome"}}}
+        413 too large, 422 the key belongs to another command. 500 is an unknown outcome.
+      content: {application/json: {schema: {$ref: "#/components/schemas/Failure"}}}
   schemas:
     Key:
       type: string
       pattern: "^[ -~]{1,255}$"
-      description: Chosen by the client for each command, such as a UUID. Its scope is the logged-in user and the account.
+      description: Chosen by the client for each command, such as a UUID, and compared byte for byte. Its scope is the logged-in user and the account.
     Money: {type: string, pattern: '^[0-9]+(\.[0-9]{1,2})?$', example: "123.45"}
     MoneyOrNull: {type: string, pattern: '^[0-9]+\.[0-9]{2}$', nullable: true}
     Count: {type: integer, format: int64}
@@ -202,10 +208,9 @@ components:
         - $ref: "#/components/schemas/Outcome"
         - type: object
           required: [command, user, logIndex, duplicate, requestId]
-          properties:
+          properties: &commandFields
             command: {type: string}
             user: {$ref: "#/components/schemas/TextOrNull"}
-            detail: {$ref: "#/components/schemas/TextOrNull"}
             logIndex: {$ref: "#/components/schemas/CountOrNull"}
             term: {$ref: "#/components/schemas/CountOrNull"}
             logTime: {$ref: "#/components/schemas/CountOrNull"}
@@ -222,9 +227,20 @@ components:
             quoteTime: {$ref: "#/components/schemas/CountOrNull"}
             sourceTime: {$ref: "#/components/schemas/CountOrNull"}
             cryptokey: {$ref: "#/components/schemas/TextOrNull"}
-            needed: {nullable: true, description: "Money for INSUFFICIENT_FUNDS, a count for INSUFFICIENT_SHARES."}
-            available: {nullable: true, description: As `needed`.}
-            summary: {type: object, nullable: true, description: A `Summary` for DISPLAY_SUMMARY.}
+            needed: {$ref: "#/components/schemas/Shortage"}
+            available: {$ref: "#/components/schemas/Shortage"}
+            summary: {$ref: "#/components/schemas/SummaryOrNull"}
+    Failure:
+      description: Any answer but 200. That to a well-formed command has the fields of `CommandReply`.
+      allOf:
+        - $ref: "#/components/schemas/Outcome"
+        - type: object
+          properties: *commandFields
+    Shortage:
+      description: Money for INSUFFICIENT_FUNDS, a count for INSUFFICIENT_SHARES, and otherwise null.
+      anyOf:
+        - {type: string, nullable: true}
+        - {type: integer, format: int64}
     SummaryReply:
       allOf:
         - $ref: "#/components/schemas/Outcome"
@@ -234,9 +250,9 @@ components:
             summary: {$ref: "#/components/schemas/Summary"}
     Summary:
       type: object
-      required: [user, logIndex, logTime, cash, available, reserved, holdings, pendingBuys, pendingSells, buyTriggers, sellTriggers,
-                 transactions]
-      properties:
+      required: &summaryRequired
+        [user, logIndex, logTime, cash, available, reserved, holdings, pendingBuys, pendingSells, buyTriggers, sellTriggers, transactions]
+      properties: &summaryFields
         user: {type: string}
         logIndex: {$ref: "#/components/schemas/Count"}
         logTime: {$ref: "#/components/schemas/Count"}
@@ -249,6 +265,12 @@ components:
         buyTriggers: {type: array, items: {$ref: "#/components/schemas/Trigger"}}
         sellTriggers: {type: array, items: {$ref: "#/components/schemas/Trigger"}}
         transactions: {type: array, items: {$ref: "#/components/schemas/Transaction"}}
+    SummaryOrNull:
+      type: object
+      nullable: true
+      description: For DISPLAY_SUMMARY. A duplicate shows the account as it is now, at its own `logIndex`.
+      required: *summaryRequired
+      properties: *summaryFields
     Holding:
       type: object
       required: [symbol, shares, available, reserved, cost]
@@ -307,6 +329,24 @@ components:
                   timestamp: {$ref: "#/components/schemas/Count"}
                   server: {type: string}
                   transactionNum: {$ref: "#/components/schemas/Count"}
+                  command: {type: string}
+                  username: {type: string}
+                  stockSymbol: {type: string}
+                  filename: {type: string}
+                  funds: {$ref: "#/components/schemas/Money"}
+                  action: {type: string, description: "Of an `accountTransaction`: `add` or `remove`."}
+                  price: {$ref: "#/components/schemas/Money"}
+                  quoteServerTime: {$ref: "#/components/schemas/Count"}
+                  cryptokey: {type: string}
+                  errorMessage: {type: string}
+                  debugMessage: {type: string}
+                  # The rest belongs to `call`, the event of a custom state machine.
+                  logIndex: {$ref: "#/components/schemas/Count"}
+                  type: {type: string}
+                  request: {type: string, description: Base64.}
+                  reply: {type: string, description: Base64.}
+                  signedAt: {$ref: "#/components/schemas/Count"}
+                  signature: {type: string, description: Base64.}
     MethodReply:
       allOf:
         - $ref: "#/components/schemas/Outcome"
@@ -315,4 +355,4 @@ components:
           properties:
             logIndex: {$ref: "#/components/schemas/Count"}
             duplicate: {type: boolean}
-            reply: {type: object}
+            reply: {type: object, additionalProperties: true}

@@ -3,7 +3,6 @@ package io.rialto.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.atlassian.oai.validator.model.Request;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rialto.admin.cluster.Ports;
 import io.rialto.chaos.ValidatedApi.Answer;
@@ -115,8 +114,6 @@ class HttpApiIT {
     assertThat(one.get("/summary?user=alice&consistancy=stale").status()).isEqualTo(400);
     assertThat(one.command("e", " ".repeat(20_000)).status()).isEqualTo(413);
     assertThat(one.post("/methods/Buy", "{}").at("/message")).contains("--machine");
-    assertThat(ValidatedApi.isValid("/summary", Request.Method.GET, 200, "{\"kind\":\"done\"}"))
-        .isFalse();
   }
 
   @Test

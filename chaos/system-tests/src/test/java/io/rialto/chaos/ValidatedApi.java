@@ -2,12 +2,9 @@ package io.rialto.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.atlassian.oai.validator.OpenApiInteractionValidator;
-import com.atlassian.oai.validator.model.Request;
-import com.atlassian.oai.validator.model.SimpleResponse;
-import com.atlassian.oai.validator.report.LevelResolverFactory;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rialto.client.browser.ApiSpecification;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,28 +12,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 
 /** Calls a gateway's HTTP API, and checks every answer against the OpenAPI file. */
-record ValidatedApi(String gateway, String token) {
+public record ValidatedApi(String gateway, String token) {
   private static final HttpClient HTTP = HttpClient.newHttpClient();
-  private static final OpenApiInteractionValidator VALIDATOR =
-      OpenApiInteractionValidator.createForSpecificationUrl(
-              BuiltPrograms.root().resolve("docs/reference/openapi.yaml").toUri().toString())
-          // The API may gain fields, and allOf cannot forbid them.
-          .withLevelResolver(LevelResolverFactory.withAdditionalPropertiesIgnored())
-          .build();
+  public static final ApiSpecification SPECIFICATION = ApiSpecification.in(BuiltPrograms.root());
 
-  record Answer(int status, JsonNode body) {
-    String at(String pointer) {
+  public record Answer(int status, JsonNode body, long retryAfterSeconds) {
+    public String at(String pointer) {
       return body.at(pointer).asText();
     }
-  }
-
-  static boolean isValid(String path, Request.Method method, int status, String body) {
-    SimpleResponse response =
-        SimpleResponse.Builder.status(status)
-            .withContentType("application/json")
-            .withBody(body)
-            .build();
-    return !VALIDATOR.validateResponse("/api/v1" + path, method, response).hasErrors();
   }
 
   ValidatedApi loggedIn(String user, String password) throws IOException, InterruptedException {
@@ -45,12 +28,12 @@ record ValidatedApi(String gateway, String token) {
     return new ValidatedApi(gateway, login.at("/token"));
   }
 
-  Answer get(String path) throws IOException, InterruptedException {
+  public Answer get(String path) throws IOException, InterruptedException {
     return send(request(path));
   }
 
   /** Single quotes in the body stand for double ones. */
-  Answer post(String path, String body, String... headers)
+  public Answer post(String path, String body, String... headers)
       throws IOException, InterruptedException {
     HttpRequest.Builder request =
         request(path).POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
@@ -67,20 +50,11 @@ record ValidatedApi(String gateway, String token) {
   }
 
   private static Answer send(HttpRequest.Builder builder) throws IOException, InterruptedException {
-    HttpRequest request = builder.build();
-    HttpResponse<String> got = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
-    SimpleResponse.Builder response =
-        SimpleResponse.Builder.status(got.statusCode()).withBody(got.body());
-    got.headers().map().forEach(response::withHeader);
-    assertThat(
-            VALIDATOR
-                .validateResponse(
-                    request.uri().getPath(),
-                    Request.Method.valueOf(request.method()),
-                    response.build())
-                .getMessages())
-        .as(got.body())
-        .isEmpty();
-    return new Answer(got.statusCode(), new ObjectMapper().readTree(got.body()));
+    HttpResponse<String> got =
+        SPECIFICATION.check(HTTP.send(builder.build(), HttpResponse.BodyHandlers.ofString()));
+    return new Answer(
+        got.statusCode(),
+        new ObjectMapper().readTree(got.body()),
+        got.headers().firstValueAsLong("Retry-After").orElse(0));
   }
 }

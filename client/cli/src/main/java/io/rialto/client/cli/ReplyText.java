@@ -2,6 +2,7 @@ package io.rialto.client.cli;
 
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.proto.shape.Money;
+import io.rialto.proto.shape.Throttling;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.Reply;
@@ -27,7 +28,7 @@ final class ReplyText {
         console.complain(
             verb + ": " + console.doubtful("nothing happened") + ", try again: " + why(reply));
         console.complain(
-            reply.getMessage().startsWith("your tier allows")
+            Throttling.isRateLimit(reply.getCodeValue(), reply.getMessage())
                 ? "the limit frees up in " + Math.max(1, reply.getRetryAfterMillis() / 1000) + " s"
                 : "see how the nodes are: ./rialto cluster status");
       }

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.rialto.client.console.api.Api;
 import io.rialto.client.console.ops.Refusals.Reason;
 import io.rialto.client.sdk.CommandResult;
 import java.util.Locale;
@@ -30,6 +31,9 @@ final class ConsoleMetrics implements MeterBinder {
           .tag("kind", kind.name().toLowerCase(Locale.ROOT))
           .register(registry);
     }
+    FunctionCounter.builder("rialto.console.api.rate.limited", server.api(), Api::rateLimited)
+        .description("Requests to the HTTP API that exceeded a rate limit of their user's tier.")
+        .register(registry);
     for (Reason reason : Reason.values()) {
       FunctionCounter.builder(
               "rialto.console.refusals", server.refusals(), all -> all.count(reason))

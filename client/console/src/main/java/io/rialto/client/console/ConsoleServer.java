@@ -20,6 +20,7 @@ import io.rialto.client.console.trade.AuditLogFile;
 import io.rialto.client.console.trade.TradeCalls;
 import io.rialto.client.console.view.History;
 import io.rialto.client.console.view.NodePoller;
+import io.rialto.client.console.web.ApiErrorHandler;
 import io.rialto.client.console.web.GracefulStop;
 import io.rialto.client.console.web.LogInCookie;
 import io.rialto.client.console.web.OriginGuard;
@@ -45,6 +46,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
@@ -134,6 +136,8 @@ public final class ConsoleServer implements AutoCloseable {
     connector = new ServerConnector(server, 1, 1, protocols(certificate));
     connector.setHost(options.listen().getHostString());
     connector.setPort(options.listen().getPort());
+    connector.setIdleTimeout(TimeUnit.SECONDS.toMillis(options.http().idleSeconds()));
+    server.setErrorHandler(new ApiErrorHandler());
     server.addConnector(connector);
     ContextHandler context = new ContextHandler("/");
     ServerWebSocketContainer sockets = ServerWebSocketContainer.ensure(server, context);
@@ -149,6 +153,7 @@ public final class ConsoleServer implements AutoCloseable {
   private static ConnectionFactory[] protocols(TlsFolder certificate) throws IOException {
     HttpConfiguration http = new HttpConfiguration();
     http.setSendServerVersion(false);
+    http.setIdleTimeout(ConsoleLimits.STALL_MILLIS_MAX);
     HttpConnectionFactory plain = new HttpConnectionFactory(http);
     if (certificate == null) {
       return new ConnectionFactory[] {plain};
@@ -276,6 +281,14 @@ public final class ConsoleServer implements AutoCloseable {
   /** All paths that it serves. */
   public Set<String> paths() {
     return router.paths();
+  }
+
+  /** Losing the nodes later is no reason: all gateways would leave the load balancer together. */
+  List<String> unreadyReasons() {
+    if (gracefulStop.isDraining()) {
+      return List.of("stopping");
+    }
+    return poller.hasReachedANode() ? List.of() : List.of("no node has answered yet");
   }
 
   Api api() {

@@ -5,6 +5,7 @@ import io.rialto.client.cli.Home;
 import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.console.access.AccessCalls;
 import io.rialto.client.console.ops.ConsoleOptions;
+import io.rialto.client.console.ops.HttpOptions;
 import io.rialto.client.console.ops.ReverseProxy;
 import io.rialto.client.sdk.AccessClient;
 import io.rialto.client.sdk.ClientOptions;
@@ -155,6 +156,24 @@ public final class ConsoleVerb implements Callable<Integer> {
               + " can notice (default: ${DEFAULT-VALUE}). Requests in flight always finish.")
   private int drainSeconds;
 
+  @Option(
+      names = "--idle-seconds",
+      paramLabel = "N",
+      description =
+          "Close a connection after so long without a request. Choose more than the load"
+              + " balancer's idle timeout (default: ${DEFAULT-VALUE}).")
+  private int idleSeconds = HttpOptions.DEFAULT.idleSeconds();
+
+  @Option(
+      names = "--api-origins",
+      paramLabel = "URL",
+      split = ",",
+      splitSynopsisLabel = ",",
+      description =
+          "The origins of web applications that may call the HTTP API from a browser (CORS),"
+              + " such as https://app.example.com.")
+  private List<String> apiOrigins = List.of();
+
   @Mixin private MachineChoice machine = new MachineChoice();
 
   @Option(names = "--helper", paramLabel = "FILE", hidden = true)
@@ -176,7 +195,8 @@ public final class ConsoleVerb implements Callable<Integer> {
               helper,
               machineKeys,
               allowedHosts,
-              ReverseProxy.of(publicUrl, trustedProxies));
+              ReverseProxy.of(publicUrl, trustedProxies),
+              new HttpOptions(apiOrigins, idleSeconds));
       if (options.listen().isUnresolved()) {
         return complain("there is no address " + host);
       }
@@ -245,7 +265,7 @@ public final class ConsoleVerb implements Callable<Integer> {
     }
     PagePort.of(
         new InetSocketAddress(address.getHost(), address.getPort()),
-        () -> server.gracefulStop().isDraining() ? List.of("stopping") : List.of(),
+        server::unreadyReasons,
         metrics);
   }
 

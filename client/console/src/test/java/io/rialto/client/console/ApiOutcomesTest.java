@@ -3,6 +3,7 @@ package io.rialto.client.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.rialto.client.browser.ApiSpecification;
 import io.rialto.client.console.ops.ConsoleOptions;
 import io.rialto.client.scripted.ScriptedLog;
 import io.rialto.client.scripted.ScriptedNode;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.Timeout;
 /** What the HTTP API says while nodes give no final answer, and while it stops. */
 @Timeout(60)
 class ApiOutcomesTest {
+  static final ApiSpecification SPECIFICATION = ApiSpecification.in(Path.of("../.."));
+
   private static ConsoleServer gatewayOf(ScriptedNode node) throws IOException {
     return new ConsoleServer(
         ClientOptions.of(List.of(node.endpoint())),
@@ -40,7 +43,8 @@ class ApiOutcomesTest {
                     HttpRequest.BodyPublishers.ofString(
                         "{\"command\":\"ADD\",\"user\":\"a\",\"amount\":\"1\"}"))
                 .build(),
-            HttpResponse.BodyHandlers.ofString());
+            HttpResponse.BodyHandlers.ofString())
+        .thenApply(SPECIFICATION::check);
   }
 
   @Test

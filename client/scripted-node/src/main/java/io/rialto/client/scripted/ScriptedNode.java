@@ -407,7 +407,7 @@ public final class ScriptedNode implements InMemoryServer, AutoCloseable {
         response.onNext(DumpLogChunk.newBuilder().setXml(ByteString.copyFromUtf8(chunk)).build());
       }
       if (dumpBreaks) {
-        response.onError(Status.UNAVAILABLE.withDescription("scripted break").asException());
+        response.onError(breakStatus.asException());
       } else {
         response.onCompleted();
       }

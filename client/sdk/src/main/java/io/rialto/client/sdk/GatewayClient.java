@@ -19,8 +19,11 @@ import io.rialto.proto.trading.SummaryReply;
 import io.rialto.proto.trading.TradingGrpc;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -37,17 +40,38 @@ public final class GatewayClient implements AutoCloseable {
   private final Wires wires;
   private final ResultThread resultThread;
   private final UnknownRequests unknownRequests = new UnknownRequests();
-  private final SeenLog seenLog = new SeenLog();
+  private final SeenLog seenLog;
 
   private GatewayClient(ClientOptions options, ReadPreference reads) {
     this.options = options;
     this.wires = new Wires(options, reads);
     this.resultThread = new ResultThread(wires.scheduler(), () -> {});
+    this.seenLog = new SeenLog();
+  }
+
+  private GatewayClient(GatewayClient shared, Duration deadline, BooleanSupplier hasCallerLeft) {
+    this.options = shared.options.withDeadline(deadline);
+    this.wires = new Wires(shared.wires, "", hasCallerLeft);
+    this.resultThread = shared.resultThread;
+    this.seenLog = shared.seenLog;
   }
 
   /** Returns at once. The options' credentials are not used. */
   public static GatewayClient connect(ClientOptions options, ReadPreference reads) {
     return new GatewayClient(options.withToken(""), reads);
+  }
+
+  /**
+   * A view for one request of a remote caller who retries by itself, possibly through another
+   * server. It knows nothing of earlier requests, so that caller must stop repeating a request id
+   * before it expires. It returns a rate limit at once, and any refusal whose wait is over half of
+   * the time left. It needs no closing: that would close this client.
+   *
+   * @param deadline of each call
+   * @param hasCallerLeft asked before each retry, and must not block; true ends the call
+   */
+  public GatewayClient relay(Duration deadline, BooleanSupplier hasCallerLeft) {
+    return new GatewayClient(this, deadline, Objects.requireNonNull(hasCallerLeft));
   }
 
   /**

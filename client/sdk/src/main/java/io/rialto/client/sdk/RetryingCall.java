@@ -2,6 +2,7 @@ package io.rialto.client.sdk;
 
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.rialto.proto.shape.Throttling;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.TradingGrpc;
 import java.util.Optional;
@@ -123,7 +124,7 @@ final class RetryingCall<Q, R> {
 
   private void attempt() {
     long left = millisLeft();
-    if (left <= 0 || abandoned.getAsBoolean()) {
+    if (left <= 0 || abandoned.getAsBoolean() || (failuresInARow > 0 && wires.hasCallerLeft())) {
       giveUp();
       return;
     }
@@ -224,7 +225,7 @@ final class RetryingCall<Q, R> {
   private void refused(String endpoint, R reply, RefusalNote note) {
     lastReply = reply;
     trouble = endpoint + ": " + note.message();
-    if (isOver()) {
+    if (isOver() || isForTheCallerToWait(note)) {
       giveUp();
       return;
     }
@@ -242,6 +243,16 @@ final class RetryingCall<Q, R> {
     } else {
       again(wires.pace().backoff(failuresInARow));
     }
+  }
+
+  /**
+   * A relay that waited out a rate limit would let the caller's later commands overtake this one.
+   * Any other wait must leave time for the attempt after it.
+   */
+  private boolean isForTheCallerToWait(RefusalNote note) {
+    return wires.isRelay()
+        && (Throttling.isRateLimit(note.code(), note.message())
+            || note.retryAfterMillis() > millisLeft() / 2);
   }
 
   /** A leader that is cut off knows of no outcome for as long as it is: another may know more. */

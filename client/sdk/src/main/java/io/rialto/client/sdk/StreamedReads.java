@@ -99,7 +99,7 @@ final class StreamedReads {
       String endpoint = onLoop(wires.ring()::forRead);
       long begunNanos = wires.now();
       try {
-        attempt.from(endpoint, Math.min(wires.pace().silenceMax(), millisUntil(deadlineNanos)));
+        attempt.from(endpoint, Math.min(silenceMillisMax(), millisUntil(deadlineNanos)));
         return;
       } catch (StatusException failed) {
         if (attempt.progress() > progress) {
@@ -118,7 +118,8 @@ final class StreamedReads {
         boolean again =
             (isLoginRenewed || Wires.isPassing(failed.getStatus()))
                 && attempt.mayResume()
-                && !wires.isClosed();
+                && !wires.isClosed()
+                && !wires.hasCallerLeft();
         if (!again || millisUntil(deadlineNanos) == 0) {
           throw new IOException(trouble, failed);
         }
@@ -141,7 +142,12 @@ final class StreamedReads {
 
   /** How long a stream that has begun may be silent. */
   private long silenceMillis() {
-    return Math.min(wires.pace().silenceMax(), patienceNanos / Wires.NANOS_PER_MILLI);
+    return Math.min(silenceMillisMax(), patienceNanos / Wires.NANOS_PER_MILLI);
+  }
+
+  /** A relay's deadline is short, and one silent node must not use all of it. */
+  private long silenceMillisMax() {
+    return wires.isRelay() ? wires.pace().attempt() : wires.pace().silenceMax();
   }
 
   private long millisUntil(long nanos) {

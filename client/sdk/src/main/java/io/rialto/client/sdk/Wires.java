@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -42,6 +43,9 @@ final class Wires {
 
   /** Shown with calls instead of the identity; null in a client's own wires. */
   private final String token;
+
+  /** Null unless the calls are relayed: see {@link GatewayClient#relay}. */
+  private final BooleanSupplier hasCallerLeft;
 
   /** Synchronized: after the loop's end its tasks run on the callers' threads. */
   private final Set<Runnable> endings;
@@ -76,10 +80,16 @@ final class Wires {
     this.endings = Collections.synchronizedSet(new LinkedHashSet<>());
     this.closed = new AtomicBoolean();
     this.token = null;
+    this.hasCallerLeft = null;
   }
 
   /** The same wires, whose calls show a token instead of the client's identity. */
   Wires(Wires shared, String token) {
+    this(shared, token, shared.hasCallerLeft);
+  }
+
+  Wires(Wires shared, String token, BooleanSupplier hasCallerLeft) {
+    this.hasCallerLeft = hasCallerLeft;
     this.scheduler = shared.scheduler;
     this.clock = shared.clock;
     this.clusterClock = shared.clusterClock;
@@ -146,6 +156,14 @@ final class Wires {
 
   Deadline deadlineAfter(long millis) {
     return Deadline.after(millis, TimeUnit.MILLISECONDS, clock);
+  }
+
+  boolean isRelay() {
+    return hasCallerLeft != null;
+  }
+
+  boolean hasCallerLeft() {
+    return isRelay() && hasCallerLeft.getAsBoolean();
   }
 
   boolean isClosed() {

@@ -6,9 +6,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long the answer to a wrong password is held back: longer each time, by account and by
- * address, and never for ever. Meanwhile that address gets no other try for that account; its owner
- * comes in from elsewhere as ever, so nobody can lock somebody out. Thread-safe.
+ * Slows down password guessing. After a wrong password, that address gets no other try for that
+ * account for a time that grows with the account's failures; its owner comes in from elsewhere as
+ * ever, so nobody can lock somebody out. An address may be a gateway with many visitors, so its
+ * failures at other accounts refuse nobody, and only delay the answers to wrong passwords.
+ * Thread-safe.
  */
 public final class LoginThrottle {
 
@@ -43,13 +45,11 @@ public final class LoginThrottle {
   /** One more wrong try; the milliseconds after which it is to be answered. */
   public synchronized long wrong(String account, String address) {
     long now = System.nanoTime();
-    long delay =
-        Math.max(
-            delayMillis(count("account " + account, now) - FREE_BY_ACCOUNT),
-            delayMillis(count("address " + address, now) - FREE_BY_ADDRESS));
+    long byAccount = delayMillis(count("account " + account, now) - FREE_BY_ACCOUNT);
+    long byAddress = delayMillis(count("address " + address, now) - FREE_BY_ADDRESS);
     tries.put(
-        pair(account, address), new Tries(0, now, now + TimeUnit.MILLISECONDS.toNanos(delay)));
-    return delay;
+        pair(account, address), new Tries(0, now, now + TimeUnit.MILLISECONDS.toNanos(byAccount)));
+    return Math.min(Limits.WRONG_ANSWER_MILLIS_MAX, Math.max(byAccount, byAddress));
   }
 
   private static String pair(String account, String address) {

@@ -373,7 +373,10 @@ public final class Limits {
   public static final int PASSWORD_LENGTH_MIN = 8;
   public static final int PASSWORD_LENGTH_MAX = 1_024;
 
-  /** The longest that the answer to a wrong password is held back. */
+  /** The longest delay of the answer to a wrong password: well within one attempt of a client. */
+  public static final int WRONG_ANSWER_MILLIS_MAX = 1_000;
+
+  /** The longest that an address waits for its next try at an account, after a wrong password. */
   public static final int WRONG_TRY_MILLIS_MAX = 10_000;
 
   /** For so long wrong tries count. */

@@ -1,6 +1,7 @@
 package io.rialto.node.sequencer;
 
 import io.rialto.node.ops.Limits;
+import io.rialto.proto.shape.Throttling;
 import io.rialto.proto.trading.Leader;
 import io.rialto.proto.trading.ResultCode;
 
@@ -14,7 +15,7 @@ import io.rialto.proto.trading.ResultCode;
 public record Refusal(
     ResultCode code, String message, int retryAfterMillis, Leader leader, long clusterTimeMillis) {
 
-  private static final String THROTTLED = "after wrong passwords the next one waits";
+  private static final String THROTTLED = Throttling.LOGIN;
 
   private Refusal(ResultCode code, String message, int retryAfterMillis, Leader leader) {
     this(code, message, retryAfterMillis, leader, 0);
@@ -44,7 +45,7 @@ public record Refusal(
   /** The caller has reached a limit of their tier. */
   public static Refusal overTier(int limit, String thing, String period, int retryAfterMillis) {
     String rate = limit + " " + thing + (limit == 1 ? "" : "s") + " a " + period;
-    return new Refusal(ResultCode.OVERLOADED, "your tier allows " + rate, retryAfterMillis, null);
+    return new Refusal(ResultCode.OVERLOADED, Throttling.TIER + rate, retryAfterMillis, null);
   }
 
   public static Refusal unavailable(String message) {

@@ -17,6 +17,7 @@ import io.rialto.proto.access.SetPasswordRequest;
 import io.rialto.proto.access.SignUpRequest;
 import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.access.WhoAmIRequest;
+import io.rialto.proto.shape.Throttling;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,7 +35,13 @@ public final class AccessCalls {
 
   /** Any other outcome may be a wrong password whose answer a node holds back. */
   private static final Set<String> NO_GUESS =
-      Set.of(ResultCode.OK.name(), ResultCode.UNAVAILABLE.name(), ResultCode.NOT_LEADER.name());
+      Set.of(
+          ResultCode.OK.name(),
+          ResultCode.UNAVAILABLE.name(),
+          ResultCode.NOT_LEADER.name(),
+          ResultCode.OVERLOADED.name());
+
+  private static final String THROTTLED = "LOGIN_THROTTLED";
 
   private final Visitors visitors;
   private final AccessMode mode;
@@ -187,9 +194,15 @@ public final class AccessCalls {
     long nowMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     if (!throttle.tryAcquire(question.address(), user, nowMillis)) {
       refusals.add(Refusals.Reason.LOGIN_THROTTLE);
+      long waitMillis = throttle.waitMillis(question.address(), user, nowMillis);
+      long seconds = (waitMillis + MILLIS_PER_SECOND - 1) / MILLIS_PER_SECOND;
       return CompletableFuture.completedFuture(
           Answer.of(
-              outcome(ResultCode.OVERLOADED, "too many failed logins: try again in a minute")));
+              outcome(
+                      ResultCode.OVERLOADED,
+                      "too many failed logins: try again in " + seconds + " s")
+                  .put("detail", THROTTLED)
+                  .put("retryAfterMillis", waitMillis)));
     }
     return visitors
         .sendLogin(attempt)
@@ -208,12 +221,11 @@ public final class AccessCalls {
   }
 
   /** A login for a program: the token is in the answer, and not in a cookie. */
-  public CompletableFuture<Answer> issueToken(Question question) {
+  public CompletableFuture<Answer> issueToken(Question question, AccessClient relay) {
     return throttled(
         question,
         client -> {
-          LogInReply reply =
-              client.access().logIn(question.text("user"), question.text("password"));
+          LogInReply reply = relay.logIn(question.text("user"), question.text("password"));
           ObjectNode json = outcome(reply.getCode(), reply.getMessage());
           if (reply.getCode() == ResultCode.OK) {
             json.put("token", reply.getToken())
@@ -221,6 +233,9 @@ public final class AccessCalls {
                 .put("role", lower(reply.getRole()));
           } else {
             json.put("retryAfterMillis", reply.getRetryAfterMillis());
+          }
+          if (Throttling.isLoginThrottle(reply.getCodeValue(), reply.getMessage())) {
+            json.put("detail", THROTTLED);
           }
           return Answer.of(json);
         });

@@ -25,12 +25,19 @@ final class LoginThrottle {
    */
   synchronized boolean tryAcquire(String address, String user, long nowMillis) {
     String pair = pair(address, user);
-    if (byAddress.isEmpty(address, nowMillis) || byAccount.isEmpty(pair, nowMillis)) {
+    if (waitMillis(address, user, nowMillis) > 0) {
       return false;
     }
     byAddress.take(address, nowMillis);
     byAccount.take(pair, nowMillis);
     return true;
+  }
+
+  /** How long until the next attempt is allowed; 0 if it is now. */
+  synchronized long waitMillis(String address, String user, long nowMillis) {
+    return Math.max(
+        byAddress.waitMillis(address, nowMillis),
+        byAccount.waitMillis(pair(address, user), nowMillis));
   }
 
   /** The attempt was no wrong guess. */
@@ -54,8 +61,9 @@ final class LoginThrottle {
       this.refillMillis = refillMillis;
     }
 
-    boolean isEmpty(String key, long nowMillis) {
-      return fullMillis.getOrDefault(key, nowMillis) - nowMillis > (capacity - 1) * refillMillis;
+    long waitMillis(String key, long nowMillis) {
+      return Math.max(
+          0, fullMillis.getOrDefault(key, nowMillis) - nowMillis - (capacity - 1) * refillMillis);
     }
 
     void take(String key, long nowMillis) {

@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.LongAdder;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.http.HttpStatus;
@@ -47,11 +48,14 @@ public final class Api implements AutoCloseable {
     CompletableFuture<JsonAnswer> answer(ApiRequest request);
   }
 
+  /** Operations call it through {@link ApiRequest#via}, which keeps their requests apart. */
   private final GatewayClient cluster;
+
   private final AccessCalls access;
   private final TokenOwners owners;
   private final Contract machine;
   private final Map<CommandResult.Kind, Long> answered = new ConcurrentHashMap<>();
+  private final LongAdder rateLimited = new LongAdder();
 
   /** For the SDK's calls that block. The route policy bounds how many there are. */
   private final ExecutorService threads = Executors.newCachedThreadPool(Api::daemon);
@@ -79,7 +83,7 @@ public final class Api implements AutoCloseable {
   /** By their paths. */
   public Map<String, Request.Handler> routes() throws IOException {
     CommandOperations commands = new CommandOperations(cluster, machine);
-    HistoryPages history = new HistoryPages(cluster, threads);
+    HistoryPages history = new HistoryPages(cluster, threads, owners, new HistoryQueue());
     return Map.of(
         V1 + "openapi.yaml", specification(),
         V1 + "login", route(HttpMethod.POST, this::logIn),
@@ -98,6 +102,11 @@ public final class Api implements AutoCloseable {
   /** How many requests that the route policy let in were answered so. */
   public long answered(CommandResult.Kind kind) {
     return answered.getOrDefault(kind, 0L);
+  }
+
+  /** How many of the retries among them were for a tier's rate limit. */
+  public long rateLimited() {
+    return rateLimited.sum();
   }
 
   private Request.Handler specification() throws IOException {
@@ -142,6 +151,9 @@ public final class Api implements AutoCloseable {
 
   private void write(JsonAnswer answer, Request request, Response response, Callback callback) {
     answered.merge(answer.kind(), 1L, Long::sum);
+    if (answer.isRateLimited()) {
+      rateLimited.increment();
+    }
     if (answer.status() == HttpStatus.UNAUTHORIZED_401) {
       owners.forget(ApiRequest.token(request));
     } else if (answer.kind() == CommandResult.Kind.DONE && !access.isOpen()) {
@@ -156,7 +168,9 @@ public final class Api implements AutoCloseable {
       throw new IllegalArgumentException("user and password are needed");
     }
     return access
-        .issueToken(new PageCalls.Question(body.json(), "", request.address()))
+        .issueToken(
+            new PageCalls.Question(body.json(), "", request.address()),
+            request.via(cluster).access(""))
         .thenApply(
             told -> {
               ResultCode code = ResultCode.valueOf(told.body().get("name").asText());
@@ -174,7 +188,8 @@ public final class Api implements AutoCloseable {
     return CompletableFuture.supplyAsync(
         () -> {
           AccessReply reply =
-              cluster
+              request
+                  .via(cluster)
                   .access(token)
                   .call(AccessGrpc.getLogOutMethod(), LogOutRequest.getDefaultInstance());
           return JsonAnswer.of(reply.getCodeValue(), reply.getMessage())

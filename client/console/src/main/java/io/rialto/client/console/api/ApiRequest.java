@@ -2,12 +2,15 @@ package io.rialto.client.console.api;
 
 import com.google.protobuf.ByteString;
 import io.rialto.client.console.ops.ConsoleLimits;
+import io.rialto.client.console.web.ClientProbe;
 import io.rialto.client.console.web.RemoteAddress;
+import io.rialto.client.sdk.GatewayClient;
 import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.trading.Consistency;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -22,12 +25,27 @@ import org.eclipse.jetty.util.Fields;
  * A request whose body has been read. What is malformed throws {@link IllegalArgumentException}
  * with words for the caller.
  */
-record ApiRequest(Request http, ByteString body) {
+record ApiRequest(Request http, ByteString body, long arrivedNanos) {
   private static final String KEY = "Idempotency-Key";
   private static final String SENT = "Rialto-Sent-Millis";
   private static final Pattern BEARER = Pattern.compile("(?i:Bearer) +([!-~]{1,512})");
   private static final Pattern KEY_TEXT = Pattern.compile("[ -~]{1,255}");
   private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]{0,17}");
+
+  ApiRequest(Request http, ByteString body) {
+    this(http, body, System.nanoTime());
+  }
+
+  /** For the next call to the nodes. All calls of a request share one deadline. */
+  GatewayClient via(GatewayClient cluster) {
+    return cluster.relay(
+        Duration.ofMillis(Math.max(1, millisLeft())), () -> ClientProbe.hasLeft(http));
+  }
+
+  long millisLeft() {
+    return ConsoleLimits.CALL_MILLIS_MAX
+        - Duration.ofNanos(System.nanoTime() - arrivedNanos).toMillis();
+  }
 
   /** The bearer token; empty without a well-formed one. Cookies do not count. */
   static String token(Request http) {

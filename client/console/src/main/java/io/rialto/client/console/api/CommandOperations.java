@@ -33,17 +33,59 @@ record CommandOperations(GatewayClient cluster, Contract machine) {
     Command command = JsonBody.parse(request.body().toByteArray()).command();
     String key = request.idempotencyKey();
     return send(request, command)
+        .thenCompose(
+            result -> {
+              Reply reply = result.reply();
+              JsonAnswer answer =
+                  JsonAnswer.of(ReplyJson.of(command, key, result))
+                      .retryAfter(reply.getRetryAfterMillis())
+                      .withReleasedStatus();
+              return reply.getDuplicate() && reply.hasSummary()
+                  ? withCurrentSummary(answer, request, command.getUser())
+                  : CompletableFuture.completedFuture(answer);
+            });
+  }
+
+  /**
+   * A node repeats DISPLAY_SUMMARY with the account as it is now, but names only the first index.
+   */
+  private CompletableFuture<JsonAnswer> withCurrentSummary(
+      JsonAnswer repeated, ApiRequest request, String user) {
+    return readSummary(request, user, Consistency.STRICT)
         .thenApply(
-            result ->
-                JsonAnswer.of(ReplyJson.of(command, key, result))
-                    .retryAfter(result.reply().getRetryAfterMillis()));
+            read -> {
+              if (read.kind() != CommandResult.Kind.DONE) {
+                return read;
+              }
+              repeated.body().set("summary", read.body().get("summary"));
+              return repeated;
+            });
+  }
+
+  /** Nodes know only the key's hash. */
+  private static CommandResult namingKey(CommandResult result, String requestId, String key) {
+    if (result.reply().getCode() != ResultCode.SEQUENCE_REUSED) {
+      return result;
+    }
+    String message =
+        result.reply().getMessage().replace("request id " + requestId, "Idempotency-Key " + key);
+    return new CommandResult(
+        result.kind(),
+        result.reply().toBuilder().setMessage(message).build(),
+        0,
+        0,
+        result.attempts());
   }
 
   private CompletableFuture<CommandResult> send(ApiRequest request, Command command) {
     String requestId = request.requestId(command.getUser());
     long nowMillis = System.currentTimeMillis();
     if (!request.isLate(nowMillis)) {
-      return cluster.request(request.token(), requestId, command);
+      String key = request.idempotencyKey();
+      return request
+          .via(cluster)
+          .request(request.token(), requestId, command)
+          .thenApply(result -> namingKey(result, requestId, key));
     }
     Reply late =
         Reply.newBuilder()
@@ -56,8 +98,14 @@ record CommandOperations(GatewayClient cluster, Contract machine) {
 
   CompletableFuture<JsonAnswer> summary(ApiRequest request) {
     Map<String, String> parameters = request.parameters("user", "consistency");
-    return cluster
-        .summary(request.token(), ApiRequest.user(parameters), ApiRequest.consistency(parameters))
+    return readSummary(request, ApiRequest.user(parameters), ApiRequest.consistency(parameters));
+  }
+
+  private CompletableFuture<JsonAnswer> readSummary(
+      ApiRequest request, String user, Consistency consistency) {
+    return request
+        .via(cluster)
+        .summary(request.token(), user, consistency)
         .thenApply(
             reply -> {
               JsonAnswer answer =
@@ -82,7 +130,8 @@ record CommandOperations(GatewayClient cluster, Contract machine) {
     Message message = parse(method, request.body().toByteArray());
     if (method.isQuery()) {
       Consistency consistency = ApiRequest.consistency(request.parameters("consistency"));
-      return cluster
+      return request
+          .via(cluster)
           .query(request.token(), message, consistency)
           .thenApply(
               reply ->
@@ -98,7 +147,9 @@ record CommandOperations(GatewayClient cluster, Contract machine) {
                           .build()));
     }
     Command command = Commands.call(ApiRequest.user(request.parameters("user")), message);
-    return send(request, command).thenApply(result -> answer(method, result.reply()));
+    return send(request, command)
+        .thenApply(result -> answer(method, result.reply()))
+        .thenApply(answer -> isTrading() ? answer : answer.withReleasedStatus());
   }
 
   private Contract.Method method(String name) {

@@ -7,9 +7,11 @@ import io.grpc.Status;
 import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.console.web.JsonAnswer;
 import io.rialto.client.sdk.GatewayClient;
+import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.DumpLogChunk;
 import io.rialto.proto.trading.DumpLogRequest;
 import io.rialto.proto.trading.ResultCode;
+import io.rialto.proto.trading.SummaryReply;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -24,12 +26,13 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /** An account's audit log as JSON, a page at a time, from the newest page back. */
-record HistoryPages(GatewayClient cluster, Executor threads) {
+record HistoryPages(
+    GatewayClient cluster, Executor threads, TokenOwners owners, HistoryQueue queue) {
   private static final Set<String> NUMBERS =
       Set.of("timestamp", "transactionNum", "quoteServerTime", "logIndex", "signedAt");
 
   CompletableFuture<JsonAnswer> page(ApiRequest request) {
-    Map<String, String> parameters = request.parameters("user", "limit", "upTo");
+    Map<String, String> parameters = request.parameters("user", "limit", "upTo", "consistency");
     long limit = ApiRequest.number("limit", parameters.getOrDefault("limit", "50"));
     String upTo = parameters.get("upTo");
     DumpLogRequest dump =
@@ -40,18 +43,65 @@ record HistoryPages(GatewayClient cluster, Executor threads) {
             .setWithFills(true)
             .setAcceptsLimitedHistory(true)
             .build();
-    String token = request.token();
-    return CompletableFuture.supplyAsync(() -> read(token, dump), threads);
+    // An older page never changes, so it needs no quorum.
+    Consistency consistency =
+        upTo == null || parameters.containsKey("consistency")
+            ? ApiRequest.consistency(parameters)
+            : Consistency.STALE;
+    return CompletableFuture.supplyAsync(() -> readAt(consistency, request, dump), threads);
   }
 
-  private JsonAnswer read(String token, DumpLogRequest dump) {
+  /**
+   * A dump has no consistency of its own: a summary checks the token and finds the end of the log.
+   */
+  private JsonAnswer readAt(Consistency consistency, ApiRequest request, DumpLogRequest dump) {
+    long upTo = dump.getUpToLogIndex();
+    if (upTo == 0 && consistency == Consistency.STALE) {
+      return readInTurn(request, dump);
+    }
+    SummaryReply end =
+        request.via(cluster).summary(request.token(), dump.getUser(), consistency).join();
+    if (end.getCode() != ResultCode.OK && end.getCode() != ResultCode.UNKNOWN_USER) {
+      return JsonAnswer.of(end.getCodeValue(), end.getMessage())
+          .retryAfter(end.getRetryAfterMillis());
+    }
+    if (upTo <= end.getLogIndex()) {
+      return readInTurn(
+          request, dump.toBuilder().setUpToLogIndex(upTo == 0 ? end.getLogIndex() : upTo).build());
+    }
+    return consistency == Consistency.STALE
+        ? readAt(Consistency.STRICT, request, dump)
+        : JsonAnswer.of(
+            ResultCode.INVALID_ARGUMENT_VALUE,
+            "upTo must be a log index, and the log ends at " + end.getLogIndex());
+  }
+
+  private JsonAnswer readInTurn(ApiRequest request, DumpLogRequest dump) {
+    String user = owners.of(request.token());
+    String caller = user.isEmpty() ? request.token() : user;
+    try {
+      if (!queue.enter(caller, request.millisLeft())) {
+        return JsonAnswer.of(ResultCode.OVERLOADED_VALUE, "too many reads of history are waiting");
+      }
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+      return JsonAnswer.of(ResultCode.UNAVAILABLE_VALUE, "this instance is stopping");
+    }
+    try {
+      return read(request, dump);
+    } finally {
+      queue.leave(caller);
+    }
+  }
+
+  private JsonAnswer read(ApiRequest request, DumpLogRequest dump) {
     AtomicReference<DumpLogChunk> header = new AtomicReference<>(DumpLogChunk.getDefaultInstance());
     PageBuffer xml = new PageBuffer();
     try {
-      cluster.dumpLog(token, dump, header::set, xml);
+      request.via(cluster).dumpLog(request.token(), dump, header::set, xml);
     } catch (PageFullException full) {
       return dump.getLatestEntries() > 1
-          ? read(token, dump.toBuilder().setLatestEntries(dump.getLatestEntries() / 2).build())
+          ? read(request, dump.toBuilder().setLatestEntries(dump.getLatestEntries() / 2).build())
           : JsonAnswer.of(
               ResultCode.INVALID_ARGUMENT_VALUE,
               "one log entry has more events than a page holds: use ./rialto dumplog");
@@ -70,14 +120,19 @@ record HistoryPages(GatewayClient cluster, Executor threads) {
   }
 
   private static JsonAnswer refusal(IOException failure) {
+    Status.Code status = Status.fromThrowable(failure).getCode();
     int code =
-        switch (Status.fromThrowable(failure).getCode()) {
+        switch (status) {
           case UNAUTHENTICATED -> ResultCode.NOT_LOGGED_IN_VALUE;
           case PERMISSION_DENIED -> ResultCode.PERMISSION_DENIED_VALUE;
           case INVALID_ARGUMENT, OUT_OF_RANGE -> ResultCode.INVALID_ARGUMENT_VALUE;
           default -> ResultCode.UNAVAILABLE_VALUE;
         };
-    return JsonAnswer.of(code, failure.getMessage());
+    JsonAnswer answer = JsonAnswer.of(code, failure.getMessage());
+    if (status == Status.Code.DATA_LOSS) {
+      answer.body().put("detail", "HISTORY_LOST");
+    }
+    return answer;
   }
 
   /** Each element below the root becomes an object, with its name as {@code event}. */

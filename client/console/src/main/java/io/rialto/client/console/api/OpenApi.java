@@ -40,6 +40,7 @@ final class OpenApi {
                   allOf:
                     - $ref: "#/components/schemas/MethodReply"
                     - {type: object, properties: {reply: %4$s}}
+          "429": {$ref: "#/components/responses/RateLimited"}
           "503": {$ref: "#/components/responses/Retry"}
           "504": {$ref: "#/components/responses/Unknown"}
           default: {$ref: "#/components/responses/Other"}

@@ -116,6 +116,20 @@ public final class ConsoleLimits {
   /** The XML behind such a page; a larger one gets fewer entries. */
   public static final int API_HISTORY_BYTES_MAX = 524_288;
 
+  /** Pages of history that are read at once; further requests wait. */
+  public static final int API_HISTORY_READS_MAX = 8;
+
+  /** Those of one caller: as many as a node allows. */
+  public static final int API_HISTORY_CALLER_READS_MAX = 2;
+
+  /**
+   * By default an idle connection outlasts the 60 s for which load balancers commonly reuse one.
+   */
+  public static final int IDLE_SECONDS = 75;
+
+  /** How long a client may stall while it sends a body or reads an answer. */
+  public static final int STALL_MILLIS_MAX = 30_000;
+
   /** How long a stopping console waits for requests in flight: longer than any is tried. */
   public static final int STOP_MILLIS_MAX = 10_000;
 

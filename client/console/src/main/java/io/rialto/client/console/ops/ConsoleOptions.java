@@ -31,7 +31,32 @@ public record ConsoleOptions(
     Path helper,
     Path machineKeys,
     List<String> allowedHosts,
-    ReverseProxy proxy) {
+    ReverseProxy proxy,
+    HttpOptions http) {
+
+  /** With the default {@link HttpOptions}. */
+  public ConsoleOptions(
+      InetSocketAddress listen,
+      Path certificate,
+      boolean isOpen,
+      List<String> others,
+      String environment,
+      Path helper,
+      Path machineKeys,
+      List<String> allowedHosts,
+      ReverseProxy proxy) {
+    this(
+        listen,
+        certificate,
+        isOpen,
+        others,
+        environment,
+        helper,
+        machineKeys,
+        allowedHosts,
+        proxy,
+        HttpOptions.DEFAULT);
+  }
 
   /** Without a reverse proxy. */
   public ConsoleOptions(
@@ -52,7 +77,8 @@ public record ConsoleOptions(
         helper,
         machineKeys,
         allowedHosts,
-        ReverseProxy.NONE);
+        ReverseProxy.NONE,
+        HttpOptions.DEFAULT);
   }
 
   /** Whether browsers speak TLS, with the console or with its proxy. */

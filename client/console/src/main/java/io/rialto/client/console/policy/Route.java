@@ -41,7 +41,7 @@ public enum Route {
       1_024,
       128,
       512),
-  API_HISTORY("/api/v1/history", Caller.NODE_DECIDES, 0, 8, 2, 4),
+  API_HISTORY("/api/v1/history", Caller.NODE_DECIDES, 0, 32, 12, 16),
   ACCOUNT("/account", Caller.NODE_DECIDES, 0, WATCHES_MAX, 32, 100),
   EVENT("/call/event", Caller.LOGIN, CALL_BYTES_MAX, 32, 2, 8),
   PRICES("/call/prices", Caller.LOGIN, CALL_BYTES_MAX, 32, 4, 8),

@@ -46,6 +46,9 @@ public final class NodePoller implements AutoCloseable {
   /** When the latest node came into view, in milliseconds since 1970. */
   private long newcomerMillis = System.currentTimeMillis();
 
+  private volatile boolean hasReachedANode;
+  private boolean isSilenceLogged;
+
   /**
    * @param endpoints of one node at least
    * @param listener told each second, on a thread that it may keep for a moment only
@@ -80,6 +83,7 @@ public final class NodePoller implements AutoCloseable {
       ClusterView view = view(now);
       boolean isMeeting = isMeeting(now);
       if (!isMeeting) {
+        logSilence();
         listener.accept(view);
       }
       nodes.forEach(
@@ -92,6 +96,21 @@ public final class NodePoller implements AutoCloseable {
       // Thrown on, it would end all further beats.
       LOG.warn("the console has missed a beat", e);
     }
+  }
+
+  /** Whether any node has ever answered. Any thread. */
+  public boolean hasReachedANode() {
+    return hasReachedANode;
+  }
+
+  private void logSilence() {
+    boolean isSilent = nodes.values().stream().noneMatch(NodeView::answers);
+    if (isSilent && !isSilenceLogged) {
+      LOG.warn("no node answers at {}: check the nodes, --endpoints and --tls", nodes.keySet());
+    } else if (!isSilent && isSilenceLogged) {
+      LOG.info("a node answers now");
+    }
+    isSilenceLogged = isSilent;
   }
 
   /** Whether nodes have not had the time to answer once: to call them silent would be an alarm. */
@@ -124,6 +143,7 @@ public final class NodePoller implements AutoCloseable {
       return;
     }
     NodeStatus status = question.answer().join();
+    hasReachedANode = true;
     if (status.getReadReplica()) {
       // The page judges the quorum, in which it has no part.
       nodes.remove(endpoint);

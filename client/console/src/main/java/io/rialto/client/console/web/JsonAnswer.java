@@ -3,6 +3,7 @@ package io.rialto.client.console.web;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.client.sdk.CommandResult;
+import io.rialto.proto.shape.Throttling;
 import io.rialto.proto.trading.ResultCode;
 import java.util.Locale;
 import org.eclipse.jetty.http.HttpFields;
@@ -21,15 +22,20 @@ public record JsonAnswer(int status, ObjectNode body, long retryAfterSeconds) {
   /** What the API's paths begin with. */
   public static final String API = "/api/";
 
+  private static final String RATE_LIMITED = "RATE_LIMITED";
+
   /** Whether a request is one of the API; one without a path is not. */
   public static boolean isExpectedBy(Request request) {
     String path = request.getHttpURI().getCanonicalPath();
     return path != null && path.startsWith(API);
   }
 
-  /** For a body that has those four fields. */
+  /** For a body that has those four fields. A rate limit gets status 429 and a {@code detail}. */
   public static JsonAnswer of(ObjectNode body) {
-    return new JsonAnswer(status(body.get("code").asInt()), body, 1);
+    int code = body.get("code").asInt();
+    return Throttling.isRateLimit(code, body.get("message").asText())
+        ? new JsonAnswer(HttpStatus.TOO_MANY_REQUESTS_429, body.put("detail", RATE_LIMITED), 1)
+        : new JsonAnswer(status(code), body, 1);
   }
 
   /** With those four fields alone; more may be put into its body. */
@@ -79,9 +85,20 @@ public record JsonAnswer(int status, ObjectNode body, long retryAfterSeconds) {
     };
   }
 
-  /** With a reply's {@code retry_after_millis}, rounded up to at least a second, for status 503. */
+  /** With a reply's {@code retry_after_millis}, rounded up to at least a second, for a retry. */
   public JsonAnswer retryAfter(int millis) {
     return new JsonAnswer(status, body, Math.max(1, (Integer.toUnsignedLong(millis) + 999) / 1000));
+  }
+
+  /** For the routes that were released with status 503 for a rate limit. */
+  public JsonAnswer withReleasedStatus() {
+    return status == HttpStatus.TOO_MANY_REQUESTS_429
+        ? new JsonAnswer(HttpStatus.SERVICE_UNAVAILABLE_503, body, retryAfterSeconds)
+        : this;
+  }
+
+  public boolean isRateLimited() {
+    return body.path("detail").asText().equals(RATE_LIMITED);
   }
 
   public CommandResult.Kind kind() {
@@ -97,7 +114,7 @@ public record JsonAnswer(int status, ObjectNode body, long retryAfterSeconds) {
         .put(HttpHeader.CACHE_CONTROL, "no-store");
     if (status == HttpStatus.UNAUTHORIZED_401) {
       headers.put(HttpHeader.WWW_AUTHENTICATE, "Bearer");
-    } else if (status == HttpStatus.SERVICE_UNAVAILABLE_503) {
+    } else if (kind() == CommandResult.Kind.RETRY) {
       headers.put(HttpHeader.RETRY_AFTER, retryAfterSeconds);
     }
     Content.Sink.write(response, true, body + "\n", callback);

@@ -18,7 +18,8 @@ import org.eclipse.jetty.util.Callback;
 
 /**
  * Lets in pages of this console, and of the cluster's others: those go on here when theirs is gone.
- * It also wants one of the {@link AllowedHosts} in the request.
+ * Pages of {@code --api-origins} reach the HTTP API only, which ignores cookies. It also wants one
+ * of the {@link AllowedHosts} in the request.
  */
 public final class OriginGuard extends Handler.Wrapper {
 
@@ -28,6 +29,10 @@ public final class OriginGuard extends Handler.Wrapper {
           HttpMethod.POST.asString(),
           HttpMethod.PUT.asString(),
           HttpMethod.OPTIONS.asString());
+
+  private static final String API_HEADERS =
+      "authorization, content-type, idempotency-key, last-event-id, rialto-sent-millis";
+  private static final int PREFLIGHT_SECONDS = 600;
 
   private final ConsoleOptions options;
   private final AllowedHosts hosts;
@@ -65,12 +70,16 @@ public final class OriginGuard extends Handler.Wrapper {
     }
     boolean isOwn =
         origin == null || origin.equals(options.scheme() + "://" + host) || isPublic(origin);
-    if (!isOwn && !otherOrigins.contains(origin)) {
+    boolean isOfApi = JsonAnswer.isExpectedBy(request);
+    if (!isOwn
+        && !otherOrigins.contains(origin)
+        && !(isOfApi && options.http().apiOrigins().contains(origin))) {
       refusals.add(Reason.ORIGIN);
       return PlainText.refuse(
           HttpStatus.FORBIDDEN_403, "not from another site", response, callback);
     }
-    if (!METHODS.contains(request.getMethod())) {
+    if (!METHODS.contains(request.getMethod())
+        && !(isOfApi && HttpMethod.DELETE.is(request.getMethod()))) {
       refusals.add(Reason.METHOD);
       return PlainText.refuse(
           HttpStatus.METHOD_NOT_ALLOWED_405, "not in this way", response, callback);
@@ -81,11 +90,7 @@ public final class OriginGuard extends Handler.Wrapper {
         .put("X-Content-Type-Options", "nosniff")
         .put("Referrer-Policy", "no-referrer");
     if (!isOwn) {
-      headers
-          .put("Access-Control-Allow-Origin", origin)
-          .put("Access-Control-Allow-Credentials", "true")
-          .put("Access-Control-Allow-Headers", "content-type")
-          .put("Vary", "Origin");
+      allow(origin, isOfApi, headers);
     }
     if (HttpMethod.OPTIONS.is(request.getMethod())) {
       response.setStatus(HttpStatus.NO_CONTENT_204);
@@ -94,6 +99,22 @@ public final class OriginGuard extends Handler.Wrapper {
     }
     RemoteAddress.resolve(request, options.proxy());
     return super.handle(request, response, callback);
+  }
+
+  private void allow(String origin, boolean isOfApi, HttpFields.Mutable headers) {
+    headers
+        .put("Access-Control-Allow-Origin", origin)
+        .put("Access-Control-Allow-Headers", isOfApi ? API_HEADERS : "content-type")
+        .put("Vary", "Origin");
+    if (otherOrigins.contains(origin)) {
+      headers.put("Access-Control-Allow-Credentials", "true");
+    }
+    if (isOfApi) {
+      headers
+          .put("Access-Control-Allow-Methods", "GET, POST, DELETE")
+          .put("Access-Control-Expose-Headers", "retry-after")
+          .put("Access-Control-Max-Age", PREFLIGHT_SECONDS);
+    }
   }
 
   private boolean isPublic(String origin) {

@@ -1,0 +1,27 @@
+package io.rialto.proto.shape;
+
+import io.rialto.proto.trading.ResultCode;
+
+/**
+ * Tells a limit of the caller's from an overloaded cluster. Both are {@code OVERLOADED}, and
+ * released nodes distinguish them only by their messages, so these texts are part of the protocol.
+ */
+public final class Throttling {
+  /** How the message begins when the caller has reached a rate limit of their tier. */
+  public static final String TIER = "your tier allows ";
+
+  /** How it begins when a login has to wait because of earlier failures. */
+  public static final String LOGIN = "after wrong passwords the next one waits";
+
+  private Throttling() {}
+
+  /** Whether a reply's code and message are those of a tier's rate limit. */
+  public static boolean isRateLimit(int code, String message) {
+    return code == ResultCode.OVERLOADED_VALUE && message.startsWith(TIER);
+  }
+
+  /** Whether they are those of a throttled login. */
+  public static boolean isLoginThrottle(int code, String message) {
+    return code == ResultCode.OVERLOADED_VALUE && message.startsWith(LOGIN);
+  }
+}
