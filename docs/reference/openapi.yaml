@@ -49,6 +49,58 @@ paths:
         "503": {$ref: "#/components/responses/Retry"}
         "504": {$ref: "#/components/responses/Unknown"}
         default: {$ref: "#/components/responses/Other"}
+  /keys:
+    post:
+      operationId: createKey
+      summary: Creates an API key of the logged-in user. Its secret is a bearer token, and is shown once.
+      description: |
+        409 has the `detail` `KEY_EXISTS` or `KEY_LIMIT`. If the reply is lost, revoke the name and create it again.
+        The routes under `/keys` need a login's token: an API key gets 403.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [name, scope]
+              properties:
+                name: {$ref: "#/components/schemas/ApiKeyName"}
+                scope: {$ref: "#/components/schemas/ApiKeyScope"}
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/CreatedApiKey"}}}
+        "503": {$ref: "#/components/responses/Retry"}
+        "504": {$ref: "#/components/responses/Unknown"}
+        default: {$ref: "#/components/responses/Other"}
+    get:
+      operationId: listKeys
+      summary: Lists a user's valid API keys, by name.
+      parameters:
+        - {name: user, in: query, description: "The owner, for administrators. The default is the caller.", schema: {type: string}}
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/ApiKeyList"}}}
+        "503": {$ref: "#/components/responses/Retry"}
+        "504": {$ref: "#/components/responses/Unknown"}
+        default: {$ref: "#/components/responses/Other"}
+  /keys/{name}:
+    delete:
+      operationId: revokeKey
+      summary: Ends an API key and its open streams.
+      description: 404 with the `detail` `UNKNOWN_KEY` means that no valid key has that name, also after a lost reply.
+      parameters:
+        - {name: name, in: path, required: true, schema: {$ref: "#/components/schemas/ApiKeyName"}}
+        - {name: user, in: query, description: "The owner, for administrators. The default is the caller.", schema: {type: string}}
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/Outcome"}}}
+        "503": {$ref: "#/components/responses/Retry"}
+        "504": {$ref: "#/components/responses/Unknown"}
+        default: {$ref: "#/components/responses/Other"}
   /commands:
     post:
       operationId: sendCommand
@@ -163,6 +215,31 @@ components:
       type: string
       pattern: "^[ -~]{1,255}$"
       description: Chosen by the client for each command, such as a UUID, and compared byte for byte. Its scope is the logged-in user and the account.
+    ApiKeyName: {type: string, pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"}
+    ApiKeyScope: {type: string, enum: [read, trade]}
+    ApiKey:
+      type: object
+      required: [name, scope, createdAt, lastUsedAt]
+      properties:
+        name: {$ref: "#/components/schemas/ApiKeyName"}
+        scope: {$ref: "#/components/schemas/ApiKeyScope"}
+        createdAt: {$ref: "#/components/schemas/Count"}
+        lastUsedAt: {type: integer, format: int64, description: "When a leader last saw it, to five minutes; at first `createdAt`."}
+    CreatedApiKey:
+      allOf:
+        - $ref: "#/components/schemas/Outcome"
+        - type: object
+          required: [secret, key]
+          properties:
+            secret: {type: string}
+            key: {$ref: "#/components/schemas/ApiKey"}
+    ApiKeyList:
+      allOf:
+        - $ref: "#/components/schemas/Outcome"
+        - type: object
+          required: [keys]
+          properties:
+            keys: {type: array, items: {$ref: "#/components/schemas/ApiKey"}}
     Money: {type: string, pattern: '^[0-9]+(\.[0-9]{1,2})?$', example: "123.45"}
     MoneyOrNull: {type: string, pattern: '^[0-9]+\.[0-9]{2}$', nullable: true}
     Count: {type: integer, format: int64}

@@ -27,7 +27,14 @@ final class Overview {
           new Section(
               "Run a cluster", "cluster", "console", "backup", "restore", "archive", "inspect"),
           new Section(
-              "Authentication and TLS", "access", "users", "tiers", "login", "logout", "certs"),
+              "Authentication and TLS",
+              "access",
+              "users",
+              "tiers",
+              "keys",
+              "login",
+              "logout",
+              "certs"),
           new Section(
               "Workloads and benchmarks", "replay", "generate", "bench", "experiments", "capacity"),
           new Section("Verification", "check", "simulate"),

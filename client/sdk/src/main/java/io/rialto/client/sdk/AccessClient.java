@@ -5,9 +5,15 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.rialto.proto.access.AccessGrpc;
+import io.rialto.proto.access.ApiKeysGrpc;
 import io.rialto.proto.access.CertificateRequest;
+import io.rialto.proto.access.CreateKeyRequest;
+import io.rialto.proto.access.KeyReply;
+import io.rialto.proto.access.ListKeysReply;
+import io.rialto.proto.access.ListKeysRequest;
 import io.rialto.proto.access.LogInReply;
 import io.rialto.proto.access.LogInRequest;
+import io.rialto.proto.access.RevokeKeyRequest;
 import io.rialto.proto.archive.ArchiveGrpc;
 import io.rialto.proto.trading.Leader;
 import io.rialto.proto.trading.ResultCode;
@@ -36,6 +42,7 @@ public final class AccessClient implements AutoCloseable {
           AccessGrpc.getSetTierMethod(),
           ArchiveGrpc.getSetArchiveMethod(),
           ArchiveGrpc.getDeclareLostMethod(),
+          ApiKeysGrpc.getListKeysMethod(),
           AccessGrpc.getWhoAmIMethod());
 
   private final ClientOptions options;
@@ -68,6 +75,46 @@ public final class AccessClient implements AutoCloseable {
   public LogInReply logInWithCertificate() {
     return call(
         AccessGrpc.getLogInWithCertificateMethod(), CertificateRequest.getDefaultInstance());
+  }
+
+  /**
+   * Creates an API key of the logged-in user. The reply's secret is shown once, and goes into
+   * {@link ClientOptions#withToken}. After {@link ResultCode#UNKNOWN_OUTCOME}, revoke the name and
+   * create it again.
+   *
+   * @param scope {@code "read"} or {@code "trade"}
+   */
+  public KeyReply createKey(String name, String scope) {
+    return call(
+        ApiKeysGrpc.getCreateKeyMethod(),
+        CreateKeyRequest.newBuilder().setName(name).setScope(scope).build());
+  }
+
+  /** The valid API keys of the logged-in user, without their secrets. */
+  public ListKeysReply listKeys() {
+    return listKeys("");
+  }
+
+  /** The same of another user, for administrators; empty means the caller. */
+  public ListKeysReply listKeys(String user) {
+    return call(
+        ApiKeysGrpc.getListKeysMethod(), ListKeysRequest.newBuilder().setUser(user).build());
+  }
+
+  /**
+   * Ends an API key of the logged-in user, and its open streams. After {@link
+   * ResultCode#UNKNOWN_OUTCOME}, call it again: the reason {@code UNKNOWN_KEY} then means that the
+   * key is gone.
+   */
+  public KeyReply revokeKey(String name) {
+    return revokeKey(name, "");
+  }
+
+  /** The same of another user, for administrators; empty means the caller. */
+  public KeyReply revokeKey(String name, String user) {
+    return call(
+        ApiKeysGrpc.getRevokeKeyMethod(),
+        RevokeKeyRequest.newBuilder().setName(name).setUser(user).build());
   }
 
   /**

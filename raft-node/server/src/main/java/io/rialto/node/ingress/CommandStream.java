@@ -56,6 +56,7 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
   private boolean askedForMore;
   private boolean callerDone;
   private boolean over;
+  private Refusal revocation;
 
   /**
    * @param unreadOfAll the heap that the unread replies of all this node's streams take
@@ -183,6 +184,8 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
     } else if (callerDone && unanswered == 0) {
       end();
       out.onCompleted();
+    } else if (revocation != null && unanswered == 0) {
+      fail(Failures.status(revocation));
     } else {
       askForMore();
     }
@@ -193,6 +196,17 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
     long before = unreadCounted;
     unreadCounted = outboxBytes + (long) outbox.size() * REPLY_OVERHEAD_BYTES;
     return unreadOfAll.addAndGet(unreadCounted - before);
+  }
+
+  /** Commands that were read get their replies first, so that their outcomes are known. */
+  void endIfRevoked() {
+    Refusal found = logIn.revocation();
+    if (found != null) {
+      synchronized (this) {
+        revocation = found;
+        flush();
+      }
+    }
   }
 
   /** Ends the stream with what it has sent so far. */
@@ -218,7 +232,7 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
 
   private synchronized void askForMore() {
     boolean room = unanswered + Limits.BATCH_COMMANDS_MAX <= Limits.STREAM_UNANSWERED_MAX;
-    if (room && !askedForMore && !callerDone && !over) {
+    if (room && !askedForMore && !callerDone && !over && revocation == null) {
       askedForMore = true;
       out.request(1);
     }

@@ -6,6 +6,7 @@ import io.rialto.node.archive.ArchiveStores;
 import io.rialto.node.ingress.adapter.MachineAdapter;
 import io.rialto.node.ingress.admin.ArchiveService;
 import io.rialto.node.ingress.auth.AccessControl;
+import io.rialto.node.ingress.auth.ApiKeyService;
 import io.rialto.node.ingress.peers.ArchiveReporter;
 import io.rialto.node.ingress.peers.ClockProblems;
 import io.rialto.node.ingress.peers.LeaderBarrier;
@@ -119,6 +120,7 @@ public final class Ingress implements AutoCloseable {
     List<BindableService> services = new ArrayList<>(added);
     services.add(trading);
     services.add(access.service(reads, scans, archive));
+    services.add(new ApiKeyService(machine, access.operations(), reads, readThreads.points()));
     services.add(
         new ArchiveService(archive, reporter, access.operations(), scans, readThreads.scans()));
     services.add(new PeerService(machine, sequencer, leaders, options.clock(), access.hashing()));
@@ -135,6 +137,7 @@ public final class Ingress implements AutoCloseable {
     sequencer.start();
     adapter.start(sequencer, refreshThread);
     access.start(refreshThread);
+    trading.start(refreshThread);
     int bound = port.start();
     archive.start();
     peers.clocks().start(refreshThread, sequencer::isBusy, sequencer::clockRead);

@@ -17,6 +17,7 @@ import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.ingress.watch.Watches;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.chassis.Tier;
+import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
@@ -53,6 +54,9 @@ import io.rialto.proto.trading.WatchRequest;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -208,7 +212,8 @@ final class TradingService extends TradingGrpc.TradingImplBase {
   @Override
   public void dumpLog(DumpLogRequest request, StreamObserver<DumpLogChunk> out) {
     ServerCallStreamObserver<DumpLogChunk> call = (ServerCallStreamObserver<DumpLogChunk>) out;
-    Readiness readiness = new Readiness(call);
+    Readiness readiness =
+        new Readiness(call, new StreamLogin(machine, Authentication.identity(), clock)::revocation);
     String user = request.getUser();
     if (!user.isEmpty() && CommandShape.checkUser(user).isPresent()) {
       Refusal refusal = Refusal.invalid(CommandShape.checkUser(user).get());
@@ -248,6 +253,16 @@ final class TradingService extends TradingGrpc.TradingImplBase {
       new AuditDump(view, archive, adapter, request, readiness, call)
           .run(Tier.of(view, reader.user()));
     }
+  }
+
+  /** Begins to look for command streams of revoked API keys, which may be idle. */
+  void start(ScheduledExecutorService timer) {
+    Future<?> unused =
+        timer.scheduleWithFixedDelay(
+            () -> streams.forEach(CommandStream::endIfRevoked),
+            Limits.LOG_IN_LOOK_MILLIS,
+            Limits.LOG_IN_LOOK_MILLIS,
+            TimeUnit.MILLISECONDS);
   }
 
   /** Ends all streams; what they have sent so far has been answered. */

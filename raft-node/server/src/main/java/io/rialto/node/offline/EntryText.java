@@ -125,6 +125,10 @@ public record EntryText(Optional<Contract> contract) {
     };
   }
 
+  private static String apiKey(String name) {
+    return name.isEmpty() ? "" : ", API key " + name;
+  }
+
   private String text(LoggedOperation operation) {
     String kind = operation.getOperationCase().name();
     return switch (operation.getOperationCase()) {
@@ -151,8 +155,10 @@ public record EntryText(Optional<Contract> contract) {
       case SET_CODE -> kind + " " + operation.getSetCode().getUser();
       case CLOSE -> kind + " " + operation.getClose().getUser();
       case RECOVER_ACCESS -> kind + " " + operation.getRecoverAccess().getUser();
-      case LOG_IN -> kind + " " + operation.getLogIn().getUser();
-      case LOG_OUT -> kind + " " + operation.getLogOut().getUser();
+      case LOG_IN ->
+          kind + " " + operation.getLogIn().getUser() + apiKey(operation.getLogIn().getKeyName());
+      case LOG_OUT ->
+          kind + " " + operation.getLogOut().getUser() + apiKey(operation.getLogOut().getKeyName());
       default -> kind;
     };
   }

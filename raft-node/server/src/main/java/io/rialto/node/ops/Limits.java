@@ -388,6 +388,9 @@ public final class Limits {
   /** How often an open stream checks whether its login has expired. */
   public static final int LOG_IN_LOOK_MILLIS = 1_000;
 
+  /** Characters in the name of an API key. */
+  public static final int API_KEY_NAME_LENGTH_MAX = 64;
+
   /** Log-ins refused within so long make one line in the list of such events. */
   public static final int LOG_INS_REFUSED_MILLIS = 1_000;
 

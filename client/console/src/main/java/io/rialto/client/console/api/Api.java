@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -82,16 +83,28 @@ public final class Api implements AutoCloseable {
 
   /** By their paths. */
   public Map<String, Request.Handler> routes() throws IOException {
+    KeyOperations keys = new KeyOperations(cluster, threads);
     CommandOperations commands = new CommandOperations(cluster, machine);
     HistoryPages history = new HistoryPages(cluster, threads, owners, new HistoryQueue());
     return Map.of(
-        V1 + "openapi.yaml", specification(),
-        V1 + "login", route(HttpMethod.POST, this::logIn),
-        V1 + "logout", route(HttpMethod.POST, this::logOut),
-        V1 + "commands", route(HttpMethod.POST, commands::trade),
-        V1 + "methods/*", route(HttpMethod.POST, commands::call),
-        V1 + "summary", route(HttpMethod.GET, commands::summary),
-        V1 + "history", route(HttpMethod.GET, history::page));
+        V1 + "keys",
+        route(Map.of(HttpMethod.GET, keys::list, HttpMethod.POST, keys::create)),
+        V1 + "keys/*",
+        route(HttpMethod.DELETE, keys::revoke),
+        V1 + "openapi.yaml",
+        specification(),
+        V1 + "login",
+        route(HttpMethod.POST, this::logIn),
+        V1 + "logout",
+        route(HttpMethod.POST, this::logOut),
+        V1 + "commands",
+        route(HttpMethod.POST, commands::trade),
+        V1 + "methods/*",
+        route(HttpMethod.POST, commands::call),
+        V1 + "summary",
+        route(HttpMethod.GET, commands::summary),
+        V1 + "history",
+        route(HttpMethod.GET, history::page));
   }
 
   /** Whose bearer token a request has, if a node has confirmed that; else empty. */
@@ -119,11 +132,21 @@ public final class Api implements AutoCloseable {
   }
 
   private Request.Handler route(HttpMethod method, Operation operation) {
+    return route(Map.of(method, operation));
+  }
+
+  private Request.Handler route(Map<HttpMethod, Operation> operations) {
+    Map<String, Operation> byMethod = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    operations.forEach((method, operation) -> byMethod.put(method.asString(), operation));
     return (request, response, callback) -> {
-      if (!method.is(request.getMethod())) {
-        response.getHeaders().put(HttpHeader.ALLOW, method.asString());
+      Operation operation = byMethod.get(request.getMethod());
+      if (operation == null) {
+        response.getHeaders().put(HttpHeader.ALLOW, String.join(", ", byMethod.keySet()));
         return PlainText.refuse(
-            HttpStatus.METHOD_NOT_ALLOWED_405, "use " + method.asString(), response, callback);
+            HttpStatus.METHOD_NOT_ALLOWED_405,
+            "use " + String.join(" or ", byMethod.keySet()),
+            response,
+            callback);
       }
       CompletableFuture<byte[]> body = new CompletableFuture<>();
       Content.Source.asByteArrayAsync(

@@ -33,6 +33,7 @@ public enum Route {
       4,
       LOGINS_MAX),
   LOG_OUT("/call/log-out /api/v1/logout", Caller.NODE_DECIDES, CALL_BYTES_MAX, 32, 4, 8),
+  API_KEYS("/api/v1/keys /api/v1/keys/*", Caller.NODE_DECIDES, CALL_BYTES_MAX, 64, 8, 32),
   COMMAND("/call/command", Caller.NODE_DECIDES, CALL_BYTES_MAX, 512, 64, 128),
   API(
       "/api/v1/commands /api/v1/summary /api/v1/methods/*",

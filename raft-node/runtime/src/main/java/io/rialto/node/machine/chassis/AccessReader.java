@@ -5,8 +5,10 @@ import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Reads users and log-ins out of a consistent view of the rows; stateless, any thread. */
 public final class AccessReader {
@@ -45,16 +47,28 @@ public final class AccessReader {
       return null;
     }
     LogIn logIn = LogIn.decode(secret, row);
-    return logIn.countsFor(user, logTimeMillis) ? new LoggedIn(user, logIn) : null;
+    return logIn.countsFor(user, logTimeMillis, ClusterLife.idIn(reader))
+        ? new LoggedIn(user, logIn)
+        : null;
   }
 
   /** When one of the user's log-ins that count was used last; 0 if there is none. */
   public static long lastUseMillis(StateReader reader, User user, long logTimeMillis) {
+    return valid(reader, user, logTimeMillis).mapToLong(LogIn::usedMillis).max().orElse(0);
+  }
+
+  /** The user's valid API keys, by name. */
+  public static List<LogIn> apiKeys(StateReader reader, User user, long logTimeMillis) {
+    return valid(reader, user, logTimeMillis)
+        .filter(logIn -> logIn.key() != null)
+        .sorted(Comparator.comparing(logIn -> logIn.key().name()))
+        .toList();
+  }
+
+  private static Stream<LogIn> valid(StateReader reader, User user, long logTimeMillis) {
+    long life = ClusterLife.idIn(reader);
     return logIns(reader, user.id()).stream()
-        .filter(logIn -> logIn.countsFor(user, logTimeMillis))
-        .mapToLong(LogIn::usedMillis)
-        .max()
-        .orElse(0);
+        .filter(logIn -> logIn.countsFor(user, logTimeMillis, life));
   }
 
   /** Visits all users, by name in lower case, until the visitor returns false. */

@@ -70,7 +70,10 @@ final class AccessRules {
    * @param actor who asks for it
    */
   Answer apply(Operation.AccessOrder order, Actor actor, Moment moment) {
-    Answer answer = decide(order, actor.isAdministrator(), moment);
+    Answer answer =
+        order instanceof Operation.KeyOrder keyOrder
+            ? new ApiKeyRules(rows).apply(keyOrder, actor, moment)
+            : decide(order, actor.isAdministrator(), moment);
     if (!answer.isRejected()) {
       changedIndex = moment.index();
       boolean isOwn = actor.id().isEmpty() && order instanceof Operation.OwnOrder;
@@ -145,7 +148,7 @@ final class AccessRules {
         (scanned, row) -> {
           byte[] key = scanned.clone();
           LogIn logIn = LogIn.decode("", row);
-          if (logIn.madeMillis() > toMillis) {
+          if (logIn.madeMillis() > toMillis && logIn.key() == null) {
             changes.add(() -> rows.delete(Table.LOG_INS, key));
           } else if (logIn.usedMillis() > toMillis) {
             changes.add(() -> rows.put(Table.LOG_INS, key, logIn.usedAt(toMillis).encode()));
@@ -213,25 +216,30 @@ final class AccessRules {
     if (user == null) {
       return Answer.rejected(Outcome.NOT_LOGGED_IN, order.user() + " has changed meanwhile");
     }
+    long life = rows.form() >= Rows.SEVENTH_FORM ? ClusterLife.idIn(rows) : 0;
     List<LogIn> others = AccessReader.logIns(rows, user.id());
+    // Valid API keys never make room. Ended ones go here, since creating more needs a new login.
+    others.removeIf(
+        other -> other.key() != null && other.countsFor(user, moment.logTimeMillis(), life));
     others.sort(Comparator.comparingLong(LogIn::madeMillis).thenComparing(LogIn::secret));
     int max = ChassisLimits.LOG_INS_MAX;
     if (rows.form() >= Rows.SIXTH_FORM) {
       max = ChassisLimits.FLEET_LOG_INS_MAX;
       // Those that have ended make room first, then those that short-lived clients left behind.
       others.sort(
-          Comparator.comparing((LogIn other) -> other.countsFor(user, moment.logTimeMillis()))
+          Comparator.comparing((LogIn other) -> other.countsFor(user, moment.logTimeMillis(), life))
               .thenComparingLong(LogIn::usedMillis));
     }
     int tooMany = others.size() + 1 - max;
     for (LogIn other : others) {
-      if (!other.countsFor(user, moment.logTimeMillis()) || tooMany > 0) {
+      if (!other.countsFor(user, moment.logTimeMillis(), life) || tooMany > 0) {
         rows.delete(Table.LOG_INS, Keys.logIn(user.id(), other.secret()));
         tooMany--;
       }
     }
     long now = moment.logTimeMillis();
-    LogIn made = new LogIn(order.secret(), user.version(), now, now, now + order.lifeMillis());
+    LogIn made =
+        new LogIn(order.secret(), user.version(), now, now, now + order.lifeMillis(), life, null);
     rows.put(Table.LOG_INS, Keys.logIn(user.id(), order.secret()), made.encode());
     return Answer.done();
   }

@@ -54,6 +54,9 @@ public record ChassisLimits(int sessionsMax, int sequenceWindow, int requestsMax
   /** The same from format 6 on, for many clients of one user; one more ends the longest unused. */
   public static final int FLEET_LOG_INS_MAX = 1_024;
 
+  /** Valid API keys of one user. They do not count as logins. */
+  public static final int USER_API_KEYS_MAX = 100;
+
   /** The state says to so much when a log-in was used last. */
   public static final long LOG_IN_USE_MILLIS = 5 * 60_000;
 

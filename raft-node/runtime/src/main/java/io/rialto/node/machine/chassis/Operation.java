@@ -185,6 +185,33 @@ public sealed interface Operation
     }
   }
 
+  /** Changes a user's API keys; since storage format 7. */
+  sealed interface KeyOrder extends AccessOrder {
+    @Override
+    default AccessEvent.Kind kind() {
+      return AccessEvent.Kind.USER;
+    }
+  }
+
+  /**
+   * Creates an API key of the caller.
+   *
+   * @param secret its SHA-256, in hex
+   */
+  record CreateKey(String user, ApiKey key, String secret) implements KeyOrder {
+    @Override
+    public String detail() {
+      return "API key " + key.name() + " created, scope " + key.scope();
+    }
+  }
+
+  record RevokeKey(String user, String name) implements KeyOrder {
+    @Override
+    public String detail() {
+      return "API key " + name + " revoked";
+    }
+  }
+
   /** A setting of the whole cluster; since storage format 6. */
   sealed interface Setting extends AccessOrder {
     @Override

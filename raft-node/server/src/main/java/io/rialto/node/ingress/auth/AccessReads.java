@@ -13,6 +13,7 @@ import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Replies;
 import io.rialto.proto.access.AccessEvent;
+import io.rialto.proto.access.Role;
 import io.rialto.proto.access.TierLimits;
 import io.rialto.proto.access.UserEntry;
 import io.rialto.proto.access.WhoAmIReply;
@@ -55,6 +56,13 @@ public final class AccessReads {
               .setIsClosed(state.isClosed())
               .setAllowsSignUp(state.allowsSignUp())
               .setUser(identity.caller().user());
+      if (identity.key() != null) {
+        // Consoles, released ones too, let a caller stop and add nodes by this role alone.
+        return reply
+            .setRole(identity.role().seesAll() ? Role.VIEWER : Role.TRADER)
+            .setKey(ApiKeyService.message(identity.loggedIn().logIn()))
+            .build();
+      }
       return (identity.role() == null ? reply : reply.setRoleValue(identity.role().number()))
           .build();
     }

@@ -3,6 +3,7 @@ package io.rialto.node.ingress.auth;
 import io.rialto.node.access.Token;
 import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.AccessReader.LoggedIn;
+import io.rialto.node.machine.chassis.ApiKey;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Role;
 import io.rialto.node.machine.chassis.User;
@@ -50,7 +51,7 @@ public record Identity(Token token, LoggedIn loggedIn, Refusal refusal) {
         AccessReader.loggedIn(
             view, token.user(), token.secretHash(), view.applied().logTimeMillis());
     return loggedIn == null
-        ? refused(token, "that log-in is over, or the user has changed since")
+        ? refused(token, "that login or API key has ended, or its user has changed since")
         : new Identity(token, loggedIn, null);
   }
 
@@ -72,6 +73,20 @@ public record Identity(Token token, LoggedIn loggedIn, Refusal refusal) {
   /** Null without a login. */
   public User user() {
     return loggedIn == null ? null : loggedIn.user();
+  }
+
+  /** Null unless the caller showed a valid API key. */
+  public ApiKey key() {
+    return loggedIn == null ? null : loggedIn.logIn().key();
+  }
+
+  public boolean isReadOnly() {
+    return key() != null && !key().mayTrade();
+  }
+
+  /** Why the caller may not send commands or use sessions; null if they may. */
+  public Refusal mayWrite() {
+    return isReadOnly() ? Refusal.denied("the API key " + key().name() + " is read-only") : refusal;
   }
 
   /** Null for whoever has not logged in. */
@@ -101,8 +116,8 @@ public record Identity(Token token, LoggedIn loggedIn, Refusal refusal) {
   /** As the state machine will decide when it applies the command. */
   public Refusal mayExecute(Command command) {
     String user = command.getUser();
-    if (refusal != null || isAdministrator() || isUser(user)) {
-      return refusal;
+    if (refusal != null || isReadOnly() || isAdministrator() || isUser(user)) {
+      return mayWrite();
     }
     return refusalUnless(
         role().seesAll() && command.getKind() == CommandKind.DISPLAY_SUMMARY,

@@ -5,11 +5,12 @@ import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
+import io.rialto.node.sequencer.Refusal;
 import java.util.concurrent.TimeUnit;
 
 /**
  * The login of a call that stays open. It is looked up again when users or logins have changed, and
- * now and then to see whether it has expired. One thread at a time.
+ * now and then to see whether it has expired. Thread-safe.
  */
 public final class StreamLogin {
 
@@ -17,6 +18,7 @@ public final class StreamLogin {
 
   private final ReplicatedMachine machine;
   private final NodeClock clock;
+  private final boolean isKey;
   private Identity identity;
   private long lookedNanos;
 
@@ -27,10 +29,16 @@ public final class StreamLogin {
     this.clock = clock;
     this.machine = machine;
     this.identity = begun;
+    this.isKey = begun.key() != null;
+  }
+
+  /** Why the call must end, if it began with an API key that is no longer valid; else null. */
+  public Refusal revocation() {
+    return isKey ? identity().refusal() : null;
   }
 
   /** Who the caller is by now. */
-  public Identity identity() {
+  public synchronized Identity identity() {
     if (identity.token() == null && !machine.hasCaughtUp()) {
       return Identity.UNKNOWN;
     }

@@ -101,7 +101,7 @@ public final class CommandGate {
   /** Null if the log has to be asked. Only the leader knows every reply. */
   private Refusal unlessAnswered(Identity identity, Refusal denial, Predicate<StateView> hasReply) {
     Refusal refusal = leaders.unlessLeading().orElse(denial);
-    if (identity.refusal() == null) {
+    if (identity.mayWrite() == null) {
       try (StateView view = machine.briefView()) {
         if (hasReply.test(view)) {
           return null;

@@ -102,7 +102,11 @@ public final class PolicyInterceptor implements ServerInterceptor {
       Policy policy, ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> service) {
     Identity identity = Authentication.identity();
     MethodDescriptor<Q, R> method = call.getMethodDescriptor();
-    Refusal refusal = rights.toCall(policy.audience(), identity, method.getBareMethodName());
+    Refusal outOfScope = KeyScopes.refusal(identity, method);
+    Refusal refusal =
+        outOfScope != null
+            ? outOfScope
+            : rights.toCall(policy.audience(), identity, method.getBareMethodName());
     if (refusal == null) {
       return serve(policy, callerOf(identity), call, headers, service);
     }

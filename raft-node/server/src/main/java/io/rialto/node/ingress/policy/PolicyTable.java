@@ -21,6 +21,7 @@ import io.rialto.node.ingress.policy.Policy.Audience;
 import io.rialto.node.ingress.policy.Policy.Route;
 import io.rialto.node.ops.Limits;
 import io.rialto.proto.access.AccessGrpc;
+import io.rialto.proto.access.ApiKeysGrpc;
 import io.rialto.proto.archive.ArchiveGrpc;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.MembershipGrpc;
@@ -74,6 +75,9 @@ final class PolicyTable {
 
     row(AccessGrpc.getSetTierMethod(), ADMINISTRATOR, LEADER, SMALL, 64);
     row(AccessGrpc.getListTiersMethod(), ADMINISTRATOR, LEADER, SMALL, 64);
+    row(ApiKeysGrpc.getCreateKeyMethod(), USER, LEADER, SMALL, 256, 8);
+    row(ApiKeysGrpc.getListKeysMethod(), USER, LEADER, SMALL, 256, 8);
+    row(ApiKeysGrpc.getRevokeKeyMethod(), USER, LEADER, SMALL, 256, 8);
     row(ArchiveGrpc.getSetArchiveMethod(), ADMINISTRATOR, LEADER, SMALL, 2);
     row(ArchiveGrpc.getGetArchiveMethod(), OPERATOR, LEADER, SMALL, 64, 2);
     row(ArchiveGrpc.getVerifyArchiveMethod(), ADMINISTRATOR, LOCAL, SMALL, 1);

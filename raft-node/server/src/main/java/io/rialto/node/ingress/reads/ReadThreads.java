@@ -16,7 +16,7 @@ public final class ReadThreads implements AutoCloseable {
       pool("rialto-scan", Limits.SCANS_MAX, Limits.SCANS_WAITING_MAX);
 
   /** For reads of single accounts. */
-  Executor points() {
+  public Executor points() {
     return points;
   }
 

@@ -3,7 +3,9 @@ package io.rialto.node.ingress.reads;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.rialto.node.ops.Limits;
+import io.rialto.node.sequencer.Refusal;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Lets a scanning thread wait until its call can take more, so that a scan's memory is constant
@@ -11,10 +13,17 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Readiness {
   private final ServerCallStreamObserver<?> call;
+  private final Supplier<Refusal> revocation;
 
   /** To be made before the service method returns. */
   public Readiness(ServerCallStreamObserver<?> call) {
+    this(call, () -> null);
+  }
+
+  /** For a scan that {@link #await} fails once {@code revocation} gives a refusal. */
+  public Readiness(ServerCallStreamObserver<?> call, Supplier<Refusal> revocation) {
     this.call = call;
+    this.revocation = revocation;
     call.setOnReadyHandler(this::changed);
     call.setOnCancelHandler(this::changed);
   }
@@ -34,6 +43,7 @@ public final class Readiness {
         return false;
       }
     }
+    Reads.require(revocation.get());
     return !call.isCancelled();
   }
 

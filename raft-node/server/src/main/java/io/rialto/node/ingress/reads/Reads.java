@@ -8,6 +8,7 @@ import io.rialto.node.ingress.Failures;
 import io.rialto.node.ingress.adapter.MachineAdapter;
 import io.rialto.node.ingress.auth.Authentication;
 import io.rialto.node.ingress.auth.Identity;
+import io.rialto.node.ingress.auth.StreamLogin;
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.ClusterLife;
@@ -15,6 +16,7 @@ import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Refusal;
@@ -93,7 +95,9 @@ public final class Reads {
   }
 
   public void summaries(SummariesRequest request, ServerCallStreamObserver<SummaryReply> out) {
-    Readiness readiness = new Readiness(out);
+    Readiness readiness =
+        new Readiness(
+            out, new StreamLogin(machine, Authentication.identity(), NodeClock.SYSTEM)::revocation);
     Identity identity = Authentication.identity();
     answerWhen(
         reach(request.getConsistency(), request.getMinLogIndex())

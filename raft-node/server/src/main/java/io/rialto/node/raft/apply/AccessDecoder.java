@@ -1,8 +1,10 @@
 package io.rialto.node.raft.apply;
 
+import io.rialto.node.machine.chassis.ApiKey;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Role;
 import io.rialto.proto.log.LogIn;
+import io.rialto.proto.log.LogOut;
 import io.rialto.proto.log.LoggedOperation;
 import io.rialto.proto.log.PutUser;
 import io.rialto.proto.log.SetCode;
@@ -16,8 +18,7 @@ final class AccessDecoder {
   static Operation decode(LoggedOperation logged) {
     return switch (logged.getOperationCase()) {
       case LOG_IN -> logIn(logged.getLogIn());
-      case LOG_OUT ->
-          new Operation.LogOut(logged.getLogOut().getUser(), logged.getLogOut().getSecret());
+      case LOG_OUT -> logOut(logged.getLogOut());
       case SET_PASSWORD -> setPassword(logged.getSetPassword());
       case SIGN_UP ->
           new Operation.SignUp(logged.getSignUp().getUser(), logged.getSignUp().getPassword());
@@ -51,7 +52,17 @@ final class AccessDecoder {
     };
   }
 
-  private static Operation.LogIn logIn(LogIn logged) {
+  private static Operation logOut(LogOut logged) {
+    return logged.getKeyName().isEmpty()
+        ? new Operation.LogOut(logged.getUser(), logged.getSecret())
+        : new Operation.RevokeKey(logged.getUser(), logged.getKeyName());
+  }
+
+  private static Operation logIn(LogIn logged) {
+    if (!logged.getKeyName().isEmpty()) {
+      ApiKey key = new ApiKey(logged.getKeyName(), logged.getKeyMayTrade());
+      return new Operation.CreateKey(logged.getUser(), key, logged.getSecret());
+    }
     return new Operation.LogIn(
         logged.getUser(), logged.getUserVersion(), logged.getSecret(), logged.getLifeMillis());
   }

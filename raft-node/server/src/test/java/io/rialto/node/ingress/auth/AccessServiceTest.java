@@ -453,6 +453,6 @@ class AccessServiceTest {
         PutUserRequest.newBuilder().setUser("william").setIsDisabled(true).build();
     assertThat(access(root).putUser(disable).getCode()).isEqualTo(ResultCode.OK);
     assertThatThrownBy(() -> own.forEachRemaining(reply -> {}))
-        .hasMessageContaining("NOT_LOGGED_IN: that log-in is over, or the user has changed since");
+        .hasMessageContaining("NOT_LOGGED_IN: that login or API key has ended");
   }
 }

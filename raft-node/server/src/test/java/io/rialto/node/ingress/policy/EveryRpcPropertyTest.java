@@ -195,7 +195,8 @@ class EveryRpcPropertyTest {
         .isInstanceOfSatisfying(
             Operation.ByUser.class, by -> assertThat(by.user()).isEqualTo("tom"));
     if (unwrapped(operation) instanceof Operation.AccessOrder order) {
-      assertThat(order).isInstanceOf(Operation.LogOut.class);
+      assertThat(order).isInstanceOfAny(Operation.LogOut.class, Operation.KeyOrder.class);
+      assertThat(order.user()).isEqualTo("tom");
     }
   }
 
