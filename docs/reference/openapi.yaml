@@ -280,6 +280,25 @@ components:
         limit: {$ref: "#/components/schemas/Money"}
         order: {type: integer, format: int64, minimum: 1, description: The pending order to commit or cancel.}
         filename: {type: string, description: What the audit log records of a DUMPLOG.}
+      # What each command requires. Within allOf, generators for languages without unions still make one class.
+      allOf:
+        - oneOf:
+            - required: [user, amount]
+              properties: {command: {enum: [ADD]}, user: {}, amount: {}}
+            - required: [user, symbol]
+              properties: {command: {enum: [QUOTE, CANCEL_SET_BUY, CANCEL_SET_SELL]}, user: {}, symbol: {}}
+            - required: [user, symbol, amount]
+              properties:
+                {command: {enum: [BUY, SELL, SET_BUY_AMOUNT, SET_SELL_AMOUNT, SET_BUY_TRIGGER, SET_SELL_TRIGGER]},
+                 user: {}, symbol: {}, amount: {}}
+            - required: [user, symbol, shares]
+              properties: {command: {enum: [BUY, SELL]}, user: {}, symbol: {}, shares: {}}
+            - required: [user, symbol, shares, limit]
+              properties: {command: {enum: [SET_BUY_AMOUNT, SET_SELL_AMOUNT]}, user: {}, symbol: {}, shares: {}, limit: {}}
+            - required: [user]
+              properties: {command: {enum: [COMMIT_BUY, CANCEL_BUY, COMMIT_SELL, CANCEL_SELL, DISPLAY_SUMMARY]}, user: {}}
+            - required: [filename]
+              properties: {command: {enum: [DUMPLOG]}, filename: {}}
     CommandReply:
       allOf:
         - $ref: "#/components/schemas/Outcome"
@@ -315,6 +334,8 @@ components:
           properties: *commandFields
     Shortage:
       description: Money for INSUFFICIENT_FUNDS, a count for INSUFFICIENT_SHARES, and otherwise null.
+      # For openapi-generator, which overlooks a nullable alternative. `nullable` itself would need a single type.
+      x-nullable: true
       anyOf:
         - {type: string, nullable: true}
         - {type: integer, format: int64}

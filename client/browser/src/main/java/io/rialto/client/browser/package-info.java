@@ -1,2 +1,4 @@
-/** The system's Chromium, for tests of the console's page; no part of any program. */
+/**
+ * The system's Chromium and an OpenAPI validator, for tests of the console; no part of any program.
+ */
 package io.rialto.client.browser;

@@ -8,6 +8,7 @@ import com.atlassian.oai.validator.model.SimpleRequest;
 import com.atlassian.oai.validator.model.SimpleResponse;
 import com.atlassian.oai.validator.report.LevelResolverFactory;
 import com.google.protobuf.ByteString;
+import io.rialto.client.browser.ApiSpecification;
 import io.rialto.client.console.ops.ConsoleOptions;
 import io.rialto.client.scripted.ScriptedLog;
 import io.rialto.client.scripted.ScriptedNode;
@@ -15,6 +16,7 @@ import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.Commands;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.proto.calls.Permission;
+import io.rialto.proto.shape.Throttling;
 import io.rialto.proto.testcalls.Cash;
 import io.rialto.proto.testcalls.TestCallsProto;
 import io.rialto.proto.testcalls.TopUpRequest;
@@ -38,11 +40,16 @@ class TypedCallsTest {
   private static final String REQUEST = "{\"targetCents\":\"500\"}";
 
   private static ConsoleServer gatewayOf(ScriptedNode node, String service) throws IOException {
+    return gatewayOf(node, "trading", service);
+  }
+
+  private static ConsoleServer gatewayOf(ScriptedNode node, String machine, String service)
+      throws IOException {
     return new ConsoleServer(
         ClientOptions.of(List.of(node.endpoint())),
         ConsoleOptions.onLoopback(0, Path.of("target", "machine-keys")),
         Optional.of(
-            Contract.of("trading", TestCallsProto.getDescriptor().findServiceByName(service))));
+            Contract.of(machine, TestCallsProto.getDescriptor().findServiceByName(service))));
   }
 
   private static HttpRequest.Builder to(ConsoleServer gateway, String path) {
@@ -50,19 +57,28 @@ class TypedCallsTest {
   }
 
   private static HttpResponse<String> topUp(ConsoleServer gateway) throws Exception {
-    return HTTP.send(
+    return checked(
+        gateway,
         to(gateway, TOP_UP + "?user=ann")
             .header("Idempotency-Key", "k")
             .POST(HttpRequest.BodyPublishers.ofString(REQUEST))
-            .build(),
-        HttpResponse.BodyHandlers.ofString());
+            .build());
+  }
+
+  private static HttpResponse<String> checked(ConsoleServer gateway, HttpRequest request)
+      throws Exception {
+    return new ApiSpecification(served(gateway))
+        .check(HTTP.send(request, HttpResponse.BodyHandlers.ofString()));
+  }
+
+  private static String served(ConsoleServer gateway) throws Exception {
+    return HTTP.send(
+            to(gateway, "/api/v1/openapi.yaml").build(), HttpResponse.BodyHandlers.ofString())
+        .body();
   }
 
   private static OpenApiInteractionValidator describedBy(ConsoleServer gateway) throws Exception {
-    String served =
-        HTTP.send(to(gateway, "/api/v1/openapi.yaml").build(), HttpResponse.BodyHandlers.ofString())
-            .body();
-    return OpenApiInteractionValidator.createForInlineApiSpecification(served)
+    return OpenApiInteractionValidator.createForInlineApiSpecification(served(gateway))
         .withLevelResolver(LevelResolverFactory.withAdditionalPropertiesIgnored())
         .build();
   }
@@ -112,8 +128,7 @@ class TypedCallsTest {
             to(gateway, "/api/v1/methods/ReadCash")
                 .POST(HttpRequest.BodyPublishers.ofString("{\"user\":" + user + "}"))
                 .build();
-        assertThat(HTTP.send(query, HttpResponse.BodyHandlers.ofString()).body())
-            .contains("user must be of type string");
+        assertThat(checked(gateway, query).body()).contains("user must be of type string");
       }
       OpenApiInteractionValidator api = describedBy(gateway);
       assertThat(faults(api, REQUEST, 200, done)).isEmpty();
@@ -144,6 +159,20 @@ class TypedCallsTest {
       assertThat(faults(api, REQUEST, 200, done)).isEmpty();
       assertThat(faults(api, REQUEST, 200, done.replace("OWNER", "KING"))).isNotEmpty();
       assertThat(faults(api, REQUEST, 200, done.replace("4294967295", "true"))).isNotEmpty();
+    }
+  }
+
+  @Test
+  void aRateLimitIs429ExceptOnTheReleasedRoutesOfCustomStateMachines() throws Exception {
+    try (ScriptedNode node = new ScriptedNode(new ScriptedLog());
+        ConsoleServer trading = gatewayOf(node, "TestCalls");
+        ConsoleServer custom = gatewayOf(node, "custom", "TestCalls")) {
+      node.refusal =
+          () ->
+              Reply.newBuilder().setCode(ResultCode.OVERLOADED).setMessage(Throttling.TIER).build();
+
+      assertThat(topUp(trading).statusCode()).isEqualTo(429);
+      assertThat(topUp(custom).statusCode()).isEqualTo(503);
     }
   }
 }

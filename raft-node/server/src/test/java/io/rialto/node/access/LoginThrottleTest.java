@@ -1,0 +1,31 @@
+package io.rialto.node.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rialto.node.ops.Limits;
+import org.junit.jupiter.api.Test;
+
+class LoginThrottleTest {
+  private final LoginThrottle throttle = new LoginThrottle();
+
+  @Test
+  void theTyposOfAGatewaysOtherVisitorsKeepNobodyOut() {
+    for (int visitor = 0; visitor < 100; visitor++) {
+      assertThat(throttle.wrong("user" + visitor, "gateway"))
+          .isLessThanOrEqualTo(Limits.WRONG_ANSWER_MILLIS_MAX);
+      assertThat(throttle.waitMillis("user" + visitor, "gateway")).isZero();
+    }
+  }
+
+  @Test
+  void guessesAtOneAccountWaitLongerThanTheirAnswers() {
+    for (int guess = 0; guess < 20; guess++) {
+      assertThat(throttle.wrong("alice", "guesser"))
+          .isLessThanOrEqualTo(Limits.WRONG_ANSWER_MILLIS_MAX);
+    }
+
+    assertThat(throttle.waitMillis("alice", "guesser"))
+        .isGreaterThan(Limits.WRONG_ANSWER_MILLIS_MAX);
+    assertThat(throttle.waitMillis("alice", "home")).isZero();
+  }
+}
