@@ -13,6 +13,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.rialto.machine.Messages;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.node.ingress.adapter.PluggedAdapter;
 import io.rialto.node.machine.chassis.AppliedMark;
@@ -58,8 +59,9 @@ class ArrowsTest {
                     "java..",
                     "io.rialto.node.machine..",
                     "io.rialto.proto.calls",
+                    "io.rialto.proto.shape",
                     "com.google.protobuf")
-                .or(belongToAnyOf(Contract.class)))
+                .or(belongToAnyOf(Contract.class, Messages.class)))
         .check(node);
   }
 

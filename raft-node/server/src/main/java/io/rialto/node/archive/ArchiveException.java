@@ -13,9 +13,15 @@ public final class ArchiveException extends RuntimeException {
   }
 
   private final Kind kind;
+  private final long lostUpToIndex;
 
   ArchiveException(Kind kind, String message, Throwable cause) {
+    this(kind, message, cause, 0);
+  }
+
+  ArchiveException(Kind kind, String message, Throwable cause, long lostUpToIndex) {
     super(message, cause);
+    this.lostUpToIndex = lostUpToIndex;
     this.kind = kind;
   }
 
@@ -27,5 +33,10 @@ public final class ArchiveException extends RuntimeException {
 
   public Kind kind() {
     return kind;
+  }
+
+  /** The last log index of the gap that an {@link AuditHistory} has met; else 0. */
+  public long lostUpToIndex() {
+    return lostUpToIndex;
   }
 }

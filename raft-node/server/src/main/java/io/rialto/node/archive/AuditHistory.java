@@ -21,6 +21,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
@@ -47,10 +48,21 @@ public final class AuditHistory {
    * @param user only entries with events of this user; empty for all
    */
   public void blocks(String user, long fromIndex, long upToIndex, Predicate<AuditBlock> visitor) {
+    blocks(user, fromIndex, upToIndex, end -> {}, visitor);
+  }
+
+  /** The same; {@code progress} is told the last log index of each segment that was visited. */
+  public void blocks(
+      String user,
+      long fromIndex,
+      long upToIndex,
+      LongConsumer progress,
+      Predicate<AuditBlock> visitor) {
     for (long end : segmentsOf(user, fromIndex, upToIndex)) {
       if (!blocks(Segments.endingAt(view, end), user, fromIndex, upToIndex, visitor)) {
         return;
       }
+      progress.accept(end);
     }
     if (user.isEmpty()) {
       AuditReader.everyone(view, local(fromIndex), upToIndex, visitor);
@@ -70,7 +82,7 @@ public final class AuditHistory {
             (index, row) -> {
               boolean isWanted =
                   own == null ? index >= fromIndex && index <= upToIndex : own.contains(index);
-              return !isWanted || visitor.test(AuditBlock.open(row));
+              return !isWanted || visitor.test(AuditBlock.open(index, row));
             });
   }
 
@@ -259,24 +271,26 @@ public final class AuditHistory {
       return cache.open(state, object, heartbeat);
     } catch (ArchiveException fault) {
       fault.rethrowUnless(ArchiveException.Kind.LOST);
-      throw new ArchiveException(
-          fault.kind(), fault.getMessage() + ". " + describeGap(object.lastIndex()), fault);
+      throw gapAround(object.lastIndex(), fault);
     }
   }
 
-  private String describeGap(long end) {
+  private ArchiveException gapAround(long end, ArchiveException fault) {
     ArchiveHoldings holdings = state.holdings();
     LogRanges.Range gap =
         holdings.missing().plus(holdings.declaredLost()).ranges().stream()
             .filter(range -> range.first() <= end && end <= range.last())
             .findFirst()
             .orElseGet(() -> Segments.endingAt(view, end).range());
-    return "Log index "
-        + gap
-        + (holdings.declaredLost().contains(end) ? " is declared lost" : " cannot be read")
-        + "; `dumplog --from "
-        + (gap.last() + 1)
-        + "` begins after it";
+    String message =
+        fault.getMessage()
+            + ". Log index "
+            + gap
+            + (holdings.declaredLost().contains(end) ? " is declared lost" : " cannot be read")
+            + "; `dumplog --from "
+            + (gap.last() + 1)
+            + "` begins after it";
+    return new ArchiveException(fault.kind(), message, fault, gap.last());
   }
 
   private static ArchiveException unreadable(IOException e) {

@@ -86,14 +86,6 @@ public final class Ingress implements AutoCloseable {
     access = new AccessControl(peers, sequencer, options, port.callThreads());
 
     queryThreads = new QueryThreads(options.clock()::nanos);
-    Reads reads =
-        new Reads(
-            machine,
-            adapter,
-            sequencer,
-            new LeaderBarrier(leaders, peers.connections())::next,
-            readThreads,
-            queryThreads);
     CommandGate gate = new CommandGate(machine, leaders, port.refusals(), options.clock());
     ArchiveReporter reporter =
         new ArchiveReporter(machine, sequencer, leaders, peers.connections());
@@ -104,6 +96,15 @@ public final class Ingress implements AutoCloseable {
             new ArchiveStores(),
             options.dataDirectory(),
             options.recoveredFor());
+    Reads reads =
+        new Reads(
+            machine,
+            adapter,
+            sequencer,
+            new LeaderBarrier(leaders, peers.connections())::next,
+            readThreads,
+            queryThreads,
+            archive);
     StreamedScans scans = new StreamedScans(machine, readThreads);
     trading =
         new TradingService(

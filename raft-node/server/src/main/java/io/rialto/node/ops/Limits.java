@@ -438,6 +438,29 @@ public final class Limits {
    */
   public static final int WATCH_AT_ONCE_MAX = 1_000;
 
+  /** Long polls for events that wait on one node; fewer than it takes queries. */
+  public static final int EVENT_POLLS_MAX = 3_072;
+
+  /** Those of one user who is no administrator: half of that user's share of queries. */
+  public static final int EVENT_POLLS_PER_USER_MAX = 128;
+
+  /** When a poll beyond those limits should ask again. */
+  public static final int RETRY_EVENT_POLL_MILLIS = 1_000;
+
+  /** How often a node with waiting polls looks for new events. */
+  public static final int EVENT_LOOK_MILLIS = 50;
+
+  /** Polls that one look answers, so that other reads find room. */
+  public static final int EVENT_POLLS_WOKEN_MAX = 128;
+
+  /**
+   * Pages of events that are read from the archive at a time; fewer than there are query threads.
+   */
+  public static final int EVENT_ARCHIVE_READERS_MAX = 1;
+
+  /** How long one of them waits for a download. */
+  public static final int EVENT_ARCHIVE_WAIT_MILLIS_MAX = 1_500;
+
   // Retry hints and shutdown.
 
   /** When to send again to a node that does not know a leader, or was about to stop. */

@@ -526,7 +526,12 @@ public final class StateStore implements AutoCloseable {
           PRICES,
           SEGMENTS,
           KNOWN_USERS,
-          RESTORES ->
+          RESTORES,
+          RECEIPTS,
+          CLIENT_IDS,
+          RECEIPT_ENDS,
+          ORDER_OWNERS,
+          OPEN_ORDERS ->
           state;
     };
   }

@@ -1,10 +1,12 @@
 package io.rialto.node.trading;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Reply;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.trading.DeclaredCall;
 import io.rialto.node.machine.trading.Figures;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Trading;
@@ -66,6 +68,13 @@ public final class QuoteInput implements ExternalInput {
 
   @Override
   public String missingFor(Command command, long logTime) {
+    if (command.hasCall()) {
+      DeclaredCall<?> call = TypedCalls.declaration(machine, command.getCall());
+      ByteString body = command.getCall().getBody();
+      return call.needsQuote(body) && !prices.valid(call.symbolOf(body), logTime)
+          ? call.symbolOf(body)
+          : null;
+    }
     return switch (command.getKind()) {
       case QUOTE, BUY, SELL ->
           prices.valid(command.getSymbol(), logTime) ? null : command.getSymbol();
@@ -80,7 +89,10 @@ public final class QuoteInput implements ExternalInput {
 
   @Override
   public boolean isWorthFetching(Command command, StateReader state, long logTime) {
-    return PriceNeed.mayBeDone(state, command, logTime);
+    return command.hasCall()
+        ? TypedCalls.declaration(machine, command.getCall())
+            .isWorthAQuote(command.getCall().getBody(), command.getUser(), state)
+        : PriceNeed.mayBeDone(state, command, logTime);
   }
 
   /** A price that is being fetched anyway is free. */

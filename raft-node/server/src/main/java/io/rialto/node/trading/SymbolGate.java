@@ -8,6 +8,7 @@ import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.SettingGate;
 import io.rialto.node.sequencer.Waiting;
 import io.rialto.proto.shape.SymbolRules;
+import io.rialto.proto.trading.Command;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -58,15 +59,21 @@ final class SymbolGate implements SettingGate {
 
   @Override
   public Supplier<Refusal> refusalOf(Waiting operation) {
-    String symbol = operation.command() == null ? "" : operation.command().getSymbol();
+    String symbol = operation.command() == null ? "" : symbolOf(operation.command());
     return symbol.isEmpty() || SymbolRules.COURSE.accepts(symbol) || isExchange()
         ? null
-        : () -> refusal(operation);
+        : () -> refusal(symbol);
   }
 
-  private Refusal refusal(Waiting operation) {
+  private String symbolOf(Command command) {
+    return command.hasCall()
+        ? TypedCalls.declaration(machine, command.getCall()).symbolOf(command.getCall().getBody())
+        : command.getSymbol();
+  }
+
+  private Refusal refusal(String symbol) {
     return isExchange()
         ? Refusal.overloaded("the cluster has just switched to exchange symbols")
-        : Refusal.invalid(SymbolRules.COURSE.check(operation.command().getSymbol()).orElseThrow());
+        : Refusal.invalid(SymbolRules.COURSE.check(symbol).orElseThrow());
   }
 }

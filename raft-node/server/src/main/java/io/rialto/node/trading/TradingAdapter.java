@@ -1,6 +1,7 @@
 package io.rialto.node.trading;
 
 import io.rialto.node.ingress.IngressOptions;
+import io.rialto.node.ingress.adapter.AskedQuery;
 import io.rialto.node.ingress.adapter.MachineAdapter;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.reads.AuditXml;
@@ -13,6 +14,7 @@ import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.machine.trading.AuditBlocks;
 import io.rialto.node.machine.trading.AuditEvent;
 import io.rialto.node.machine.trading.ChangeReader;
+import io.rialto.node.machine.trading.EventCursor;
 import io.rialto.node.machine.trading.PriceHistory;
 import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
@@ -63,7 +65,7 @@ public final class TradingAdapter implements MachineAdapter {
 
   public TradingAdapter(ReplicatedMachine machine, IngressOptions node, TradingOptions options) {
     this.machine = machine;
-    calls = new TypedCalls(machine, ((HostedTrading) machine.blueprint()).trading().calls());
+    calls = new TypedCalls(machine);
     desk =
         new QuoteDesk(
             node.transport(), options.quoteProxies(), options.quoteKeys(), node.clock()::nanos);
@@ -83,6 +85,7 @@ public final class TradingAdapter implements MachineAdapter {
 
   @Override
   public void start(Sequencer sequencer, ScheduledExecutorService timer) {
+    calls.polls().start(timer);
     timer.scheduleWithFixedDelay(
         () -> refreshTriggers(sequencer),
         Limits.TRIGGER_REFRESH_MILLIS,
@@ -106,6 +109,7 @@ public final class TradingAdapter implements MachineAdapter {
 
   @Override
   public void close() {
+    calls.polls().close();
     desk.close();
   }
 
@@ -184,8 +188,18 @@ public final class TradingAdapter implements MachineAdapter {
   }
 
   @Override
-  public QueryReply.Builder query(MachineCall call, Identity asker, StateView view) {
-    return calls.query(call, asker, view);
+  public QueryReply.Builder query(AskedQuery query) {
+    return calls.query(query);
+  }
+
+  @Override
+  public CompletableFuture<Void> whenDue(MachineCall query, Identity asker) {
+    return calls.whenDue(query, asker);
+  }
+
+  @Override
+  public String eventCursor(StateView view) {
+    return EventCursor.ofSummary(view);
   }
 
   @Override

@@ -38,7 +38,12 @@ public final class TradingReplies {
       message.setSummary(summary(shown));
     }
     if (result.reply().body() instanceof CallReply call) {
-      message.setBody(call.bytes()).setReason(call.reason());
+      message
+          .setBody(call.bytes())
+          .setReason(call.reason())
+          .setNeeded(call.needed())
+          .setAvailable(call.available())
+          .setDuplicate(result.duplicate() || call.isRepeat());
     }
     return message.build();
   }

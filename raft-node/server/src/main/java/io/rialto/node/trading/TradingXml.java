@@ -2,7 +2,10 @@ package io.rialto.node.trading;
 
 import io.rialto.node.ingress.reads.AuditXml;
 import io.rialto.node.machine.trading.AuditEvent;
+import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.machine.trading.Terms;
+import io.rialto.proto.calls.Order;
+import io.rialto.proto.calls.Transfer;
 import io.rialto.proto.shape.Money;
 import java.util.Base64;
 
@@ -26,6 +29,10 @@ public record TradingXml(AuditXml xml) {
       write(fill);
     } else if (event instanceof AuditEvent.TypedCall call) {
       write(call);
+    } else if (event instanceof AuditEvent.OrderChange change) {
+      write(change);
+    } else if (event instanceof AuditEvent.TransferMade made) {
+      write(made);
     } else {
       throw new IllegalStateException("an audit event of unknown kind: " + event);
     }
@@ -47,29 +54,49 @@ public record TradingXml(AuditXml xml) {
         (terms.order() == 0 ? "" : " order=" + terms.order())
             + (terms.shares() == 0 ? "" : " shares=" + terms.shares())
             + (terms.limitCents() == 0 ? "" : " limit=" + Money.format(terms.limitCents()));
-    begin("debugEvent", event);
-    xml.field("command", event.command().name());
-    xml.field("username", event.user());
-    xml.field("debugMessage", words.strip());
-    xml.end("debugEvent");
+    debug(event, event.command(), "", words.strip());
   }
 
   private void write(AuditEvent.TypedCall event) {
     String request = Base64.getEncoder().encodeToString(event.request().toByteArray());
-    begin("debugEvent", event);
-    xml.field("command", event.command().name());
-    xml.field("username", event.user());
-    xml.field("debugMessage", "call=" + event.type() + " request=" + request);
-    xml.end("debugEvent");
+    debug(event, event.command(), "", "call=" + event.type() + " request=" + request);
   }
 
   private void write(AuditEvent.Fill event) {
-    begin("debugEvent", event);
-    xml.field("command", event.command().name());
-    xml.field("username", event.user());
-    xml.field("stockSymbol", event.symbol());
-    xml.field("debugMessage", "filled=" + event.shares());
-    xml.end("debugEvent");
+    debug(event, event.command(), event.symbol(), "filled=" + event.shares());
+  }
+
+  /** The client id comes last, because it may hold anything. */
+  private void write(AuditEvent.OrderChange event) {
+    Order order = event.order();
+    debug(
+        event,
+        event.command(),
+        order.getSymbol(),
+        "order="
+            + order.getId()
+            + term("status", order.getStatus())
+            + term("type", order.getType())
+            + term("shares", Long.toString(order.getShares()))
+            + moneyTerm("price", order.getPriceCents())
+            + moneyTerm("fill", order.getFillPriceCents())
+            + term("reason", order.getReason())
+            + term("clientId", order.getClientId()));
+  }
+
+  private void write(AuditEvent.TransferMade event) {
+    Transfer transfer = event.transfer();
+    debug(
+        event,
+        CommandKind.ADD,
+        "",
+        "transfer="
+            + transfer.getId()
+            + term("status", transfer.getStatus())
+            + term("type", transfer.getType())
+            + moneyTerm("amount", transfer.getAmountCents())
+            + term("reason", transfer.getReason())
+            + term("clientId", transfer.getClientId()));
   }
 
   private void write(AuditEvent.QuoteServer event) {
@@ -108,6 +135,23 @@ public record TradingXml(AuditXml xml) {
     money("funds", event.fundsCents());
     xml.text("errorMessage", event.errorMessage());
     xml.end("errorEvent");
+  }
+
+  private void debug(AuditEvent event, CommandKind command, String symbol, String message) {
+    begin("debugEvent", event);
+    xml.field("command", command.name());
+    xml.field("username", event.user());
+    xml.text("stockSymbol", symbol);
+    xml.field("debugMessage", message);
+    xml.end("debugEvent");
+  }
+
+  private static String term(String name, String value) {
+    return value.isEmpty() ? "" : " " + name + "=" + value;
+  }
+
+  private static String moneyTerm(String name, long cents) {
+    return cents == 0 ? "" : term(name, Money.format(cents));
   }
 
   private void begin(String element, AuditEvent event) {

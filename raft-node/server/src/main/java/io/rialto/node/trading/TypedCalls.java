@@ -1,26 +1,58 @@
 package io.rialto.node.trading;
 
 import com.google.protobuf.Message;
+import io.rialto.node.ingress.adapter.AskedQuery;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.machine.chassis.Answer;
+import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.machine.trading.CallReply;
 import io.rialto.node.machine.trading.CallRules;
 import io.rialto.node.machine.trading.DeclaredCall;
+import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.ReplicatedMachine;
-import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Refusal;
+import io.rialto.node.sequencer.RefusedException;
 import io.rialto.node.sequencer.Replies;
+import io.rialto.proto.calls.ListEventsRequest;
 import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.trading.MachineCall;
 import io.rialto.proto.trading.QueryReply;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 
 /** Admits trading's typed commands to the log, and answers its typed queries. Any thread. */
-record TypedCalls(ReplicatedMachine machine, CallRules rules) {
+record TypedCalls(
+    ReplicatedMachine machine, CallRules rules, EventPolls polls, Semaphore archiveReaders) {
+  TypedCalls(ReplicatedMachine machine) {
+    this(
+        machine,
+        rulesOf(machine),
+        new EventPolls(machine),
+        new Semaphore(Limits.EVENT_ARCHIVE_READERS_MAX));
+  }
+
+  private static CallRules rulesOf(ReplicatedMachine machine) {
+    return ((HostedTrading) machine.blueprint()).trading().calls();
+  }
+
+  /** Fails with a {@link Refusal} if a long poll is malformed. */
+  CompletableFuture<Void> whenDue(MachineCall call, Identity asker) {
+    if (!call.getType().equals(ListEventsRequest.getDescriptor().getFullName())) {
+      return CompletableFuture.completedFuture(null);
+    }
+    try {
+      return polls.whenDue((ListEventsRequest) parse(rules.query(call.getType()), call), asker);
+    } catch (IllegalArgumentException malformed) {
+      return CompletableFuture.failedFuture(
+          new RefusedException(Refusal.invalid(malformed.getMessage())));
+    }
+  }
+
   /** Null if the command may go into the log, where its permission is checked. */
   Refusal fault(MachineCall call) {
     try {
@@ -32,23 +64,34 @@ record TypedCalls(ReplicatedMachine machine, CallRules rules) {
   }
 
   /** Throws {@link IllegalArgumentException} if the query is malformed. */
-  QueryReply.Builder query(MachineCall call, Identity asker, StateView view) {
-    Answer answer = answer(rules.query(call.getType()), call, asker, view);
+  QueryReply.Builder query(AskedQuery query) {
+    Answer answer = answer(rules.query(query.call().getType()), query);
+    if (answer.outcome() == Outcome.OVERLOADED) {
+      Reads.require(Refusal.overloaded(answer.message()));
+    }
     QueryReply.Builder reply = Replies.envelope(answer);
     return answer.body() instanceof CallReply own
         ? reply.setBody(own.bytes()).setReason(own.reason())
         : reply;
   }
 
-  private <Q extends Message> Answer answer(
-      DeclaredCall<Q> declared, MachineCall call, Identity asker, StateView view) {
+  private <Q extends Message> Answer answer(DeclaredCall<Q> declared, AskedQuery query) {
+    MachineCall call = query.call();
+    Identity asker = query.asker();
     Q request = parse(declared, call);
     Optional<String> owner = declared.ownerOf(request);
     Reads.require(owner.flatMap(CommandShape::checkUser).map(Refusal::invalid).orElse(null));
     Reads.require(
-        owner.isPresent() ? asker.mayRead(owner.get()) : asker.mayAdminister(call.getType()));
+        declared.isForAdministrators()
+            ? asker.mayAdminister(call.getType())
+            : owner.map(asker::mayRead).orElse(null));
     Reads.require(unlessUpgraded(call));
-    return declared.answer(request, view);
+    // The view may be from just before an upgrade.
+    Reads.require(
+        Rows.formOf(query.view()) < Rows.SEVENTH_FORM
+            ? Refusal.overloaded("the cluster is being upgraded")
+            : null);
+    return declared.answer(request, new CallerView(query, archiveReaders));
   }
 
   private static <Q extends Message> Q parse(DeclaredCall<Q> declared, MachineCall call) {
@@ -75,5 +118,10 @@ record TypedCalls(ReplicatedMachine machine, CallRules rules) {
     } catch (NotOpenException installing) {
       return Refusal.unavailable(installing.getMessage());
     }
+  }
+
+  /** What a command that was admitted declares. */
+  static DeclaredCall<?> declaration(ReplicatedMachine machine, MachineCall call) {
+    return rulesOf(machine).command(call.getType());
   }
 }

@@ -1,7 +1,12 @@
 package io.rialto.node.simulation;
 
+import com.google.protobuf.Message;
+import io.rialto.client.sdk.Commands;
+import io.rialto.proto.calls.MakeTransferRequest;
+import io.rialto.proto.calls.PlaceOrderRequest;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Random well-formed commands of few users and symbols, so that they meet each other. */
@@ -42,9 +47,44 @@ final class CommandMix {
           CommandKind.DISPLAY_SUMMARY);
 
   private final Chance chance;
+  private final boolean hasTypedCalls;
 
-  CommandMix(Chance chance) {
-    this.chance = chance;
+  /** Each with a client id of its own; any client repeats them. */
+  private final List<Command> calls = new ArrayList<>();
+
+  CommandMix(World world) {
+    chance = world.chance();
+    hasTypedCalls = world.upgradeIndex() == 0;
+  }
+
+  private Command call(String user, long number) {
+    if (!calls.isEmpty() && chance.percent(30)) {
+      return chance.of(calls).toBuilder().setNumber(number).build();
+    }
+    Message request = chance.percent(30) ? transfer("t" + number) : order("o" + number);
+    calls.add(Commands.call(user, request).toBuilder().setNumber(number).build());
+    return calls.get(calls.size() - 1);
+  }
+
+  private Message transfer(String clientId) {
+    return MakeTransferRequest.newBuilder()
+        .setClientId(clientId)
+        .setType(chance.of(List.of("deposit", "withdrawal")))
+        .setAmountCents(chance.between(1, 9_000))
+        .build();
+  }
+
+  private Message order(String clientId) {
+    String type = chance.of(List.of("market", "limit", "stop"));
+    return PlaceOrderRequest.newBuilder()
+        .setClientId(clientId)
+        .setSymbol(chance.of(SYMBOLS))
+        .setSide(chance.percent(70) ? "buy" : "sell")
+        .setShares(chance.between(1, 3))
+        .setType(type)
+        .setPriceCents(type.equals("market") ? 0 : chance.between(50, 2_500))
+        .setExpiresMillis(chance.percent(70) ? 0 : Weather.START_MILLIS + chance.between(0, 60_000))
+        .build();
   }
 
   Command add(String user, long number) {
@@ -57,6 +97,9 @@ final class CommandMix {
   }
 
   Command next(String user, long number) {
+    if (hasTypedCalls && chance.percent(25)) {
+      return call(user, number);
+    }
     CommandKind kind = chance.of(KINDS);
     if (kind == CommandKind.ADD) {
       return add(user, number);

@@ -4,11 +4,12 @@ import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.ChassisLimits;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Reply;
 import io.rialto.node.machine.chassis.Result;
-import io.rialto.node.machine.trading.Command;
+import io.rialto.node.machine.trading.CallReply;
 import io.rialto.node.machine.trading.Figures;
 import io.rialto.node.model.SideBySide;
 import io.rialto.proto.log.LoggedOperation;
@@ -179,12 +180,15 @@ final class Examiner {
         check(earlier == null, "%s is executed after it was answered: %s", operation, earlier);
         Reply before = executed.put(operation.command().number(), reply);
         check(before == null, "%s is executed twice, first: %s", operation, before);
-        seeExecuted((Command) operation.command(), reply);
+        seeExecuted(operation.command(), reply);
       }
     }
   }
 
-  private void seeExecuted(Command command, Reply reply) {
+  private void seeExecuted(MachineCommand command, Reply reply) {
+    if (reply.body() instanceof CallReply call && call.isRepeat()) {
+      coverage.met(Happening.CLIENT_ID_REPEATED);
+    }
     long number = command.number();
     check(
         !promisedNothing.contains(number),

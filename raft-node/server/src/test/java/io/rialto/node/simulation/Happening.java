@@ -48,6 +48,9 @@ enum Happening {
   SESSION_READ_REFUSED,
   ORDER_EXPIRED,
   TRIGGER_FIRED,
+  ORDER_FILLED,
+  ORDER_CANCELED,
+  CLIENT_ID_REPEATED,
   REJECTED_BY_A_RULE,
   /** The log refused an operation without a login, after authentication had been enabled. */
   ANONYMOUS_REFUSED,

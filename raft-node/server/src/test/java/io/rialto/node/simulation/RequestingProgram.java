@@ -1,6 +1,11 @@
 package io.rialto.node.simulation;
 
 import io.rialto.client.sdk.CommandResult;
+import io.rialto.client.sdk.Commands;
+import io.rialto.machine.Messages;
+import io.rialto.proto.calls.CancelOrderRequest;
+import io.rialto.proto.calls.Order;
+import io.rialto.proto.calls.OrderReply;
 import io.rialto.proto.trading.Command;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +34,9 @@ final class RequestingProgram {
   private final long untilMicros;
   private long calls;
   private boolean calling;
+
+  /** The order of the latest call, which the next one cancels; else null. */
+  private Order placed;
 
   RequestingProgram(
       World world,
@@ -67,7 +75,16 @@ final class RequestingProgram {
     ClientProcess process =
         new ClientProcess(
             world, network, "caller", network.optionsOfOneCall("caller", deadline), true);
-    Command command = mix.next(world.chance().of(users), Numbers.of(client, ++calls));
+    long number = Numbers.of(client, ++calls);
+    Command command =
+        placed == null
+            ? mix.next(world.chance().of(users), number)
+            : Commands.call(
+                    placed.getUser(), CancelOrderRequest.newBuilder().setId(placed.getId()).build())
+                .toBuilder()
+                .setNumber(number)
+                .build();
+    placed = null;
     send(new Request(process, command, world.weather().leapMillis()), true);
   }
 
@@ -100,6 +117,10 @@ final class RequestingProgram {
       world.event("caller", "gives number " + number + " up");
     } else if (remembered && settled) {
       world.examiner().answered(number, result.reply());
+      if (result.kind() == CommandResult.Kind.DONE
+          && request.command().getCall().getType().endsWith(".PlaceOrderRequest")) {
+        placed = Messages.parse(OrderReply.parser(), result.reply().getBody()).getOrder();
+      }
     } else if (remembered && !request.process().sdk().safeToRepeatFor(idOf(request)).isZero()) {
       send(request, false);
       return;

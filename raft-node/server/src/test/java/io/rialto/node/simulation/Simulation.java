@@ -11,14 +11,17 @@ import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.model.AuditReplay;
 import io.rialto.node.model.SideBySide;
 import io.rialto.node.raft.StateView;
+import io.rialto.proto.calls.Order;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** One run from one seed. */
@@ -63,6 +66,7 @@ final class Simulation {
   private final ReadingProgram reader;
   private final RequestingProgram caller;
   private final Faults faults;
+  private final Set<String> audited = new HashSet<>();
   private final long faultsMicros;
   private final long callsUntilMicros;
 
@@ -100,7 +104,7 @@ final class Simulation {
     makeClients(network);
     reader = new ReadingProgram(world, network, USERS, callsUntilMicros);
     caller =
-        new RequestingProgram(world, network, USERS, new CommandMix(chance), 900, callsUntilMicros);
+        new RequestingProgram(world, network, USERS, new CommandMix(world), 900, callsUntilMicros);
     faults = new Faults(world, group, nodes, clients);
   }
 
@@ -132,7 +136,7 @@ final class Simulation {
 
   private void makeClients(ClientNetwork network) {
     Chance chance = world.chance();
-    CommandMix mix = new CommandMix(chance);
+    CommandMix mix = new CommandMix(world);
     int count = (int) chance.between(2, 3);
     for (int i = 1; i <= count; i++) {
       Duration deadline = Duration.ofSeconds(chance.of(List.of(3L, 8L, 20L, 30L)));
@@ -266,9 +270,24 @@ final class Simulation {
 
   private void see(AuditEvent event, AuditReplay replay) {
     replay.see(event);
+    if (event instanceof AuditEvent.OrderChange change) {
+      seeOrder(change.order());
+    } else if (event instanceof AuditEvent.TransferMade made) {
+      Examiner.check(audited.add(made.transfer().getClientId()), "%s is made twice", made);
+    }
     if (event instanceof AuditEvent.SystemEvent system) {
       boolean expired = system.command() == CommandKind.BUY || system.command() == CommandKind.SELL;
       world.met(expired ? Happening.ORDER_EXPIRED : Happening.TRIGGER_FIRED);
+    }
+  }
+
+  private void seeOrder(Order order) {
+    String step = order.getStatus().equals("open") ? " is placed" : " ends";
+    Examiner.check(audited.add(order.getClientId() + step), "%s%s twice", order, step);
+    if (order.getStatus().equals("filled")) {
+      world.met(Happening.ORDER_FILLED);
+    } else if (order.getStatus().equals("canceled")) {
+      world.met(Happening.ORDER_CANCELED);
     }
   }
 }

@@ -42,6 +42,8 @@ public final class AuditReplay {
       cause = command.command();
     } else if (event instanceof AuditEvent.TypedCall call) {
       cause = call.command();
+    } else if (event instanceof AuditEvent.OrderChange) {
+      cause = null;
     } else if (event instanceof AccountTransaction transaction) {
       seeTransaction(transaction);
     } else if (event instanceof SystemEvent system) {

@@ -5,12 +5,14 @@ import io.rialto.node.machine.trading.Summary.HoldingLine;
 import io.rialto.node.machine.trading.Summary.PendingLine;
 import io.rialto.node.machine.trading.Summary.StandingLine;
 import io.rialto.node.machine.trading.Summary.TransactionLine;
+import io.rialto.proto.calls.Order;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * One user's account as lists of what happened. Nothing is maintained: every balance is summed up
@@ -52,6 +54,12 @@ final class NaiveAccount {
   /** By symbol, of the holdings whose cost is known. */
   private final Map<String, BigInteger> costs = new TreeMap<>();
 
+  /** Oldest first. */
+  final List<StandingOrder> openOrders = new ArrayList<>();
+
+  /** Those that were open once, by id. */
+  final Map<String, Order> endedOrders = new TreeMap<>();
+
   boolean tracksCosts;
 
   NaiveAccount(String user) {
@@ -71,6 +79,8 @@ final class NaiveAccount {
     copy.standingBuys.putAll(standingBuys);
     copy.standingSells.putAll(standingSells);
     copy.transactions.addAll(transactions);
+    copy.openOrders.addAll(openOrders);
+    copy.endedOrders.putAll(endedOrders);
     return copy;
   }
 
@@ -84,7 +94,9 @@ final class NaiveAccount {
   }
 
   long reservedCents() {
-    return standingBuys.values().stream().mapToLong(StandingOrder::amountCents).sum();
+    return Stream.concat(standingBuys.values().stream(), openOrders.stream())
+        .mapToLong(StandingOrder::amountCents)
+        .sum();
   }
 
   long cashCents() {
@@ -124,6 +136,14 @@ final class NaiveAccount {
   }
 
   long reservedShares(String symbol) {
+    return triggerShares(symbol)
+        + openOrders.stream()
+            .filter(open -> open.symbol().equals(symbol))
+            .mapToLong(StandingOrder::reservedShares)
+            .sum();
+  }
+
+  long triggerShares(String symbol) {
     StandingOrder order = standingSells.get(symbol);
     return order == null ? 0 : order.reservedShares();
   }

@@ -10,6 +10,8 @@ import io.rialto.node.machine.trading.Call;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.machine.trading.Quote;
+import io.rialto.proto.calls.Order;
+import io.rialto.proto.calls.Transfer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -65,6 +67,14 @@ final class NaiveAudit {
     events.add(
         new AuditEvent.TypedCall(
             now, server, number, auditedAs, call.user(), call.type(), call.body()));
+  }
+
+  void order(long number, Order order) {
+    events.add(new AuditEvent.OrderChange(now, server, number, order.getUser(), order));
+  }
+
+  void transfer(long number, Transfer transfer) {
+    events.add(new AuditEvent.TransferMade(now, server, number, transfer.getUser(), transfer));
   }
 
   void rejection(long number, Command command) {

@@ -10,42 +10,140 @@ import io.rialto.node.machine.trading.CallReply;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.machine.trading.Figures;
+import io.rialto.proto.calls.CancelOrderRequest;
+import io.rialto.proto.calls.MakeTransferRequest;
 import io.rialto.proto.calls.Permission;
+import io.rialto.proto.calls.PlaceOrderRequest;
+import io.rialto.proto.calls.Rules;
+import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.calls.Transfer;
 import io.rialto.proto.testcalls.Cash;
 import io.rialto.proto.testcalls.RewardRequest;
 import io.rialto.proto.testcalls.TopUpRequest;
 import java.math.BigInteger;
 import java.util.List;
-import java.util.Random;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** The reference model of typed commands. One is made for each call. */
-record NaiveCalls(NaiveAccount account, NaiveAudit audit, long number) {
+record NaiveCalls(
+    NaiveRules rules,
+    NaiveReceipts receipts,
+    NaiveAudit audit,
+    String user,
+    long number,
+    Place place,
+    long now) {
   /** Every typed command, the test-only ones too. */
   static final List<Model<?>> ALL =
       List.of(
           new Model<>(
+              PlaceOrderRequest.getDefaultInstance(),
+              Permission.OWNER,
+              request -> request.getSide().equals("buy") ? CommandKind.BUY : CommandKind.SELL,
+              NaiveOrders::sample,
+              NaiveOrders::place),
+          new Model<>(
+              CancelOrderRequest.getDefaultInstance(),
+              Permission.OWNER,
+              request -> CommandKind.CANCEL_BUY,
+              random -> CancelOrderRequest.newBuilder().setId(random.orderId()).build(),
+              NaiveOrders::cancel),
+          new Model<>(
+              MakeTransferRequest.getDefaultInstance(),
+              Permission.OWNER,
+              request -> CommandKind.ADD,
+              random ->
+                  MakeTransferRequest.newBuilder()
+                      .setClientId(random.clientId())
+                      .setType(random.of("deposit", "deposit", "withdrawal"))
+                      .setAmountCents(random.commands.amount())
+                      .setMemo(random.of("", "rent"))
+                      .build(),
+              NaiveCalls::transfer),
+          new Model<>(
+              SetRulesRequest.getDefaultInstance(),
+              Permission.ADMINISTRATOR,
+              request -> CommandKind.DISPLAY_SUMMARY,
+              random ->
+                  SetRulesRequest.newBuilder()
+                      .setClientIdRetentionMillis(random.of(600_000L, 700_000L))
+                      .build(),
+              NaiveCalls::setRules),
+          new Model<>(
               TopUpRequest.getDefaultInstance(),
               Permission.OWNER,
-              CommandKind.ADD,
-              random -> TopUpRequest.newBuilder().setTargetCents(1 + random.nextInt(9_000)).build(),
+              request -> CommandKind.ADD,
+              random -> TopUpRequest.newBuilder().setTargetCents(random.of(1, 900, 9_000)).build(),
               NaiveCalls::topUp),
           new Model<>(
               RewardRequest.getDefaultInstance(),
               Permission.ADMINISTRATOR,
-              CommandKind.ADD,
+              request -> CommandKind.ADD,
               random -> RewardRequest.getDefaultInstance(),
               (model, request) -> model.credit(1)));
 
+  NaiveAccount account() {
+    return rules.accounts.get(user);
+  }
+
+  String id() {
+    return Long.toString(receipts.incarnation, 36) + "-" + place.index() + "-" + place.position();
+  }
+
+  private Verdict setRules(SetRulesRequest request) {
+    receipts.retentionMillis = request.getClientIdRetentionMillis();
+    return Verdict.done(
+        Rules.newBuilder().setClientIdRetentionMillis(receipts.retentionMillis).build());
+  }
+
+  private Verdict transfer(MakeTransferRequest request) {
+    boolean deposits = request.getType().equals("deposit");
+    long cents = request.getAmountCents();
+    if (deposits) {
+      rules.accounts.computeIfAbsent(user, NaiveAccount::new).tracksCosts = true;
+    }
+    Verdict verdict = Verdict.DONE;
+    if (account() == null) {
+      verdict = Verdict.rejected(Outcome.UNKNOWN_USER);
+    } else if (deposits && !account().hasRoomForMoney(BigInteger.valueOf(cents))) {
+      verdict = Verdict.rejected(Outcome.BALANCE_LIMIT);
+    } else if (!deposits && cents > account().availableCents()) {
+      verdict = Verdict.lacking(Outcome.INSUFFICIENT_FUNDS, cents, account().availableCents());
+    }
+    boolean isDone = verdict.outcome() == Outcome.OK;
+    Transfer transfer =
+        Transfer.newBuilder()
+            .setId(id())
+            .setClientId(request.getClientId())
+            .setUser(user)
+            .setType(request.getType())
+            .setAmountCents(cents)
+            .setMemo(request.getMemo())
+            .setStatus(isDone ? "completed" : "rejected")
+            .setReason(isDone ? "" : verdict.reason())
+            .setCreatedMillis(now)
+            .build();
+    audit.transfer(number, transfer);
+    if (isDone) {
+      account().movements.add(deposits ? cents : -cents);
+      audit.cash(number, user, deposits, cents);
+    }
+    return receipts.keep(user, request, verdict, transfer);
+  }
+
   private Verdict topUp(TopUpRequest request) {
-    long cash = account.summary().cashCents();
+    long cash = account() == null ? 0 : account().cashCents();
     return cash >= request.getTargetCents()
         ? Verdict.rejected("ALREADY_FUNDED")
         : credit(request.getTargetCents() - cash);
   }
 
   private Verdict credit(long cents) {
+    NaiveAccount account = account();
+    if (account == null) {
+      return Verdict.rejected(Outcome.UNKNOWN_USER);
+    }
     if (!account.hasRoomForMoney(BigInteger.valueOf(cents))) {
       return Verdict.rejected(Outcome.BALANCE_LIMIT);
     }
@@ -57,15 +155,23 @@ record NaiveCalls(NaiveAccount account, NaiveAudit audit, long number) {
   Verdict execute(Call call, String caller) {
     Model<?> model =
         ALL.stream().filter(each -> each.type().equals(call.type())).findAny().orElseThrow();
-    audit.call(number, model.auditedAs(), call);
+    return execute(model, call, caller);
+  }
+
+  private <Q extends Message> Verdict execute(Model<Q> model, Call call, String caller) {
+    Q request = model.parse(call);
+    CommandKind kind = model.auditedAs().apply(request);
+    audit.call(number, kind, call);
     boolean isPermitted =
         caller.isEmpty() || (model.permission() == Permission.OWNER && caller.equals(call.user()));
     Verdict verdict =
-        isPermitted && account != null
-            ? model.decide(this, call)
-            : Verdict.rejected(isPermitted ? Outcome.UNKNOWN_USER : Outcome.PERMISSION_DENIED);
-    if (verdict.outcome() != Outcome.OK) {
-      audit.rejection(number, new Command(model.auditedAs(), call.user(), "", 0, "", 0));
+        isPermitted
+            ? receipts.earlier(user, request).orElseGet(() -> model.rule().apply(this, request))
+            : Verdict.rejected(Outcome.PERMISSION_DENIED);
+    if (verdict.body() instanceof CallReply reply && reply.isRepeat()) {
+      audit.events().remove(audit.events().size() - 1);
+    } else if (verdict.outcome() != Outcome.OK) {
+      audit.rejection(number, new Command(kind, call.user(), "", 0, "", 0));
     }
     return verdict;
   }
@@ -74,20 +180,37 @@ record NaiveCalls(NaiveAccount account, NaiveAudit audit, long number) {
   record Model<Q extends Message>(
       Q empty,
       Permission permission,
-      CommandKind auditedAs,
-      Function<Random, Q> sample,
+      Function<Q, CommandKind> auditedAs,
+      Function<RandomCalls, Q> sample,
       BiFunction<NaiveCalls, Q, Verdict> rule) {
     String type() {
       return empty.getDescriptorForType().getFullName();
     }
 
     @SuppressWarnings("unchecked")
-    Verdict decide(NaiveCalls model, Call call) {
-      return rule.apply(model, (Q) Messages.parse(empty.getParserForType(), call.body()));
+    Q parse(Call call) {
+      return (Q) Messages.parse(empty.getParserForType(), call.body());
     }
   }
 
   record Verdict(Outcome outcome, Body body) {
+    static final Verdict DONE = new Verdict(Outcome.OK, Body.NONE);
+
+    String reason() {
+      return body instanceof CallReply reply ? reply.reason() : outcome.name();
+    }
+
+    Verdict with(Message reply, boolean isRepeat) {
+      return new Verdict(
+          outcome,
+          new CallReply(
+              reply.toByteString(),
+              body instanceof CallReply own ? own.reason() : "",
+              body instanceof Figures figures ? figures.needed() : 0,
+              body instanceof Figures figures ? figures.available() : 0,
+              isRepeat));
+    }
+
     static Verdict done(Message reply) {
       return new Verdict(Outcome.OK, new CallReply(reply.toByteString(), ""));
     }

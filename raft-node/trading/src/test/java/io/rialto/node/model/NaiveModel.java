@@ -25,6 +25,7 @@ import io.rialto.node.machine.trading.Quote;
 import io.rialto.node.machine.trading.Summary;
 import io.rialto.node.machine.trading.Summary.TransactionLine;
 import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
+import io.rialto.proto.calls.Order;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -50,6 +51,7 @@ final class NaiveModel {
       List<AuditEvent> events) {}
 
   private final NaiveRules rules = new NaiveRules();
+  private final NaiveReceipts receipts = new NaiveReceipts(rules);
   private final NaiveSettlement settlement;
   private final NaiveSessions sessions;
   private final NaiveUsers users = new NaiveUsers(name -> rules.accounts.containsKey(name));
@@ -76,6 +78,7 @@ final class NaiveModel {
   Expected apply(Entry next, IntToLongFunction sessionIds) {
     entry = next;
     idOfSession = sessionIds;
+    receipts.pass(Math.max(0, entry.stampMillis() - now));
     // docs/concepts/determinism.md: now = max(previous, stamp); the first entry takes its stamp as
     // it is.
     now = started ? Math.max(now, entry.stampMillis()) : entry.stampMillis();
@@ -85,6 +88,7 @@ final class NaiveModel {
     // commands.
     if (entry.life() != null) {
       sessions.begin(entry.life());
+      receipts.incarnation = entry.life().id();
     }
     if (entry.rowForm() >= 6) {
       rules.beginFormatSix();
@@ -101,7 +105,8 @@ final class NaiveModel {
     for (Operation operation : entry.operations()) {
       results.add(operate(operation, results.size() + 1));
     }
-    return new Expected(now, results, accepted, settlement.moreIsDue(), audit.events());
+    return new Expected(
+        now, results, accepted, settlement.moreIsDue() || receipts.isDue(), audit.events());
   }
 
   Set<String> users() {
@@ -115,6 +120,11 @@ final class NaiveModel {
   Summary summary(String user) {
     NaiveAccount account = rules.accounts.get(user);
     return account == null ? null : settlement.settled(account).summary();
+  }
+
+  /** As a reader sees them, newest first. */
+  List<Order> orders(String user) {
+    return receipts.orders(user, settlement.settled(rules.accounts.get(user)));
   }
 
   /** The events of what is due of the user, which a reader sees as settled. */
@@ -288,7 +298,15 @@ final class NaiveModel {
     long number = numberOf(any, position);
     if (any instanceof Call call) {
       NaiveCalls.Verdict verdict =
-          new NaiveCalls(rules.accounts.get(call.user()), audit, number).execute(call, caller);
+          new NaiveCalls(
+                  rules,
+                  receipts,
+                  audit,
+                  call.user(),
+                  number,
+                  new Place(entry.index(), position),
+                  now)
+              .execute(call, caller);
       Reply bare = reply(Answer.rejected(verdict.outcome()), number);
       return new Reply(
           bare.outcome(),

@@ -11,6 +11,7 @@ final class NaiveRound {
 
   final String symbol;
   final long price;
+  final long millis;
 
   /** Those whose turn is still to come, as they were armed when the round began. */
   final List<StandingOrder> waiting;
@@ -18,9 +19,10 @@ final class NaiveRound {
   /**
    * @param armed every armed trigger of the symbol, in firing order
    */
-  NaiveRound(String symbol, long price, List<StandingOrder> armed) {
+  NaiveRound(String symbol, long price, long millis, List<StandingOrder> armed) {
     this.symbol = symbol;
     this.price = price;
+    this.millis = millis;
     this.waiting =
         new ArrayList<>(armed.stream().filter(order -> NaiveFiring.reaches(order, price)).toList());
   }

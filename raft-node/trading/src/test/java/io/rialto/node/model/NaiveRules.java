@@ -9,6 +9,7 @@ import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.model.StandingOrder.Arming;
 import java.math.BigInteger;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -55,9 +56,11 @@ final class NaiveRules {
     return accounts.values().stream()
         .flatMap(
             account ->
-                Stream.concat(
-                    account.standingBuys.values().stream(),
-                    account.standingSells.values().stream()));
+                Stream.of(
+                        account.standingBuys.values(),
+                        account.standingSells.values(),
+                        account.openOrders)
+                    .flatMap(Collection::stream));
   }
 
   /** What the command does, and its answer. A rejection has changed nothing. */
@@ -230,7 +233,7 @@ final class NaiveRules {
 
   private Answer setSellAmount(NaiveAccount account, Command command) {
     String symbol = command.symbol();
-    long available = account.availableShares(symbol) + account.reservedShares(symbol);
+    long available = account.availableShares(symbol) + account.triggerShares(symbol);
     if (available < 1) {
       return Answer.lacking(Outcome.INSUFFICIENT_SHARES, 1, available);
     }
@@ -248,7 +251,7 @@ final class NaiveRules {
     if (shares < 1) {
       return Answer.rejected(Outcome.LESS_THAN_ONE_SHARE);
     }
-    long available = account.availableShares(symbol) + account.reservedShares(symbol);
+    long available = account.availableShares(symbol) + account.triggerShares(symbol);
     if (available < shares) {
       return Answer.lacking(Outcome.INSUFFICIENT_SHARES, shares, available);
     }

@@ -70,6 +70,19 @@ final class NaiveSettlement {
       goOn(round);
     }
     forgetFinished();
+    for (StandingOrder order : expired().limit(left).toList()) {
+      NaiveOrders.end(rules.accounts.get(order.user()), order, "expired", now, audit);
+      left--;
+    }
+  }
+
+  private Stream<StandingOrder> expired() {
+    return rules
+        .standing()
+        .filter(order -> NaiveOrders.isExpired(order.placed(), now))
+        .sorted(
+            Comparator.comparing((StandingOrder order) -> order.placed().getExpiresMillis())
+                .thenComparing(order -> order.arming().place()));
   }
 
   private void lookForArmedAnew(NaiveRound round) {
@@ -96,7 +109,7 @@ final class NaiveSettlement {
 
   /** An accepted quote begins its round. */
   void begin(String symbol, long price) {
-    NaiveRound round = new NaiveRound(symbol, price, rules.armed(symbol));
+    NaiveRound round = new NaiveRound(symbol, price, now, rules.armed(symbol));
     if (left == 0 && !round.waiting.isEmpty()) {
       met.add("round that begins when the entry is full");
     }
@@ -111,7 +124,12 @@ final class NaiveSettlement {
   /** Before a command of this user: what is due of the account does not count. */
   void settle(NaiveAccount account) {
     int before = audit.events().size();
-    settle(account, audit);
+    settle(account, audit, true);
+    for (StandingOrder order : List.copyOf(account.openOrders)) {
+      if (NaiveOrders.isExpired(order.placed(), now)) {
+        NaiveOrders.end(account, order, "expired", now, audit);
+      }
+    }
     for (AuditEvent event : audit.events().subList(before, audit.events().size())) {
       if (event instanceof AuditEvent.SystemEvent ended) {
         met.add(ended.command() + " settled before a command");
@@ -128,33 +146,36 @@ final class NaiveSettlement {
   /** The account as {@link #settle} would leave it; nothing is changed by that. */
   NaiveAccount settled(NaiveAccount account) {
     NaiveAccount copy = account.copy();
-    settle(copy, new NaiveAudit(now, NOBODY));
+    settle(copy, new NaiveAudit(now, NOBODY), false);
     return copy;
   }
 
   /** The events that {@link #settle} would write; nothing is changed by that. */
   List<AuditEvent> due(NaiveAccount account) {
     NaiveAudit events = new NaiveAudit(now, NOBODY);
-    settle(account.copy(), events);
+    settle(account.copy(), events, false);
     return events.events();
   }
 
   /** Whether the next entry has something to end or a turn to give. */
   boolean moreIsDue() {
     return rules.accounts.values().stream().anyMatch(account -> !over(account).isEmpty())
+        || expired().findAny().isPresent()
         || rounds.stream().anyMatch(round -> !isFinished(round));
   }
 
   /** Orders whose time is over; then round by round what has not had its turn and can fire. */
-  private void settle(NaiveAccount account, NaiveAudit events) {
+  private void settle(NaiveAccount account, NaiveAudit events, boolean withExpiry) {
     for (PendingOrder order : over(account)) {
       end(account, order, events);
     }
     for (NaiveRound round : rounds) {
       // Firing order has the buy first.
       for (StandingOrder order : round.waiting) {
-        if (order.user().equals(account.user()) && isArmed(account, order)) {
-          NaiveFiring.tryToFire(account, order, round.price, events);
+        if (order.user().equals(account.user())
+            && isArmed(account, order)
+            && (withExpiry || !NaiveOrders.isExpired(order.placed(), round.millis))) {
+          fire(account, order, round, events);
         }
       }
     }
@@ -183,10 +204,23 @@ final class NaiveSettlement {
   private void turn(NaiveRound round) {
     StandingOrder order = waiting(round).get(0);
     NaiveAccount account = rules.accounts.get(order.user());
-    if (!NaiveFiring.tryToFire(account, order, round.price, audit)) {
+    if (!fire(account, order, round, audit)) {
       met.add("turn without a firing");
     }
     round.waiting.remove(order);
+  }
+
+  private boolean fire(
+      NaiveAccount account, StandingOrder order, NaiveRound round, NaiveAudit events) {
+    if (order.placed() == null) {
+      return NaiveFiring.tryToFire(account, order, round.price, events);
+    }
+    if (NaiveOrders.isExpired(order.placed(), round.millis)) {
+      NaiveOrders.end(account, order, "expired", now, events);
+    } else {
+      NaiveOrders.execute(account, order, round.price, round.millis, events);
+    }
+    return true;
   }
 
   private boolean isFinished(NaiveRound round) {
@@ -201,7 +235,7 @@ final class NaiveSettlement {
   }
 
   private static boolean isArmed(NaiveAccount account, StandingOrder order) {
-    return order.equals(standing(account, order));
+    return account.openOrders.contains(order) || order.equals(standing(account, order));
   }
 
   /** The account's order of the same kind and symbol, or null. */

@@ -136,7 +136,7 @@ final class RandomCommands {
     return prices[random.nextInt(prices.length)];
   }
 
-  private long amount() {
+  long amount() {
     long[] amounts = great ? GREAT_AMOUNTS : SMALL_AMOUNTS;
     return amounts[random.nextInt(amounts.length)];
   }

@@ -11,6 +11,7 @@ import io.rialto.node.machine.chassis.Operation.OpenSession;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Reply;
 import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.rows.Table;
 import io.rialto.node.machine.trading.AcceptedQuote;
 import io.rialto.node.machine.trading.AccountReader;
@@ -19,8 +20,10 @@ import io.rialto.node.machine.trading.AuditEvent;
 import io.rialto.node.machine.trading.CallReply;
 import io.rialto.node.machine.trading.Figures;
 import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.Queries;
 import io.rialto.node.machine.trading.Summary;
 import io.rialto.node.machine.trading.Trading;
+import io.rialto.proto.calls.Order;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -51,6 +54,7 @@ public final class SideBySide {
   private final AuditReplay auditReplay = new AuditReplay();
   private final Map<String, Integer> eventsByUser = new TreeMap<>();
   private final Set<Long> sessions = new HashSet<>();
+  private final List<FeedConsumer> consumers = new ArrayList<>();
   private long applied;
 
   public SideBySide(MachineLimits limits) {
@@ -93,7 +97,40 @@ public final class SideBySide {
     checkEvents(entry.index(), expected.events());
     check("armed symbols", model.armedSymbols(), Trading.armedSymbols(machine));
     checkSecond(actual, again);
+    if (actual.rowForm() >= Rows.SEVENTH_FORM) {
+      checkFeed(actual);
+    }
     return actual;
+  }
+
+  /** A consumer begins after every entry, in the middle of a round too. */
+  private void checkFeed(EntryResult result) {
+    FeedConsumer latest = FeedConsumer.beginningAt(rows);
+    if (!result.moreIsDue()) {
+      consumers.forEach(
+          each ->
+              check(
+                  "balances by the events after " + each.cursor(),
+                  latest.balances(),
+                  each.caughtUp(rows)));
+      consumers.clear();
+    }
+    consumers.add(latest);
+  }
+
+  /** The user's orders, after comparing them with the model's. */
+  List<Order> orders(String user) {
+    if (!model.users().contains(user)) {
+      return List.of();
+    }
+    List<Order> expected = model.orders(user);
+    for (String status : List.of("", "open", "filled")) {
+      check(
+          status + " orders of " + user,
+          expected.stream().filter(order -> order.getStatus().startsWith(status)).toList(),
+          new Queries(rows).orders(user, status));
+    }
+    return expected;
   }
 
   private void checkResults(Entry entry, List<Result> expected, List<Result> actual) {

@@ -2,6 +2,7 @@ package io.rialto.node.model;
 
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.machine.trading.Summary.StandingLine;
+import io.rialto.proto.calls.Order;
 import java.util.Comparator;
 
 /**
@@ -9,9 +10,14 @@ import java.util.Comparator;
  *
  * @param kind the command that arms it: SET_BUY_TRIGGER or SET_SELL_TRIGGER
  * @param arming null while only the amount is set
+ * @param placed the open order of calls.proto that this stands for, or null. Then {@code kind} is
+ *     the trigger that waits for the same move of the price
  */
 record StandingOrder(
-    CommandKind kind, String user, String symbol, long amountCents, Arming arming) {
+    CommandKind kind, String user, String symbol, long amountCents, Arming arming, Order placed) {
+  StandingOrder(CommandKind kind, String user, String symbol, long amountCents, Arming arming) {
+    this(kind, user, symbol, amountCents, arming, null);
+  }
 
   /**
    * @param shares what a sell has reserved, 0 for a buy

@@ -13,16 +13,27 @@ import java.util.Set;
  * what its events share. An event is its type, its user's place in the list, its transaction
  * number, and whatever its machine writes behind them.
  *
+ * @param index of its entry; 0 if it was opened without one
  * @param users in the order of their first event
  * @param count how many events there are
  * @param events stands before the first one; they can be read once
  */
 public record AuditBlock(
-    long logTimeMillis, String server, List<String> users, long count, RowDecoder events) {
+    long index,
+    long logTimeMillis,
+    String server,
+    List<String> users,
+    long count,
+    RowDecoder events) {
   private static final int FORMAT_VERSION = 1;
 
   /** Throws {@link IllegalStateException} on a damaged block. */
   public static AuditBlock open(byte[] row) {
+    return open(0, row);
+  }
+
+  /** The same for the entry with this log index. */
+  public static AuditBlock open(long index, byte[] row) {
     RowDecoder decoder = new RowDecoder(row);
     int version = decoder.byte1();
     if (version != FORMAT_VERSION) {
@@ -34,7 +45,7 @@ public record AuditBlock(
     for (long left = decoder.number(); left > 0; left--) {
       users.add(decoder.text());
     }
-    return new AuditBlock(logTimeMillis, server, users, decoder.number(), decoder);
+    return new AuditBlock(index, logTimeMillis, server, users, decoder.number(), decoder);
   }
 
   /** Reads no more of a block than that. */

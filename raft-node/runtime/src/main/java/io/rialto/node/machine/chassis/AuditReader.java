@@ -23,7 +23,13 @@ public final class AuditReader {
    */
   public static void everyone(
       StateReader reader, long fromIndex, long upToIndex, Predicate<AuditBlock> visitor) {
-    blocks(reader, fromIndex, upToIndex, block -> visitor.test(AuditBlock.open(block)));
+    if (fromIndex <= upToIndex) {
+      reader.scan(
+          Table.AUDIT,
+          Keys.audit(fromIndex),
+          Keys.audit(upToIndex + 1),
+          (key, block) -> visitor.test(open(key, block)));
+    }
   }
 
   /**
@@ -48,7 +54,7 @@ public final class AuditReader {
         fromIndex,
         upToIndex,
         index -> {
-          AuditBlock block = AuditBlock.open(reader.get(Table.AUDIT, Keys.audit(index)));
+          AuditBlock block = AuditBlock.open(index, reader.get(Table.AUDIT, Keys.audit(index)));
           return !block.users().contains(user) || visitor.test(block);
         });
   }
@@ -79,22 +85,14 @@ public final class AuditReader {
         Keys.audit(index + 1),
         null,
         (key, block) -> {
-          visitor.accept(AuditBlock.open(block));
+          visitor.accept(open(key, block));
           return entriesLeft[0]-- > 0;
         });
     return entriesLeft[0] >= 0;
   }
 
-  private static void blocks(
-      StateReader reader, long fromIndex, long upToIndex, Predicate<byte[]> visitor) {
-    if (fromIndex > upToIndex) {
-      return;
-    }
-    reader.scan(
-        Table.AUDIT,
-        Keys.audit(fromIndex),
-        Keys.audit(upToIndex + 1),
-        (key, block) -> visitor.test(block));
+  private static AuditBlock open(byte[] key, byte[] block) {
+    return AuditBlock.open(new RowDecoder(key).fixed8(), block);
   }
 
   /** One user's entries: those that earlier forms have indexed, those indexed since, the rest. */

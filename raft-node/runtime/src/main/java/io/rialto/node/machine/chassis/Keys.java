@@ -49,6 +49,12 @@ public final class Keys {
   /** The {@link LogClock}; since storage format 7. */
   static final byte[] CLOCK = {20};
 
+  /** Trading's settings; since storage format 7. */
+  public static final byte[] RULES = {30};
+
+  /** The cluster incarnations that trading's event feed spans; since storage format 7. */
+  public static final byte[] LINEAGE = {31};
+
   private static final int REQUEST_BY_ID = 1;
   private static final int REQUEST_BY_TIME = 2;
 

@@ -71,7 +71,17 @@ public enum Table {
   /** The log index of each name's first audit event, once there is an archive. Since format 6. */
   KNOWN_USERS(26),
   /** History that is being brought back from cold storage, by user. Since format 6. */
-  RESTORES(27);
+  RESTORES(27),
+  /** Orders and transfers by user, newest first. Since format 7, as are the next four. */
+  RECEIPTS(30),
+  /** Where those are, by user and client id; and how many a user has. */
+  CLIENT_IDS(31),
+  /** Those that have ended, in the order in which they are deleted. */
+  RECEIPT_ENDS(32),
+  /** The user of each order. */
+  ORDER_OWNERS(33),
+  /** The triggers of open orders by user, newest first. */
+  OPEN_ORDERS(34);
 
   private final byte id;
 
@@ -89,7 +99,7 @@ public enum Table {
    */
   public boolean isWrittenOnce() {
     return switch (this) {
-      case PENDING, TRIGGERS, REPLIES -> true;
+      case PENDING, TRIGGERS, REPLIES, OPEN_ORDERS -> true;
       case META,
           ACCOUNTS,
           HOLDINGS,
@@ -113,7 +123,11 @@ public enum Table {
           PRICES,
           SEGMENTS,
           KNOWN_USERS,
-          RESTORES ->
+          RESTORES,
+          RECEIPTS,
+          CLIENT_IDS,
+          RECEIPT_ENDS,
+          ORDER_OWNERS ->
           false;
     };
   }

@@ -50,7 +50,12 @@ public interface MachineAdapter {
   Reply reply(Result result);
 
   /** Answers a query; throws {@link IllegalArgumentException} if the machine has no such one. */
-  QueryReply.Builder query(MachineCall call, Identity asker, StateView view);
+  QueryReply.Builder query(AskedQuery query);
+
+  /** Completes when a query is to be answered: at once, unless it is a long poll. */
+  default CompletableFuture<Void> whenDue(MachineCall query, Identity asker) {
+    return CompletableFuture.completedFuture(null);
+  }
 
   /** Writes those of a block's events that a request asks for. */
   void dump(AuditBlock block, DumpLogRequest request, AuditXml xml);
@@ -91,6 +96,11 @@ public interface MachineAdapter {
 
   default Optional<Summary> summary(StateView view, String user) {
     return Optional.empty();
+  }
+
+  /** Where the event feed goes on after summaries out of this view; empty if there is none. */
+  default String eventCursor(StateView view) {
+    return "";
   }
 
   /** Visits the users who have a summary, until the visitor returns false. */

@@ -148,7 +148,11 @@ public final class PluggedAdapter implements MachineAdapter {
   }
 
   @Override
-  public QueryReply.Builder query(MachineCall call, Identity asker, StateView view) {
+  public QueryReply.Builder query(AskedQuery query) {
+    return query(query.call(), query.asker(), query.view());
+  }
+
+  private QueryReply.Builder query(MachineCall call, Identity asker, StateView view) {
     Context context =
         new Context(
             view.applied().logTimeMillis(),

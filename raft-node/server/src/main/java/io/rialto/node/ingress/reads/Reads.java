@@ -4,7 +4,9 @@ import com.google.protobuf.Message;
 import io.grpc.Context;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.rialto.machine.plugin.Contract;
+import io.rialto.node.archive.Archive;
 import io.rialto.node.ingress.Failures;
+import io.rialto.node.ingress.adapter.AskedQuery;
 import io.rialto.node.ingress.adapter.MachineAdapter;
 import io.rialto.node.ingress.auth.Authentication;
 import io.rialto.node.ingress.auth.Identity;
@@ -42,6 +44,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -63,6 +66,7 @@ public final class Reads {
   private final Supplier<CompletableFuture<BarrierReply>> leaderBarrier;
   private final ReadThreads threads;
   private final QueryThreads queries;
+  private final Archive archive;
   private final Semaphore waiting = new Semaphore(Limits.READS_WAITING_MAX);
 
   public Reads(
@@ -71,7 +75,9 @@ public final class Reads {
       Sequencer sequencer,
       Supplier<CompletableFuture<BarrierReply>> leaderBarrier,
       ReadThreads threads,
-      QueryThreads queries) {
+      QueryThreads queries,
+      Archive archive) {
+    this.archive = archive;
     this.queries = queries;
     this.machine = machine;
     this.adapter = adapter;
@@ -134,15 +140,18 @@ public final class Reads {
   public void query(QueryRequest request, ServerCallStreamObserver<QueryReply> out) {
     out.setOnCancelHandler(() -> LOG.debug("a reader hung up"));
     MachineCall call = request.getCall();
+    Identity identity = Authentication.identity();
+    Executor inCall = Context.current().fixedContextExecutor(Runnable::run);
     CompletableFuture<Void> reached =
         MachineCalls.check(call)
             .map(fault -> refused(Refusal.invalid(fault)))
-            .orElseGet(() -> reach(request.getConsistency(), request.getMinLogIndex()));
-    Identity identity = Authentication.identity();
+            .orElseGet(() -> adapter.whenDue(call, identity))
+            .thenComposeAsync(
+                due -> reach(request.getConsistency(), request.getMinLogIndex()), inCall);
     answerWhen(
         reached
             .thenCompose(
-                ready -> queries.run(call, () -> replyTo(call, identity), () -> overdue(call)))
+                ready -> queries.run(call, () -> replyTo(request, identity), () -> overdue(call)))
             .thenAccept(
                 reply -> {
                   out.onNext(reply);
@@ -152,14 +161,20 @@ public final class Reads {
         out);
   }
 
-  private QueryReply replyTo(MachineCall call, Identity identity) {
+  private QueryReply replyTo(QueryRequest request, Identity identity) {
     try (StateView view = machine.view()) {
       Identity asker = identity.in(view);
       require(asker.refusal());
       boolean isEmpty = view.applied().index() == 0 || MachineMark.in(view).version() == 0;
       require(isEmpty ? Refusal.unavailable("this node has no rows yet") : null);
-      return Replies.queryReply(
-          adapter.query(call, asker, view), view.applied(), ClusterLife.idIn(view));
+      AskedQuery query =
+          new AskedQuery(
+              request.getCall(),
+              asker,
+              view,
+              request.getConsistency() == Consistency.STRICT,
+              archive);
+      return Replies.queryReply(adapter.query(query), view.applied(), ClusterLife.idIn(view));
     } catch (IllegalArgumentException e) {
       throw new CompletionException(new RefusedException(Refusal.invalid(e.getMessage())));
     }
@@ -305,7 +320,7 @@ public final class Reads {
       if (summary == null) {
         reply.setCode(ResultCode.UNKNOWN_USER).setMessage("there is no user " + user);
       } else {
-        reply.setSummary(summary);
+        reply.setSummary(summary).setEventCursor(adapter.eventCursor(view));
       }
       out.onNext(reply.build());
     }
@@ -334,8 +349,7 @@ public final class Reads {
   /** One walk over all users, at one log index. */
   private final class SummariesScan {
     private final StateView view;
-    private final AppliedMark mark;
-    private final long clusterLife;
+    private final SummaryReply.Builder reply;
     private final Readiness readiness;
     private final ServerCallStreamObserver<SummaryReply> out;
     private boolean anyUser;
@@ -343,8 +357,8 @@ public final class Reads {
 
     SummariesScan(StateView view, Readiness readiness, ServerCallStreamObserver<SummaryReply> out) {
       this.view = view;
-      this.mark = view.applied();
-      this.clusterLife = ClusterLife.idIn(view);
+      this.reply =
+          marked(view.applied(), ClusterLife.idIn(view)).setEventCursor(adapter.eventCursor(view));
       this.readiness = readiness;
       this.out = out;
     }
@@ -354,7 +368,7 @@ public final class Reads {
       if (!stopped) {
         anyUser = true;
         Summary summary = adapter.summary(view, user).orElseThrow();
-        out.onNext(marked(mark, clusterLife).setSummary(summary).build());
+        out.onNext(reply.setSummary(summary).build());
       }
       return !stopped;
     }
@@ -365,7 +379,7 @@ public final class Reads {
         return;
       }
       if (!anyUser) {
-        out.onNext(marked(mark, clusterLife).build());
+        out.onNext(reply.build());
       }
       out.onCompleted();
     }

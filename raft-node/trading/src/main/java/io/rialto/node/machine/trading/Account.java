@@ -266,6 +266,11 @@ final class Account {
 
   /** Sets an amount or trigger and moves what it needs into the reserve; there is none so far. */
   void place(StandingOrder order) {
+    reserve(order.reserve());
+    standing.add(order);
+  }
+
+  void reserve(Reserve order) {
     switch (order.side()) {
       case BUY -> {
         cashCents -= order.amountCents();
@@ -273,13 +278,16 @@ final class Account {
       }
       case SELL -> holdings.put(order.symbol(), holding(order.symbol()).reserve(order.shares()));
     }
-    standing.add(order);
     balancesChanged();
   }
 
   /** Takes an amount or trigger away: its reserve returns. */
   void remove(StandingOrder order) {
     standing.remove(order);
+    unreserve(order.reserve());
+  }
+
+  void unreserve(Reserve order) {
     switch (order.side()) {
       case BUY -> {
         reservedCents -= order.amountCents();
@@ -293,6 +301,10 @@ final class Account {
   /** A trigger buys or sells out of its reserve; what it does not spend returns to cash. */
   void fire(StandingOrder order, long shares, long amountCents) {
     standing.remove(order);
+    spend(order.reserve(), shares, amountCents);
+  }
+
+  void spend(Reserve order, long shares, long amountCents) {
     Holding holding = holding(order.symbol());
     switch (order.side()) {
       case BUY -> {

@@ -114,4 +114,8 @@ public final class AccountReader {
     }
     return lines;
   }
+
+  static boolean exists(StateReader reader, String user) {
+    return reader.get(Table.ACCOUNTS, TradingKeys.account(user)) != null;
+  }
 }

@@ -9,13 +9,48 @@ import io.rialto.node.machine.rows.RowEncoder;
  *
  * @param index log index of the last arming, and {@code place} its place in that entry
  * @param number transaction number of the command that armed it
+ * @param expiresMillis of an order: its last millisecond, or {@link #NEVER}; 0 for a trigger of the
+ *     16 commands
  */
 record ArmedTrigger(
-    String symbol, Side side, long triggerCents, long index, int place, String user, long number)
+    String symbol,
+    Side side,
+    long triggerCents,
+    long index,
+    int place,
+    String user,
+    long number,
+    long expiresMillis)
     implements Comparable<ArmedTrigger> {
 
   /** An entry has fewer places, as a rule. */
   private static final int PLACE_BITS = 13;
+
+  static final long NEVER = Long.MAX_VALUE;
+
+  /** One of SET_BUY_TRIGGER or SET_SELL_TRIGGER. */
+  ArmedTrigger(
+      String symbol,
+      Side side,
+      long triggerCents,
+      long index,
+      int place,
+      String user,
+      long number) {
+    this(symbol, side, triggerCents, index, place, user, number, 0);
+  }
+
+  boolean isOrder() {
+    return expiresMillis != 0;
+  }
+
+  boolean expiresBefore(long millis) {
+    return isOrder() && expiresMillis < millis;
+  }
+
+  LogPosition position() {
+    return new LogPosition(index, place);
+  }
 
   @Override
   public int compareTo(ArmedTrigger other) {
@@ -52,7 +87,17 @@ record ArmedTrigger(
   }
 
   byte[] encode() {
-    return new RowEncoder().text(user).number(number).toBytes();
+    RowEncoder row = new RowEncoder().text(user).number(number);
+    return (isOrder() ? row.number(expiresMillis) : row).toBytes();
+  }
+
+  /** Writes its key and its row. */
+  RowEncoder pack(RowEncoder to) {
+    return to.block(TradingKeys.trigger(this)).block(encode());
+  }
+
+  static ArmedTrigger unpack(RowDecoder packed) {
+    return decode(packed.block(), packed.block());
   }
 
   static ArmedTrigger decode(byte[] key, byte[] row) {
@@ -68,7 +113,8 @@ record ArmedTrigger(
             keyDecoder.fixed8(),
             keyDecoder.fixed4(),
             value.text(),
-            value.number());
+            value.number(),
+            value.isAtEnd() ? 0 : value.number());
     keyDecoder.end();
     value.end();
     return trigger;

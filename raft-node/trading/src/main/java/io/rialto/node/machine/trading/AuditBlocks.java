@@ -1,11 +1,15 @@
 package io.rialto.node.machine.trading;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Parser;
+import io.rialto.machine.Messages;
 import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.chassis.Moment;
 import io.rialto.node.machine.chassis.Step;
 import io.rialto.node.machine.rows.RowDecoder;
 import io.rialto.node.machine.rows.RowEncoder;
+import io.rialto.proto.calls.Order;
+import io.rialto.proto.calls.Transfer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,8 +29,12 @@ public final class AuditBlocks {
   /** Since storage format 6. */
   private static final int FILL = 8;
 
-  /** Since storage format 7. */
+  // Since storage format 7.
   private static final int CALL = 9;
+  private static final int ORDER = 10;
+  private static final int TRANSFER = 11;
+  private static final int SHARES_RESERVED = 12;
+  private static final int DEFERRED = 13;
 
   private AuditBlocks() {}
 
@@ -62,6 +70,12 @@ public final class AuditBlocks {
 
   /** The same with the {@link AuditEvent.Fill} events, which the course's log does not have. */
   public static List<AuditEvent> decodeWithFills(AuditBlock block) {
+    List<AuditEvent> events = decodeAll(block);
+    events.removeIf(AuditEvent.FeedNote.class::isInstance);
+    return events;
+  }
+
+  static List<AuditEvent> decodeAll(AuditBlock block) {
     List<AuditEvent> events = new ArrayList<>();
     for (long count = block.count(); count > 0; count--) {
       events.add(decodeEvent(block));
@@ -120,8 +134,21 @@ public final class AuditBlocks {
               user,
               decoder.text(),
               ByteString.copyFrom(decoder.block()));
+      case ORDER ->
+          new AuditEvent.OrderChange(time, server, number, user, message(Order.parser(), decoder));
+      case TRANSFER ->
+          new AuditEvent.TransferMade(
+              time, server, number, user, message(Transfer.parser(), decoder));
+      case SHARES_RESERVED ->
+          new AuditEvent.SharesReserved(
+              time, server, number, user, decoder.text(), decoder.number());
+      case DEFERRED -> new AuditEvent.Deferred(time, server, number, user, decoder.number());
       default -> throw new IllegalStateException("an audit event of unknown type " + type);
     };
+  }
+
+  private static <T> T message(Parser<T> parser, RowDecoder decoder) {
+    return Messages.parse(parser, ByteString.copyFrom(decoder.block()));
   }
 
   private static AuditEvent decodeCommand(
@@ -197,6 +224,22 @@ public final class AuditBlocks {
           .byte1(kind.number())
           .text(call.type())
           .block(call.body().toByteArray());
+    }
+
+    void order(long number, AuditedUser user, Order order) {
+      block.begin(ORDER, user.place(), number).block(order.toByteArray());
+    }
+
+    void transfer(long number, AuditedUser user, Transfer transfer) {
+      block.begin(TRANSFER, user.place(), number).block(transfer.toByteArray());
+    }
+
+    void sharesReserved(long number, AuditedUser user, String symbol, long shares) {
+      block.begin(SHARES_RESERVED, user.place(), number).text(symbol).number(shares);
+    }
+
+    void deferred(long number, AuditedUser user, long dueIndex) {
+      block.begin(DEFERRED, user.place(), number).number(dueIndex);
     }
 
     void rejected(long number, AuditedUser user, Command command, String message) {

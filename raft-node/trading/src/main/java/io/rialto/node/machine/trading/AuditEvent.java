@@ -1,6 +1,8 @@
 package io.rialto.node.machine.trading;
 
 import com.google.protobuf.ByteString;
+import io.rialto.proto.calls.Order;
+import io.rialto.proto.calls.Transfer;
 
 /**
  * One event of the audit log (trading rules, "Audit log"). Empty texts and zero funds are absent
@@ -61,6 +63,38 @@ public sealed interface AuditEvent {
       String symbol,
       long shares)
       implements AuditEvent {}
+
+  /** An order was placed or has ended. What that does to the account follows. */
+  record OrderChange(
+      long timestampMillis, String server, long transactionNumber, String user, Order order)
+      implements AuditEvent {
+    public CommandKind command() {
+      return Orders.side(order.getSide()).orderKind();
+    }
+  }
+
+  /** A transfer was completed or rejected. Its change of cash follows. */
+  record TransferMade(
+      long timestampMillis, String server, long transactionNumber, String user, Transfer transfer)
+      implements AuditEvent {}
+
+  /** What only the event feed needs to know about the event before it; in no dump. */
+  sealed interface FeedNote extends AuditEvent {}
+
+  /** Shares moved into the reserve, or if negative out of it. */
+  record SharesReserved(
+      long timestampMillis,
+      String server,
+      long transactionNumber,
+      String user,
+      String symbol,
+      long shares)
+      implements FeedNote {}
+
+  /** It was due since the quote at an earlier log index, and reads have shown it since. */
+  record Deferred(
+      long timestampMillis, String server, long transactionNumber, String user, long dueIndex)
+      implements FeedNote {}
 
   record QuoteServer(
       long timestampMillis,

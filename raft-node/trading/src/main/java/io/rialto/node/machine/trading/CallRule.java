@@ -20,18 +20,41 @@ sealed interface CallRule<Q extends Message> {
   /** Runs on every node, so it must be deterministic. What it throws halts them all. */
   non-sealed interface OfCommand<Q extends Message> extends CallRule<Q> {
     /** The closest of the 16 commands, because the audit log's schema requires one. */
-    CommandKind auditedAs();
+    CommandKind auditedAs(Q request);
+
+    /** The symbol that it names, in upper case; empty for none. The leader checks its form. */
+    default String symbol(Q request) {
+      return "";
+    }
+
+    /** Whether the leader holds it back until the log has a valid quote of its symbol. */
+    default boolean needsQuote(Q request) {
+      return false;
+    }
+
+    /** False if no quote would change the answer, so that the leader need not pay for one. */
+    default boolean isWorthAQuote(Q request, String user, StateReader state) {
+      return true;
+    }
+
+    /** If true, it is rejected for a user without an account. */
+    default boolean needsAccount() {
+      return true;
+    }
 
     /**
-     * Executes a permitted call. A rejection must change nothing.
-     *
-     * @param number the transaction number, for events in the trail
+     * The answer if an earlier call has decided this one; changes nothing. A repeat is not audited.
      */
-    Answer execute(Q request, Account account, long number, Trail trail);
+    default Optional<Answer> decided(Q request, Invocation call) {
+      return Optional.empty();
+    }
+
+    /** Executes a permitted call. A rejection must change no balance. */
+    Answer execute(Q request, Invocation call);
   }
 
   /** Runs on any thread of the node that is asked. */
   non-sealed interface OfQuery<Q extends Message> extends CallRule<Q> {
-    Answer answer(Q request, StateReader state);
+    Answer answer(Q request, QueryContext context);
   }
 }

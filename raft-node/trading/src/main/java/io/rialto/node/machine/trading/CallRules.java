@@ -11,7 +11,18 @@ import java.util.TreeMap;
 /** Trading's typed calls, by the type of their request. Immutable. */
 public final class CallRules {
   /** One for each method in calls.proto. */
-  private static final List<CallRule<?>> RULES = List.of();
+  private static final List<CallRule<?>> RULES =
+      List.of(
+          new PlaceOrder(),
+          new CancelOrder(),
+          new GetOrder(),
+          new ListOrders(),
+          new MakeTransfer(),
+          new ListTransfers(),
+          new ListEvents(),
+          new GetQuote(),
+          new SetRules(),
+          new GetRules());
 
   public static final CallRules STANDARD =
       new CallRules().with(CallsProto.getDescriptor().findServiceByName("TradingCalls"), RULES);

@@ -28,6 +28,7 @@ public final class DeclaredCall<Q extends Message> {
         isQuery() == (rule instanceof CallRule.OfQuery),
         "needs a CallRule." + (isQuery() ? "OfQuery" : "OfCommand"));
     if (!isQuery()) {
+      require(permission != Permission.ANY_USER, "is a command, so it cannot be for ANY_USER");
       requireDeterministic(method.request().getDescriptorForType(), new TreeSet<>());
       requireDeterministic(method.reply().getDescriptorForType(), new TreeSet<>());
     } else if (permission == Permission.OWNER) {
@@ -77,7 +78,7 @@ public final class DeclaredCall<Q extends Message> {
     return request;
   }
 
-  /** Whose account a query reads; empty if it is for administrators. */
+  /** Whose account a query reads; empty unless it is for the owner. */
   public Optional<String> ownerOf(Q query) {
     return permission == Permission.OWNER
         ? Optional.of(query.getField(userField()).toString())
@@ -85,37 +86,68 @@ public final class DeclaredCall<Q extends Message> {
   }
 
   /** Answers a query whose permission has been checked. */
-  public Answer answer(Q query, StateReader state) {
-    return ((CallRule.OfQuery<Q>) rule).answer(query, state);
+  public Answer answer(Q query, QueryContext context) {
+    return ((CallRule.OfQuery<Q>) rule).answer(query, context);
+  }
+
+  public boolean isForAdministrators() {
+    return permission == Permission.ADMINISTRATOR;
+  }
+
+  /** As {@link CallRule.OfCommand#symbol}; this and the next two take a well-formed command. */
+  public String symbolOf(ByteString body) {
+    return command().symbol(request(body));
+  }
+
+  public boolean needsQuote(ByteString body) {
+    return command().needsQuote(request(body));
+  }
+
+  public boolean isWorthAQuote(ByteString body, String user, StateReader state) {
+    return command().isWorthAQuote(request(body), user, state);
   }
 
   /**
    * Executes and audits a command.
    *
    * @param caller empty for an administrator
-   * @param account null if the user has none
    */
-  Answer execute(Call call, String caller, Account account, long number, Trail trail) {
-    CallRule.OfCommand<Q> command = (CallRule.OfCommand<Q>) rule;
-    Command audited = new Command(command.auditedAs(), call.user(), "", 0, "", number);
-    trail.call(number, audited, account, call);
-    Answer answer;
-    if (!caller.isEmpty() && permission != Permission.OWNER) {
-      answer =
-          Answer.rejected(
-              Outcome.PERMISSION_DENIED, "only administrators may call " + method.name());
-    } else if (!caller.isEmpty() && !caller.equals(call.user())) {
-      answer = Rejections.permissionDenied(caller, call.user());
-    } else if (account == null) {
-      answer = Rejections.unknownUser(call.user());
-    } else {
-      answer =
-          command.execute(
-              rule.requestType().cast(method.parseRequest(call.body())), account, number, trail);
+  Answer execute(Call call, String caller, Invocation invocation) {
+    Q request = request(call.body());
+    Optional<Answer> decided =
+        denial(caller, invocation).or(() -> command().decided(request, invocation));
+    if (decided.isPresent() && CallReply.in(decided.get()).isRepeat()) {
+      return decided.get();
     }
+    long number = invocation.number();
+    Command audited = new Command(command().auditedAs(request), call.user(), "", 0, "", number);
+    invocation.trail().call(number, audited, invocation.account(), call);
+    Answer answer = decided.orElseGet(() -> command().execute(request, invocation));
     if (answer.isRejected()) {
-      trail.rejected(number, audited, account, answer.message());
+      invocation.trail().rejected(number, audited, invocation.account(), answer.message());
     }
     return answer;
+  }
+
+  private Optional<Answer> denial(String caller, Invocation call) {
+    if (!caller.isEmpty() && isForAdministrators()) {
+      return Optional.of(
+          Answer.rejected(
+              Outcome.PERMISSION_DENIED, "only administrators may call " + method.name()));
+    }
+    if (!caller.isEmpty() && !caller.equals(call.user())) {
+      return Optional.of(Rejections.permissionDenied(caller, call.user()));
+    }
+    return call.account() == null && command().needsAccount()
+        ? Optional.of(Rejections.unknownUser(call.user()))
+        : Optional.empty();
+  }
+
+  private CallRule.OfCommand<Q> command() {
+    return (CallRule.OfCommand<Q>) rule;
+  }
+
+  private Q request(ByteString body) {
+    return rule.requestType().cast(method.parseRequest(body));
   }
 }

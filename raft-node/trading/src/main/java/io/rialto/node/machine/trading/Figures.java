@@ -1,6 +1,5 @@
 package io.rialto.node.machine.trading;
 
-import com.google.protobuf.ByteString;
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.Body;
 import io.rialto.node.machine.chassis.Outcome;
@@ -206,7 +205,7 @@ public record Figures(
               || figures.order != 0)) {
         out.number(figures.sourceTimeMillis).byte1(figures.detail.number()).number(figures.order);
       } else if (body instanceof CallReply call) {
-        out.number(0).byte1(0).number(0).block(call.bytes().toByteArray()).text(call.reason());
+        call.encodeInto(out.number(0).byte1(0).number(0));
       }
     }
 
@@ -214,7 +213,7 @@ public record Figures(
     public Body readTail(Body body, RowDecoder in) {
       Figures head = body instanceof Figures figures ? figures : BLANK;
       Figures whole = head.with(in.number(), Detail.of(in.byte1()), in.number());
-      return in.isAtEnd() ? whole : new CallReply(ByteString.copyFrom(in.block()), in.text());
+      return in.isAtEnd() ? whole : CallReply.decode(in);
     }
   }
 }

@@ -38,6 +38,42 @@ public record MachineLimits(
   /** Under exchange symbols: an account's SET_BUY and SET_SELL amounts together. */
   public static final int STANDING_ORDERS_MAX = 2_000;
 
+  /** An account's open orders, of all symbols. */
+  public static final int OPEN_ORDERS_MAX = 1_000;
+
+  /** What a buy reserves on top of its estimate while the price of its fill is unknown. */
+  public static final int RESERVE_MARGIN_PERCENT = 5;
+
+  /** The orders and transfers that are kept of one account. */
+  public static final int CLIENT_IDS_MAX = 5_000_000;
+
+  public static final int CLIENT_ID_LENGTH_MAX = 128;
+  public static final int MEMO_LENGTH_MAX = 256;
+
+  public static final long RETENTION_MILLIS_DEFAULT = 30 * 86_400_000L;
+
+  /** No less than a request id lasts, which the retries of the SDKs rely on. */
+  public static final long RETENTION_MILLIS_MIN = ChassisLimits.REQUEST_LIFE_MILLIS;
+
+  public static final long RETENTION_MILLIS_MAX = 3_650 * 86_400_000L;
+
+  /** Orders and transfers that one entry deletes at the end of their retention. */
+  public static final int RECEIPTS_DELETED_MAX = 4_096;
+
+  /** Orders, transfers or events on one page. */
+  public static final int PAGE_SIZE_MAX = 1_000;
+
+  public static final int PAGE_SIZE_DEFAULT = 100;
+
+  /** Orders that are looked at for one page. */
+  public static final int PAGE_ORDERS_READ_MAX = 10_000;
+
+  /** Audit records after which a page of events ends with its entry. */
+  public static final int PAGE_AUDIT_RECORDS_MAX = 100_000;
+
+  /** A long poll for events ends well before the SDKs give an attempt up. */
+  public static final int EVENT_WAIT_MILLIS_MAX = 3_000;
+
   /**
    * Under exchange symbols: quotes beyond which expired ones without a trigger are evicted. It is
    * more than there are symbols of up to three letters.

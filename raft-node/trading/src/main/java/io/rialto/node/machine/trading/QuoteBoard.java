@@ -53,6 +53,13 @@ final class QuoteBoard {
     return newest.get(symbol);
   }
 
+  /** The same by the rows. */
+  static HeldQuote newest(StateReader reader, String symbol) {
+    byte[] key = TradingKeys.quote(symbol);
+    byte[] row = reader.get(Table.QUOTES, key);
+    return row == null ? null : decode(key, row);
+  }
+
   /** The time from which each symbol's newest quote counts, valid or not. */
   Map<String, Long> times() {
     Map<String, Long> times = new TreeMap<>();

@@ -1,6 +1,5 @@
 package io.rialto.node.machine.trading;
 
-import io.rialto.node.machine.chassis.Moment;
 import io.rialto.node.machine.rows.RowDecoder;
 import io.rialto.node.machine.rows.RowEncoder;
 
@@ -9,17 +8,25 @@ import io.rialto.node.machine.rows.RowEncoder;
  * it, in firing order.
  *
  * @param index log index of the quote, and {@code place} its place (from 1) among the entry's
+ * @param timeMillis log time of that entry; 0 before storage format 7
  * @param latest the trigger that had its turn last; null if none had
  */
-record Round(String symbol, long priceCents, long index, int place, ArmedTrigger latest) {
+record Round(
+    String symbol, long priceCents, long index, int place, long timeMillis, ArmedTrigger latest) {
 
   /** A round in which no trigger has had its turn. */
-  static Round of(HeldQuote quote, Moment moment, int place) {
-    return new Round(quote.symbol(), quote.priceCents(), moment.index(), place, null);
+  static Round of(HeldQuote quote, Trail trail, int place) {
+    return new Round(
+        quote.symbol(),
+        quote.priceCents(),
+        trail.moment().index(),
+        place,
+        trail.hasFeed() ? trail.moment().logTimeMillis() : 0,
+        null);
   }
 
   Round after(ArmedTrigger trigger) {
-    return new Round(symbol, priceCents, index, place, trigger);
+    return new Round(symbol, priceCents, index, place, timeMillis, trigger);
   }
 
   /** Whether a trigger of the symbol is still to have its turn. */
@@ -30,13 +37,14 @@ record Round(String symbol, long priceCents, long index, int place, ArmedTrigger
   }
 
   byte[] key() {
-    return new RowEncoder().fixed8(index).fixed4(place).toBytes();
+    RowEncoder key = new RowEncoder().fixed8(index).fixed4(place);
+    return (timeMillis == 0 ? key : key.fixed8(timeMillis)).toBytes();
   }
 
   byte[] encode() {
     RowEncoder encoder = new RowEncoder().text(symbol).number(priceCents);
     if (latest != null) {
-      encoder.block(TradingKeys.trigger(latest)).block(latest.encode());
+      latest.pack(encoder);
     }
     return encoder.toBytes();
   }
@@ -49,6 +57,7 @@ record Round(String symbol, long priceCents, long index, int place, ArmedTrigger
         value.number(),
         keyDecoder.fixed8(),
         keyDecoder.fixed4(),
-        value.isAtEnd() ? null : ArmedTrigger.decode(value.block(), value.block()));
+        keyDecoder.isAtEnd() ? 0 : keyDecoder.fixed8(),
+        value.isAtEnd() ? null : ArmedTrigger.unpack(value));
   }
 }

@@ -2,9 +2,18 @@ package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Moment;
+import io.rialto.node.machine.chassis.Rows;
+import io.rialto.node.machine.rows.RowSink;
 import io.rialto.node.machine.rows.StateReader;
+import io.rialto.proto.calls.Order;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Ends what is due: pending orders whose time is over, and the firings of quotes (trading rules,
@@ -13,23 +22,34 @@ import java.util.List;
  * undone.
  */
 final class Settlement {
+  private final Rows rows;
   private final Accounts accounts;
   private final PendingRules pending;
   private final StandingRules standing;
+  private final OrderRules orders;
+  private final TriggerBook book;
   private final Rounds rounds;
   private final int perEntryMax;
   private int left;
 
+  /** The users whose open orders this entry has read and settled already. */
+  private final Set<String> ordersSettled = new TreeSet<>();
+
   Settlement(
+      Rows rows,
       Accounts accounts,
       PendingRules pending,
       StandingRules standing,
-      Rounds rounds,
+      OrderRules orders,
+      TriggerBook book,
       int perEntryMax) {
+    this.rows = rows;
     this.accounts = accounts;
     this.pending = pending;
     this.standing = standing;
-    this.rounds = rounds;
+    this.orders = orders;
+    this.book = book;
+    this.rounds = new Rounds(rows);
     this.perEntryMax = perEntryMax;
   }
 
@@ -39,6 +59,9 @@ final class Settlement {
     for (Round round : rounds.oldestFirst()) {
       goOn(round, trail);
     }
+    // With any left, all rounds have ended: no order expires that was due to fill.
+    left -= orders.expire(left, trail);
+    ordersSettled.clear();
   }
 
   /**
@@ -48,7 +71,7 @@ final class Settlement {
   void beforeQuote(String symbol, Trail trail) {
     Round earlier = rounds.of(symbol);
     if (earlier != null) {
-      standing.fire(earlier, Integer.MAX_VALUE, trail);
+      fire(earlier, Integer.MAX_VALUE, trail);
       rounds.end(earlier);
     }
   }
@@ -59,23 +82,61 @@ final class Settlement {
    * @param place its place (from 1) among the entry's quotes
    */
   void afterQuote(HeldQuote quote, int place, Trail trail) {
-    goOn(Round.of(quote, trail.moment(), place), trail);
+    goOn(Round.of(quote, trail, place), trail);
   }
 
   private void goOn(Round round, Trail trail) {
-    List<ArmedTrigger> fired = standing.fire(round, left, trail);
+    List<ArmedTrigger> fired = fire(round, left, trail);
     left -= fired.size();
     Round now = fired.isEmpty() ? round : round.after(fired.get(fired.size() - 1));
-    if (standing.isAwaited(now)) {
+    if (isAwaited(now)) {
       rounds.keep(now);
     } else {
       rounds.end(round);
     }
   }
 
+  /** Gives the next triggers of a round their turn, so many at most, and returns them. */
+  private List<ArmedTrigger> fire(Round round, int most, Trail trail) {
+    List<ArmedTrigger> turns = book.next(round, most);
+    turns.forEach(trigger -> turn(accounts.get(trigger.user()), trigger, round, trail));
+    return turns;
+  }
+
+  private void turn(Account account, ArmedTrigger trigger, Round round, Trail trail) {
+    if (trigger.isOrder()) {
+      orders.turn(account, trigger, round, trail);
+    } else {
+      standing.turn(account, trigger, round, trail);
+    }
+  }
+
+  private boolean isAwaited(Round round) {
+    return !book.next(round, 1).isEmpty();
+  }
+
+  private List<ArmedTrigger> unsettledOrders(String user) {
+    return ordersSettled.contains(user) ? List.of() : OrderRules.open(rows, user);
+  }
+
+  /** A user's triggers and open orders that are still to have their turn, in firing order. */
+  private static List<ArmedTrigger> awaitedBy(
+      Round round, Account account, List<ArmedTrigger> open) {
+    List<ArmedTrigger> awaited = new ArrayList<>(open);
+    for (Side side : Side.values()) {
+      StandingOrder order = account.standing(side, round.symbol());
+      if (order != null && order.isArmed()) {
+        awaited.add(order.trigger(account.user()));
+      }
+    }
+    awaited.removeIf(trigger -> !trigger.symbol().equals(round.symbol()) || !round.awaits(trigger));
+    awaited.sort(null);
+    return awaited;
+  }
+
   /** Whether something is due that this entry leaves to the next one. */
   boolean isMoreDue(Moment moment) {
-    return !rounds.isEmpty() || pending.isDue(moment);
+    return !rounds.isEmpty() || pending.isDue(moment) || orders.isExpiryDue(moment);
   }
 
   /** Ends what is due of a user, if there is such a user. */
@@ -86,14 +147,21 @@ final class Settlement {
     Account account = user.isEmpty() ? null : accounts.find(user);
     if (account != null) {
       pending.expire(account, trail);
-      rounds.oldestFirst().forEach(round -> standing.fire(round, account, trail));
+      List<ArmedTrigger> open = unsettledOrders(user);
+      for (Round round : rounds.oldestFirst()) {
+        awaitedBy(round, account, open).forEach(trigger -> turn(account, trigger, round, trail));
+      }
+      if (!open.isEmpty()) {
+        orders.expire(account, trail);
+      }
+      ordersSettled.add(user);
     }
   }
 
   /** Forgets the rounds whose last triggers have fired or gone before their turn. */
   void endEntry() {
     for (Round round : rounds.oldestFirst()) {
-      if (!standing.isAwaited(round)) {
+      if (!isAwaited(round)) {
         rounds.end(round);
       }
     }
@@ -105,7 +173,8 @@ final class Settlement {
       return account;
     }
     Account copy = account.copy();
-    anticipate(copy, moment.logTimeMillis(), rounds.oldestFirst());
+    releaseDue(copy, moment.logTimeMillis());
+    anticipateTurns(copy, rows, rounds.oldestFirst(), unsettledOrders(account.user()));
     return copy;
   }
 
@@ -117,19 +186,50 @@ final class Settlement {
    */
   static void anticipate(Account account, StateReader reader, long logTimeMillis) {
     long applied = AppliedMark.read(reader).logTimeMillis();
-    anticipate(account, Math.max(applied, logTimeMillis), Rounds.read(reader));
+    releaseDue(account, Math.max(applied, logTimeMillis));
+    anticipateTurns(account, reader);
   }
 
-  private static void anticipate(Account account, long logTimeMillis, Collection<Round> rounds) {
+  /** By id, the user's orders that unfinished rounds will end, as they will be then. */
+  static Map<String, Order> anticipatedOrders(StateReader reader, String user) {
+    Account account = Account.load(new UserRows(user, reader, RowSink.NOWHERE));
+    return account == null ? Collections.emptySortedMap() : anticipateTurns(account, reader);
+  }
+
+  private static void releaseDue(Account account, long logTimeMillis) {
     for (PendingOrder due = account.due(logTimeMillis);
         due != null;
         due = account.due(logTimeMillis)) {
       account.release(due);
     }
+  }
+
+  private static Map<String, Order> anticipateTurns(Account account, StateReader reader) {
+    Collection<Round> rounds = Rounds.read(reader);
+    return anticipateTurns(
+        account,
+        reader,
+        rounds,
+        rounds.isEmpty() ? List.of() : OrderRules.open(reader, account.user()));
+  }
+
+  /** An order's expiry is not anticipated: it happens when it is recorded. */
+  private static Map<String, Order> anticipateTurns(
+      Account account, StateReader reader, Collection<Round> rounds, List<ArmedTrigger> open) {
+    Map<String, Order> ended = new TreeMap<>();
     for (Round round : rounds) {
-      for (StandingOrder order : StandingRules.awaitedBy(round, account)) {
-        StandingRules.fireIfPossible(account, order, round.priceCents());
+      for (ArmedTrigger trigger : awaitedBy(round, account, open)) {
+        if (!trigger.isOrder()) {
+          StandingRules.fireIfPossible(
+              account, account.standing(trigger.side(), trigger.symbol()), round.priceCents());
+        } else if (!trigger.expiresBefore(round.timeMillis())) {
+          Order order = OrderRules.orderOf(reader, trigger);
+          ended.put(
+              order.getId(),
+              Orders.execute(account, order, round.priceCents(), round.timeMillis()));
+        }
       }
     }
+    return ended;
   }
 }

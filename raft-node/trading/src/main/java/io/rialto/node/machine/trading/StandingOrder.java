@@ -27,6 +27,10 @@ record StandingOrder(
     return new StandingOrder(side, symbol, amountCents, 0, 0, 0, 0, 0);
   }
 
+  Reserve reserve() {
+    return new Reserve(side, symbol, amountCents, shares);
+  }
+
   boolean isArmed() {
     return triggerCents > 0;
   }

@@ -2,21 +2,18 @@ package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.Moment;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * SET_BUY and SET_SELL: amounts, triggers, and their firing (trading rules, "Commands",
  * "Triggers").
  */
 final class StandingRules {
-  private final Accounts accounts;
   private final QuoteBoard quotes;
   private final TriggerBook triggers;
   private final SymbolSetting symbols;
 
-  StandingRules(Accounts accounts, QuoteBoard quotes, TriggerBook triggers, SymbolSetting symbols) {
-    this.accounts = accounts;
+  StandingRules(QuoteBoard quotes, TriggerBook triggers, SymbolSetting symbols) {
+
     this.quotes = quotes;
     this.triggers = triggers;
     this.symbols = symbols;
@@ -129,47 +126,15 @@ final class StandingRules {
     return Figures.amount(execution.symbol(), order.amountCents());
   }
 
-  /**
-   * Gives the next triggers of a round their turn, in firing order: those that can fire do.
-   *
-   * @param most how many at most
-   * @return those that have had their turn
-   */
-  List<ArmedTrigger> fire(Round round, int most, Trail trail) {
-    List<ArmedTrigger> turns = triggers.next(round, most);
-    for (ArmedTrigger trigger : turns) {
-      Account account = accounts.get(trigger.user());
-      StandingOrder order = account.standing(trigger.side(), trigger.symbol());
-      if (order == null || !order.trigger(trigger.user()).equals(trigger)) {
-        throw new IllegalStateException("armed is " + trigger + ", but there stands " + order);
-      }
-      fireIfPossible(account, order, round.priceCents(), trail);
+  /** A trigger's turn in a round: it fires if it can. */
+  void turn(Account account, ArmedTrigger trigger, Round round, Trail trail) {
+    StandingOrder order = account.standing(trigger.side(), trigger.symbol());
+    if (order == null || !order.trigger(trigger.user()).equals(trigger)) {
+      throw new IllegalStateException("armed is " + trigger + ", but there stands " + order);
     }
-    return turns;
-  }
-
-  /** Whether a trigger is still to have its turn in the round. */
-  boolean isAwaited(Round round) {
-    return !triggers.next(round, 1).isEmpty();
-  }
-
-  /** Fires those of a user's triggers that are still to have their turn, if they can. */
-  void fire(Round round, Account account, Trail trail) {
-    for (StandingOrder order : awaitedBy(round, account)) {
-      fireIfPossible(account, order, round.priceCents(), trail);
+    if (fireIfPossible(account, order, round.priceCents(), trail)) {
+      trail.deferred(order.number(), account, round);
     }
-  }
-
-  /** A user's orders whose triggers are still to have their turn in the round, in firing order. */
-  static List<StandingOrder> awaitedBy(Round round, Account account) {
-    List<StandingOrder> awaited = new ArrayList<>();
-    for (Side side : Side.values()) {
-      StandingOrder order = account.standing(side, round.symbol());
-      if (order != null && order.isArmed() && round.awaits(order.trigger(account.user()))) {
-        awaited.add(order);
-      }
-    }
-    return awaited;
   }
 
   /** With the course's symbols, their number is the bound. */
@@ -196,6 +161,11 @@ final class StandingRules {
             execution.place());
     takeAway(account, amount);
     account.place(armed);
+    if (amount.side() == Side.SELL) {
+      execution
+          .trail()
+          .sharesReserved(execution.number(), account, amount.symbol(), shares - amount.shares());
+    }
     ArmedTrigger trigger = armed.trigger(account.user());
     triggers.arm(trigger);
     HeldQuote quote = quotes.newest(amount.symbol());
@@ -207,9 +177,7 @@ final class StandingRules {
   /** Takes an amount and its trigger away for good: what returns from a reserve is audited. */
   private void drop(Account account, StandingOrder order, Execution execution) {
     takeAway(account, order);
-    if (order.side() == Side.BUY) {
-      execution.trail().cashAdded(execution.number(), account, order.amountCents());
-    }
+    execution.trail().unreserved(execution.number(), account, order.reserve());
   }
 
   private void takeAway(Account account, StandingOrder order) {
@@ -219,18 +187,15 @@ final class StandingRules {
     }
   }
 
-  private void fireIfPossible(Account account, StandingOrder order, long priceCents, Trail trail) {
+  private boolean fireIfPossible(
+      Account account, StandingOrder order, long priceCents, Trail trail) {
     long cents = fireIfPossible(account, order, priceCents);
     if (cents == 0) {
-      return;
+      return false;
     }
     triggers.disarm(order.trigger(account.user()));
-    trail.system(order.number(), order.side().triggerKind(), account, order.symbol(), cents);
-    trail.filled(order.number(), order.side(), account, order.symbol(), cents / priceCents);
-    switch (order.side()) {
-      case BUY -> trail.cashAdded(order.number(), account, order.amountCents() - cents);
-      case SELL -> trail.cashAdded(order.number(), account, cents);
-    }
+    trail.fired(order.number(), account, order.reserve(), cents / priceCents, cents);
+    return true;
   }
 
   /**

@@ -8,7 +8,6 @@ import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.Numbering;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.Step;
-import io.rialto.node.machine.rows.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +30,8 @@ public final class TradingMachine implements Machine {
   private final QuoteIntake quoteIntake;
   private final TradingRules rules;
   private final CallRules calls;
+  private final Invocation.Parts parts;
+  private Lineage lineage;
   private Trail trail;
 
   TradingMachine(Rows rows, Numbering numbering, MachineLimits limits, CallRules calls) {
@@ -44,9 +45,15 @@ public final class TradingMachine implements Machine {
     symbols = new SymbolSetting(rows);
     expiries = new ExpiryQueue(rows);
     PendingRules pending = new PendingRules(accounts, quotes, expiries);
-    StandingRules standing = new StandingRules(accounts, quotes, triggers, symbols);
+    StandingRules standing = new StandingRules(quotes, triggers, symbols);
+    Settings settings = new Settings(rows);
+    Receipts receipts = new Receipts(rows, settings);
+    OrderRules orders = new OrderRules(rows, accounts, quotes, triggers, receipts);
+    parts = new Invocation.Parts(rows, accounts, orders, receipts, settings);
+    lineage = Lineage.in(rows);
     settlement =
-        new Settlement(accounts, pending, standing, new Rounds(rows), limits.settledPerEntryMax());
+        new Settlement(
+            rows, accounts, pending, standing, orders, triggers, limits.settledPerEntryMax());
     quoteIntake = new QuoteIntake(quotes, settlement, numbering);
     rules = new TradingRules(accounts, quotes, pending, standing);
   }
@@ -69,7 +76,11 @@ public final class TradingMachine implements Machine {
 
   @Override
   public void timePassed(Step step) {
-    trail = new Trail(step, rows.form() >= Rows.SIXTH_FORM);
+    trail = new Trail(step, rows.form());
+    if (trail.hasFeed()) {
+      lineage = lineage.continued(rows);
+      parts.receipts().beginEntry(step.moment(), lineage.current().id());
+    }
     slots.goOn();
     settlement.beginEntry(trail);
   }
@@ -84,6 +95,7 @@ public final class TradingMachine implements Machine {
         missing.put(quote.symbol(), quote.reason());
       }
     }
+    parts.orders().beginEntry(missing);
     rules.beginEntry(missing, rows.form() >= Rows.SIXTH_FORM);
     List<AcceptedQuote> accepted =
         entry.facts().isEmpty() ? List.of() : quoteIntake.take(entry, trail);
@@ -109,9 +121,10 @@ public final class TradingMachine implements Machine {
       if (rows.form() < Rows.SEVENTH_FORM) {
         throw new IllegalStateException("a typed call in the log needs storage format 7");
       }
-      return calls
-          .command(call.type())
-          .execute(call, caller, accounts.find(call.user()), number, trail);
+      LogPosition position = new LogPosition(trail.moment().index(), place);
+      Invocation invocation =
+          new Invocation(call.user(), accounts.find(call.user()), number, position, trail, parts);
+      return calls.command(call.type()).execute(call, caller, invocation);
     }
     return rules.execute(new Execution((Command) command, number, place, trail), caller);
   }
@@ -123,7 +136,7 @@ public final class TradingMachine implements Machine {
 
   @Override
   public boolean knows(String user) {
-    return rows.get(Table.ACCOUNTS, TradingKeys.account(user)) != null;
+    return AccountReader.exists(rows, user);
   }
 
   @Override
@@ -134,7 +147,7 @@ public final class TradingMachine implements Machine {
 
   @Override
   public boolean isMoreDue() {
-    return settlement.isMoreDue(trail.moment());
+    return settlement.isMoreDue(trail.moment()) || parts.receipts().isDue();
   }
 
   Map<String, Long> quoteTimes() {

@@ -1,19 +1,19 @@
 package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.Moment;
+import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.Step;
+import io.rialto.proto.calls.Order;
+import io.rialto.proto.calls.Transfer;
 
 /** The audit events of the entry being applied, in log order (trading rules, "Audit log"). */
 final class Trail {
   private final Moment moment;
   private final AuditBlocks.Writer block;
-  private final boolean hasFills;
+  private final int format;
 
-  /**
-   * @param hasFills whether the storage format records the shares of fills
-   */
-  Trail(Step step, boolean hasFills) {
-    this.hasFills = hasFills;
+  Trail(Step step, int format) {
+    this.format = format;
     this.moment = step.moment();
     this.block = new AuditBlocks.Writer(step);
   }
@@ -30,16 +30,16 @@ final class Trail {
 
   /** A command, whatever comes of it; the account is null if its user has none. */
   void command(long number, Command command, Account account) {
-    block.command(number, user(command, account), command);
+    block.command(number, user(command.user(), account), command);
   }
 
   /** The same for a typed call, which the log shows as that command. */
   void call(long number, Command command, Account account, Call call) {
-    block.call(number, user(command, account), command.kind(), call);
+    block.call(number, user(command.user(), account), command.kind(), call);
   }
 
   void rejected(long number, Command command, Account account, String message) {
-    block.rejected(number, user(command, account), command, message);
+    block.rejected(number, user(command.user(), account), command, message);
   }
 
   void quote(long number, String user, Quote quote, HeldQuote held) {
@@ -63,9 +63,58 @@ final class Trail {
 
   /** Follows the event of a commit or a firing. */
   void filled(long number, Side side, Account account, String symbol, long shares) {
-    if (hasFills) {
+    if (format >= Rows.SIXTH_FORM) {
       block.fill(number, user(account), side.orderKind(), symbol, shares);
     }
+  }
+
+  /** A trigger or an order has bought or sold out of its reserve, for so many cents. */
+  void fired(long number, Account account, Reserve reserve, long shares, long cents) {
+    system(number, reserve.side().triggerKind(), account, reserve.symbol(), cents);
+    filled(number, reserve.side(), account, reserve.symbol(), shares);
+    cashAdded(number, account, reserve.side() == Side.BUY ? reserve.amountCents() - cents : cents);
+  }
+
+  void reserved(long number, Account account, Reserve reserve) {
+    switch (reserve.side()) {
+      case BUY -> cashRemoved(number, account, reserve.amountCents());
+      case SELL -> sharesReserved(number, account, reserve.symbol(), reserve.shares());
+    }
+  }
+
+  void unreserved(long number, Account account, Reserve reserve) {
+    switch (reserve.side()) {
+      case BUY -> cashAdded(number, account, reserve.amountCents());
+      case SELL -> sharesReserved(number, account, reserve.symbol(), -reserve.shares());
+    }
+  }
+
+  /** Whether the storage format has the event feed, and the records that only the feed reads. */
+  boolean hasFeed() {
+    return format >= Rows.SEVENTH_FORM;
+  }
+
+  void sharesReserved(long number, Account account, String symbol, long shares) {
+    if (hasFeed() && shares != 0) {
+      block.sharesReserved(number, user(account), symbol, shares);
+    }
+  }
+
+  /** Follows the events of a turn in a round. */
+  void deferred(long number, Account account, Round round) {
+    if (hasFeed() && round.index() < moment.index()) {
+      block.deferred(number, user(account), round.index());
+    }
+  }
+
+  /** Precedes what the change does to the account, which is null if the user has none. */
+  void order(long number, Account account, Order order) {
+    block.order(number, user(order.getUser(), account), order);
+  }
+
+  /** The same for a transfer. */
+  void transfer(long number, Account account, Transfer transfer) {
+    block.transfer(number, user(transfer.getUser(), account), transfer);
   }
 
   private void cash(long number, boolean added, Account account, long cents) {
@@ -77,8 +126,8 @@ final class Trail {
     block.cash(number, added, user, cents);
   }
 
-  private AuditedUser user(Command command, Account account) {
-    return account == null ? block.stranger(command.user()) : user(account);
+  private AuditedUser user(String name, Account account) {
+    return account == null ? block.stranger(name) : user(account);
   }
 
   private AuditedUser user(Account account) {

@@ -5,6 +5,7 @@ import io.rialto.node.machine.rows.RowSink;
 import io.rialto.node.machine.rows.Table;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -58,6 +59,13 @@ final class TriggerBook {
   private final RowSink rows;
   private final LinkedHashMap<String, Triggers> bySymbol = new LinkedHashMap<>();
 
+  /** The orders that expire, in the order in which they do. */
+  private final TreeSet<ArmedTrigger> expiring =
+      new TreeSet<>(
+          Comparator.comparingLong(ArmedTrigger::expiresMillis)
+              .thenComparingLong(ArmedTrigger::index)
+              .thenComparingInt(ArmedTrigger::place));
+
   TriggerBook(Rows rows) {
     this.rows = rows;
     rows.scan(
@@ -83,7 +91,15 @@ final class TriggerBook {
     if (triggers.isEmpty()) {
       bySymbol.remove(trigger.symbol());
     }
+    if (trigger.isOrder()) {
+      expiring.remove(trigger);
+    }
     rows.delete(Table.TRIGGERS, TradingKeys.trigger(trigger));
+  }
+
+  /** The first order that has expired by this log time; null if none has. */
+  ArmedTrigger nextExpired(long millis) {
+    return expiring.isEmpty() || !expiring.first().expiresBefore(millis) ? null : expiring.first();
   }
 
   boolean isArmed(String symbol) {
@@ -112,6 +128,9 @@ final class TriggerBook {
 
   private void insert(ArmedTrigger trigger) {
     bySymbol.computeIfAbsent(trigger.symbol(), symbol -> new Triggers()).add(trigger);
+    if (trigger.expiresBefore(ArmedTrigger.NEVER)) {
+      expiring.add(trigger);
+    }
   }
 
   /** Those of one side that are reached stand together, before those that are not. */

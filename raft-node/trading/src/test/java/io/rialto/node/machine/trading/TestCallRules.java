@@ -1,7 +1,6 @@
 package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.Answer;
-import io.rialto.node.machine.rows.StateReader;
 import io.rialto.proto.testcalls.Cash;
 import io.rialto.proto.testcalls.ListUsersRequest;
 import io.rialto.proto.testcalls.ReadCashRequest;
@@ -27,12 +26,13 @@ public final class TestCallRules {
 
   private TestCallRules() {}
 
-  private static Answer credit(Account account, long cents, long number, Trail trail) {
+  private static Answer credit(Invocation call, long cents) {
+    Account account = call.account();
     if (!account.hasRoomFor(cents)) {
       return Rejections.balanceLimit(account, cents);
     }
     account.add(cents);
-    trail.cashAdded(number, account, cents);
+    call.trail().cashAdded(call.number(), account, cents);
     return CallReply.done(Cash.newBuilder().setCashCents(account.cashCents()).build());
   }
 
@@ -43,7 +43,7 @@ public final class TestCallRules {
     }
 
     @Override
-    public CommandKind auditedAs() {
+    public CommandKind auditedAs(TopUpRequest request) {
       return CommandKind.ADD;
     }
 
@@ -55,10 +55,10 @@ public final class TestCallRules {
     }
 
     @Override
-    public Answer execute(TopUpRequest request, Account account, long number, Trail trail) {
-      long lacking = request.getTargetCents() - account.cashCents();
+    public Answer execute(TopUpRequest request, Invocation call) {
+      long lacking = request.getTargetCents() - call.account().cashCents();
       return lacking > 0
-          ? credit(account, lacking, number, trail)
+          ? credit(call, lacking)
           : CallReply.rejected("ALREADY_FUNDED", "the cash has reached the target");
     }
   }
@@ -70,13 +70,13 @@ public final class TestCallRules {
     }
 
     @Override
-    public CommandKind auditedAs() {
+    public CommandKind auditedAs(RewardRequest request) {
       return CommandKind.ADD;
     }
 
     @Override
-    public Answer execute(RewardRequest request, Account account, long number, Trail trail) {
-      return credit(account, 1, number, trail);
+    public Answer execute(RewardRequest request, Invocation call) {
+      return credit(call, 1);
     }
   }
 
@@ -87,8 +87,8 @@ public final class TestCallRules {
     }
 
     @Override
-    public Answer answer(ReadCashRequest request, StateReader state) {
-      Summary account = AccountReader.summary(state, request.getUser());
+    public Answer answer(ReadCashRequest request, QueryContext context) {
+      Summary account = AccountReader.summary(context.state(), request.getUser());
       return account == null
           ? CallReply.rejected("NO_ACCOUNT", "there is no such account")
           : CallReply.done(Cash.newBuilder().setCashCents(account.cashCents()).build());
@@ -102,9 +102,9 @@ public final class TestCallRules {
     }
 
     @Override
-    public Answer answer(ListUsersRequest request, StateReader state) {
+    public Answer answer(ListUsersRequest request, QueryContext context) {
       List<String> users = new ArrayList<>();
-      AccountReader.users(state, users::add);
+      AccountReader.users(context.state(), users::add);
       return CallReply.done(Users.newBuilder().addAllUsers(users).build());
     }
   }

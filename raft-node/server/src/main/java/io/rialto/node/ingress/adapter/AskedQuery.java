@@ -1,0 +1,15 @@
+package io.rialto.node.ingress.adapter;
+
+import io.rialto.node.archive.Archive;
+import io.rialto.node.ingress.auth.Identity;
+import io.rialto.node.raft.StateView;
+import io.rialto.proto.trading.MachineCall;
+
+/**
+ * A query with what it is answered from.
+ *
+ * @param asker as the view knows them
+ * @param isLinearizable whether the view has all that was acknowledged before the query
+ */
+public record AskedQuery(
+    MachineCall call, Identity asker, StateView view, boolean isLinearizable, Archive archive) {}

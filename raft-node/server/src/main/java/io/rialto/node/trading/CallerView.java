@@ -1,0 +1,31 @@
+package io.rialto.node.trading;
+
+import io.rialto.node.ingress.adapter.AskedQuery;
+import io.rialto.node.ingress.reads.Reads;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.trading.QueryContext;
+import java.util.concurrent.Semaphore;
+
+/** Gives a typed query the state and the audit log, within its caller's rights and tier. */
+record CallerView(AskedQuery query, Semaphore archiveReaders) implements QueryContext {
+  @Override
+  public StateReader state() {
+    return query.view();
+  }
+
+  @Override
+  public boolean isLinearizable() {
+    return query.isLinearizable();
+  }
+
+  @Override
+  public boolean mayRead(String user) {
+    return query.asker().mayRead(user) == null;
+  }
+
+  @Override
+  public AuditSource audit(String user) {
+    Reads.require(query.asker().mayDump(user));
+    return new FeedSource(query, user, archiveReaders);
+  }
+}

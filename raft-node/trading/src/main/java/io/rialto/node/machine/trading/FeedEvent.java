@@ -1,0 +1,138 @@
+package io.rialto.node.machine.trading;
+
+import io.rialto.node.machine.chassis.AuditBlock;
+import io.rialto.proto.calls.Event;
+import io.rialto.proto.calls.Order;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One event of the feed, derived from audit records: a cause, such as a command or the change of an
+ * order, and the changes of cash and shares that follow it.
+ */
+final class FeedEvent {
+  private final Event.Builder event = Event.newBuilder();
+  private final int position;
+
+  /** Whether its change of cash goes into the reserve or comes out of it. */
+  private boolean movesReserve;
+
+  /** What a trigger or an order has bought or sold for. */
+  private long firedCents;
+
+  private long dueIndex;
+
+  private FeedEvent(long index, int position, AuditEvent cause) {
+    this.position = position;
+    event
+        .setUser(cause.user())
+        .setLogIndex(index)
+        .setTimeMillis(cause.timestampMillis())
+        .setNumber(cause.transactionNumber());
+    if (cause instanceof AuditEvent.OrderChange change) {
+      Order order = change.order();
+      event
+          .setType(
+              "order_" + (order.getStatus().equals(Orders.OPEN) ? "placed" : order.getStatus()))
+          .setOrder(order)
+          .setSymbol(order.getSymbol());
+      movesReserve = Orders.isBuy(order);
+    } else if (cause instanceof AuditEvent.TransferMade made) {
+      event.setType("transfer").setTransfer(made.transfer());
+    } else if (cause instanceof AuditEvent.UserCommand command) {
+      causedBy(command.command(), command.symbol());
+    } else if (cause instanceof AuditEvent.TypedCall call) {
+      causedBy(call.command(), "");
+    } else if (cause instanceof AuditEvent.SystemEvent system) {
+      causedBy(system.command(), system.symbol());
+      firedCents = system.fundsCents();
+    }
+  }
+
+  private void causedBy(CommandKind command, String symbol) {
+    event
+        .setType(command == CommandKind.ADD ? "deposit" : "reserve")
+        .setCommand(command.name())
+        .setSymbol(symbol);
+    movesReserve =
+        command == CommandKind.SET_BUY_AMOUNT
+            || command == CommandKind.SET_BUY_TRIGGER
+            || command == CommandKind.CANCEL_SET_BUY;
+  }
+
+  /** A user's events in one entry, or with "" everyone's. */
+  static List<FeedEvent> in(AuditBlock block, String user) {
+    List<FeedEvent> events = new ArrayList<>();
+    int position = 0;
+    for (AuditEvent audited : AuditBlocks.decodeAll(block)) {
+      position++;
+      if ((user.isEmpty() || user.equals(audited.user()))
+          && (events.isEmpty() || !events.get(events.size() - 1).absorb(audited))) {
+        events.add(new FeedEvent(block.index(), position, audited));
+      }
+    }
+    events.removeIf(FeedEvent::isWithoutEffect);
+    return events;
+  }
+
+  /** False if the record is the cause of another event. */
+  private boolean absorb(AuditEvent next) {
+    if (next instanceof AuditEvent.AccountTransaction cash) {
+      event.setCashChangeCents(
+          event.getCashChangeCents() + (cash.add() ? cash.fundsCents() : -cash.fundsCents()));
+    } else if (next instanceof AuditEvent.SharesReserved moved) {
+      event.setSharesChange(event.getSharesChange() - moved.shares());
+      event.setReservedSharesChange(event.getReservedSharesChange() + moved.shares());
+    } else if (next instanceof AuditEvent.Fill fill) {
+      absorbFill(fill);
+    } else if (next instanceof AuditEvent.Deferred deferred) {
+      dueIndex = deferred.dueIndex();
+    } else if (next instanceof AuditEvent.SystemEvent firing
+        && firedCents == 0
+        && event.getOrder().getStatus().equals(Orders.FILLED)) {
+      firedCents = firing.fundsCents();
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  private void absorbFill(AuditEvent.Fill fill) {
+    event.setSymbol(fill.symbol()).setType(event.hasOrder() ? "order_filled" : "trade");
+    if (fill.command() == CommandKind.BUY) {
+      event.setSharesChange(fill.shares());
+    } else if (firedCents == 0) {
+      event.setSharesChange(-fill.shares());
+    } else {
+      event.setReservedSharesChange(-fill.shares());
+    }
+  }
+
+  private boolean isWithoutEffect() {
+    return !event.hasOrder()
+        && !event.hasTransfer()
+        && event.getCashChangeCents() == 0
+        && event.getSharesChange() == 0;
+  }
+
+  /** Of its cause among the entry's audit records, from 1. */
+  int position() {
+    return position;
+  }
+
+  /** Whether whoever holds the cursor has seen it, as an event or in a summary. */
+  boolean isKnownAt(EventCursor cursor) {
+    return (event.getLogIndex() == cursor.index() && position <= cursor.position())
+        || (dueIndex != 0 && dueIndex <= cursor.settledIndex());
+  }
+
+  Event toMessage(EventCursor cursor) {
+    long traded = Math.abs(event.getSharesChange() + event.getReservedSharesChange());
+    long cash = event.getCashChangeCents();
+    return event
+        .setCursor(cursor.text())
+        .setReservedChangeCents(movesReserve ? -cash - firedCents : 0)
+        .setPriceCents(traded == 0 ? 0 : (firedCents == 0 ? Math.abs(cash) : firedCents) / traded)
+        .build();
+  }
+}

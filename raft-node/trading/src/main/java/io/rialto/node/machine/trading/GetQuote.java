@@ -1,0 +1,47 @@
+package io.rialto.node.machine.trading;
+
+import io.rialto.node.machine.chassis.Answer;
+import io.rialto.proto.calls.GetQuoteRequest;
+import io.rialto.proto.calls.QuoteReply;
+import io.rialto.proto.shape.QuoteText;
+import io.rialto.proto.shape.SymbolRules;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Shows a symbol's latest replicated price. */
+final class GetQuote implements CallRule.OfQuery<GetQuoteRequest> {
+
+  @Override
+  public Class<GetQuoteRequest> requestType() {
+    return GetQuoteRequest.class;
+  }
+
+  @Override
+  public Optional<String> fault(GetQuoteRequest request) {
+    return SymbolRules.EXCHANGE.check(request.getSymbol());
+  }
+
+  @Override
+  public Answer answer(GetQuoteRequest request, QueryContext context) {
+    String symbol = request.getSymbol().toUpperCase(Locale.ROOT);
+    HeldQuote quote = QuoteBoard.newest(context.state(), symbol);
+    if (quote == null) {
+      return CallReply.rejected(
+          "NO_QUOTE",
+          "the cluster has no price of " + symbol + "; a QUOTE or an order fetches one");
+    }
+    String key = quote.cryptokey();
+    return CallReply.done(
+        QuoteReply.newBuilder()
+            .setSymbol(symbol)
+            .setPriceCents(quote.priceCents())
+            .setSource(
+                key.startsWith(QuoteText.API_PREFIX)
+                    ? key.substring(QuoteText.API_PREFIX.length())
+                    : "quote-server")
+            .setQuoteTimeMillis(quote.timeMillis())
+            .setSourceTimeMillis(quote.sourceTimeMillis())
+            .setValidUntilMillis(quote.timeMillis() + MachineLimits.QUOTE_LIFE_MILLIS)
+            .build());
+  }
+}

@@ -1,0 +1,120 @@
+package io.rialto.node.machine.trading;
+
+import io.rialto.node.machine.chassis.Answer;
+import io.rialto.proto.calls.MakeTransferRequest;
+import io.rialto.proto.calls.Transfer;
+import io.rialto.proto.calls.TransferReply;
+import java.util.List;
+import java.util.Optional;
+
+/** Deposits or withdraws cash, once for each client id. */
+final class MakeTransfer implements CallRule.OfCommand<MakeTransferRequest> {
+  private static final String DEPOSIT = "deposit";
+  private static final List<String> TYPES = List.of(DEPOSIT, "withdrawal");
+
+  @Override
+  public Class<MakeTransferRequest> requestType() {
+    return MakeTransferRequest.class;
+  }
+
+  @Override
+  public Optional<String> fault(MakeTransferRequest request) {
+    String memo = request.getMemo();
+    return FieldChecks.clientId(request.getClientId())
+        .or(() -> FieldChecks.oneOf("type", request.getType(), TYPES))
+        .or(() -> FieldChecks.money("amount", request.getAmountCents()))
+        .or(
+            () ->
+                FieldChecks.unless(
+                    memo.codePointCount(0, memo.length()) <= MachineLimits.MEMO_LENGTH_MAX
+                        && memo.chars().noneMatch(Character::isISOControl),
+                    "memo must be at most "
+                        + MachineLimits.MEMO_LENGTH_MAX
+                        + " characters, without control characters"));
+  }
+
+  @Override
+  public CommandKind auditedAs(MakeTransferRequest request) {
+    return CommandKind.ADD;
+  }
+
+  @Override
+  public boolean needsAccount() {
+    return false;
+  }
+
+  @Override
+  public Optional<Answer> decided(MakeTransferRequest request, Invocation call) {
+    return Receipts.decided(
+        folder(call),
+        request.getClientId(),
+        receipt -> {
+          Transfer first = ReceiptFolder.transferIn(receipt);
+          return withTerms(first.toBuilder(), request).build().equals(first);
+        });
+  }
+
+  @Override
+  public Answer execute(MakeTransferRequest request, Invocation call) {
+    Answer verdict = verdict(request, call);
+    Transfer transfer =
+        withTerms(Transfer.newBuilder(), request)
+            .setId(call.newId())
+            .setUser(call.user())
+            .setCreatedMillis(call.timeMillis())
+            .setStatus(verdict.isRejected() ? "rejected" : "completed")
+            .setReason(verdict.isRejected() ? CallReply.reasonOf(verdict) : "")
+            .build();
+    call.trail().transfer(call.number(), call.account(), transfer);
+    if (!verdict.isRejected()) {
+      moveCash(request, call);
+    }
+    Answer receipt =
+        CallReply.with(verdict, TransferReply.newBuilder().setTransfer(transfer).build());
+    call.parts().receipts().bind(folder(call), request.getClientId(), call.position());
+    call.parts().receipts().keepEnded(folder(call), call.position(), receipt);
+    return receipt;
+  }
+
+  private static Answer verdict(MakeTransferRequest request, Invocation call) {
+    Account account = call.account();
+    long cents = request.getAmountCents();
+    if (request.getType().equals(DEPOSIT)) {
+      return account == null || account.hasRoomFor(cents)
+          ? Answer.done()
+          : Rejections.balanceLimit(account, cents);
+    }
+    if (account == null) {
+      return Rejections.unknownUser(call.user());
+    }
+    return cents <= account.availableCents()
+        ? Answer.done()
+        : Rejections.insufficientFunds(cents, account.availableCents());
+  }
+
+  private static void moveCash(MakeTransferRequest request, Invocation call) {
+    Account account =
+        call.account() == null ? call.parts().accounts().create(call.user()) : call.account();
+    long cents = request.getAmountCents();
+    if (request.getType().equals(DEPOSIT)) {
+      account.add(cents);
+      call.trail().cashAdded(call.number(), account, cents);
+    } else {
+      account.add(-cents);
+      call.trail().cashRemoved(call.number(), account, cents);
+    }
+  }
+
+  private static Transfer.Builder withTerms(
+      Transfer.Builder transfer, MakeTransferRequest request) {
+    return transfer
+        .setClientId(request.getClientId())
+        .setType(request.getType())
+        .setAmountCents(request.getAmountCents())
+        .setMemo(request.getMemo());
+  }
+
+  private static ReceiptFolder folder(Invocation call) {
+    return ReceiptFolder.ofTransfers(call.parts().state(), call.user());
+  }
+}

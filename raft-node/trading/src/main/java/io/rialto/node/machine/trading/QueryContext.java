@@ -1,0 +1,52 @@
+package io.rialto.node.machine.trading;
+
+import io.rialto.node.machine.chassis.AuditBlock;
+import io.rialto.node.machine.rows.StateReader;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+
+/** What a typed query can see, for one caller and out of one consistent view. */
+public interface QueryContext {
+  StateReader state();
+
+  /** Whether the state has everything that was acknowledged before the query. */
+  boolean isLinearizable();
+
+  boolean mayRead(String user);
+
+  /** The audit log of a user, or with "" of everyone. Throws if the caller may not read it. */
+  AuditSource audit(String user);
+
+  /** Entries of the audit log, archived ones too. */
+  interface AuditSource {
+    /** The log time before which the caller's tier hides events; 0 if it hides none. */
+    long visibleFromMillis();
+
+    /** The log index of that time, or an earlier one. */
+    long firstVisibleIndex();
+
+    /**
+     * Visits entries from a log index on, until the visitor returns false.
+     *
+     * @param progress is told now and then up to which log index nothing is left to visit
+     * @return what kept it from going on, if anything did
+     */
+    Optional<Obstacle> blocks(long fromIndex, LongConsumer progress, Predicate<AuditBlock> visitor);
+  }
+
+  /**
+   * A part of the archive that cannot be read.
+   *
+   * @param lostUpToIndex the end of what is lost
+   */
+  record Obstacle(Kind kind, String message, long lostUpToIndex) {
+    public enum Kind {
+      /** A later attempt can succeed. */
+      BUSY,
+      LOST,
+      /** In cold storage, and not worth restoring for a caller who may not see it. */
+      HIDDEN
+    }
+  }
+}

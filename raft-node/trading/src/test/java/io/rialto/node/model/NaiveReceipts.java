@@ -1,0 +1,105 @@
+package io.rialto.node.model;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.rialto.node.machine.chassis.Outcome;
+import io.rialto.node.machine.trading.CallReply;
+import io.rialto.node.model.NaiveCalls.Verdict;
+import io.rialto.proto.calls.MakeTransferRequest;
+import io.rialto.proto.calls.Order;
+import io.rialto.proto.calls.PlaceOrderRequest;
+import io.rialto.proto.calls.Transfer;
+import io.rialto.proto.calls.TransferReply;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Client ids, by docs/concepts/orders.md: one list of all orders and transfers that are kept. */
+final class NaiveReceipts {
+  private record Kept(String user, Message request, Verdict verdict, Message made) {}
+
+  private final NaiveRules rules;
+  private final List<Kept> newestFirst = new ArrayList<>();
+  private final Map<Kept, Long> endedAt = new IdentityHashMap<>();
+  private long steadyMillis;
+
+  long retentionMillis = Duration.ofDays(30).toMillis();
+  long incarnation;
+
+  NaiveReceipts(NaiveRules rules) {
+    this.rules = rules;
+  }
+
+  /** Of a step of log time, ten seconds count at most. */
+  void pass(long stepMillis) {
+    for (Kept kept : newestFirst) {
+      if (!(now(kept, rules.accounts.get(kept.user)) instanceof Order order
+          && order.getStatus().equals("open"))) {
+        endedAt.putIfAbsent(kept, steadyMillis);
+      }
+    }
+    steadyMillis += Math.min(stepMillis, 10_000);
+    newestFirst.removeIf(this::isOver);
+  }
+
+  boolean isDue() {
+    return newestFirst.stream().anyMatch(this::isOver);
+  }
+
+  private boolean isOver(Kept kept) {
+    return steadyMillis - endedAt.getOrDefault(kept, steadyMillis) > retentionMillis;
+  }
+
+  Verdict keep(String user, Message request, Verdict verdict, Message made) {
+    newestFirst.add(0, new Kept(user, request, verdict, made));
+    return answer(newestFirst.get(0), false);
+  }
+
+  Optional<Verdict> earlier(String user, Message request) {
+    return newestFirst.stream()
+        .filter(kept -> kept.user.equals(user) && clientId(kept.request).equals(clientId(request)))
+        .findAny()
+        .map(
+            kept ->
+                kept.request.equals(request)
+                    ? answer(kept, true)
+                    : new Verdict(
+                        Outcome.SEQUENCE_REUSED,
+                        new CallReply(ByteString.EMPTY, "CLIENT_ID_REUSED")));
+  }
+
+  /** As they are by this account, which may be a settled copy. */
+  List<Order> orders(String user, NaiveAccount account) {
+    return newestFirst.stream()
+        .filter(kept -> kept.user.equals(user) && kept.made instanceof Order)
+        .map(kept -> (Order) now(kept, account))
+        .toList();
+  }
+
+  private Verdict answer(Kept kept, boolean isRepeat) {
+    Message made = now(kept, rules.accounts.get(kept.user));
+    return kept.verdict.with(
+        made instanceof Order order
+            ? NaiveOrders.reply(order)
+            : TransferReply.newBuilder().setTransfer((Transfer) made).build(),
+        isRepeat);
+  }
+
+  private static Message now(Kept kept, NaiveAccount account) {
+    return account != null && kept.made instanceof Order order
+        ? account.endedOrders.getOrDefault(order.getId(), order)
+        : kept.made;
+  }
+
+  private static String clientId(Message request) {
+    if (request instanceof PlaceOrderRequest order) {
+      return "order " + order.getClientId();
+    }
+    return request instanceof MakeTransferRequest transfer
+        ? "transfer " + transfer.getClientId()
+        : "";
+  }
+}
