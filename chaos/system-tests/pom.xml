@@ -43,11 +43,6 @@
       <artifactId>grpc-services</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>com.atlassian.oai</groupId>
-      <artifactId>swagger-request-validator-core</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>

@@ -161,6 +161,7 @@ class BookstoreIT {
           .isEqualTo("true");
       assertThat(api.post("/methods/Lookup", "{'item':1}").at("/reply/stock"))
           .isEqualTo(bought.at("/reply/book/stock"));
+      assertThat(api.get("/history?user=eve").at("/events/0/event")).isEqualTo("call");
       assertThat(api.post("/methods/Lookup", "{'item':9}").status()).isEqualTo(409);
       assertThat(api.post("/methods/Lookup", "{'itme':1}").status()).isEqualTo(400);
       assertThat(api.post("/methods/Buy?user=eve", "{'item':1}").status()).isEqualTo(400);

@@ -19,7 +19,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -86,7 +91,10 @@ class HttpApiIT {
   void aKeyIsRequiredBelongsToOneCommandAndIsScopedByAccount() throws Exception {
     assertThat(one.post("/commands", DEPOSIT).at("/message")).contains("Idempotency-Key");
     assertThat(one.command("k", DEPOSIT).status()).isEqualTo(200);
-    assertThat(other.command("k", DEPOSIT.replace("10", "11")).status()).isEqualTo(422);
+    Answer reused = other.command("k", DEPOSIT.replace("10", "11"));
+    assertThat(reused.status()).isEqualTo(422);
+    assertThat(reused.at("/message")).contains("Idempotency-Key k was used");
+    assertThat(other.command("K", DEPOSIT.replace("bob", "eve")).status()).isEqualTo(200);
     assertThat(other.command("k", DEPOSIT.replace("bob", "eve")).at("/duplicate"))
         .isEqualTo("false");
     assertThat(
@@ -102,6 +110,11 @@ class HttpApiIT {
   void everyShapeOfAnswerFitsTheSpecification() throws Exception {
     String buy = "{'command':'BUY','user':'alice','symbol':'ABC','shares':1}";
     assertThat(one.command("a", buy.replace("1}", "1000000}")).status()).isEqualTo(409);
+    assertThat(one.command("s", buy.replace("BUY", "SELL").replace("1}", "9}")).at("/needed"))
+        .isEqualTo("9");
+    one.command("l", "{'command':'DUMPLOG','user':'alice','filename':'log'}");
+    assertThat(one.get("/history?user=nobody").body().get("events")).isEmpty();
+    assertThat(one.get("/history?user=alice&upTo=1700000000000").status()).isEqualTo(400);
     one.command("b", buy);
     one.command(
         "c",
@@ -114,6 +127,21 @@ class HttpApiIT {
     assertThat(one.get("/summary?user=alice&consistancy=stale").status()).isEqualTo(400);
     assertThat(one.command("e", " ".repeat(20_000)).status()).isEqualTo(413);
     assertThat(one.post("/methods/Buy", "{}").at("/message")).contains("--machine");
+  }
+
+  @Test
+  @Order(3)
+  void aRepeatedSummaryHasItsOwnLogIndex() throws Exception {
+    String display = "{'command':'DISPLAY_SUMMARY','user':'eve'}";
+    Answer shown = one.command("display", display);
+    long deposited =
+        one.command("more", DEPOSIT.replace("bob", "eve")).body().get("logIndex").asLong();
+
+    Answer again = other.command("display", display);
+
+    assertThat(again.at("/logIndex")).isEqualTo(shown.at("/logIndex"));
+    assertThat(again.at("/summary/cash")).isEqualTo("30.00");
+    assertThat(again.body().at("/summary/logIndex").asLong()).isGreaterThanOrEqualTo(deposited);
   }
 
   @Test
@@ -209,6 +237,40 @@ class HttpApiIT {
     assertThat(other.command("x", DEPOSIT).status()).isEqualTo(401);
     assertThat(one.post("/login", "{'user':'bob','password':'wrong'}").status()).isEqualTo(401);
     assertThat(bob.post("/logout", "").status()).isEqualTo(200);
+    assertThat(bob.get("/history?user=bob").status()).isEqualTo(401);
     assertThat(bob.get("/summary?user=bob").status()).isEqualTo(401);
+  }
+
+  @Test
+  @Order(7)
+  void oneUserReadsManyHistoriesAtOnce() throws Exception {
+    ValidatedApi root = one.loggedIn("root", PASSWORD);
+    Callable<Integer> read = () -> root.get("/history?user=alice").status();
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try {
+      for (Future<Integer> status : threads.invokeAll(Collections.nCopies(10, read))) {
+        assertThat(status.get()).isEqualTo(200);
+      }
+    } finally {
+      threads.shutdown();
+    }
+  }
+
+  @Test
+  @Order(7)
+  void aTiersLimitIsNamedAndHidesNoEarlierReply() throws Exception {
+    cli.ok("login", "root", "--password-file", checkout.path("password.txt").toString());
+    cli.ok("tiers", "set", "free", "--quotes-per-minute", "1");
+    ValidatedApi bob = one.loggedIn("bob", PASSWORD);
+    String quote = "{'command':'QUOTE','user':'bob','symbol':'QA'}";
+    assertThat(bob.command("allowed", quote).status()).isEqualTo(200);
+
+    Answer limited = bob.command("limited", quote.replace("QA", "QB"));
+
+    assertThat(limited.status()).isEqualTo(503);
+    assertThat(limited.at("/detail")).isEqualTo("RATE_LIMITED");
+    assertThat(limited.retryAfterSeconds()).isBetween(2L, 60L);
+    assertThat(bob.command("allowed", quote).at("/duplicate")).isEqualTo("true");
+    cli.ok("tiers", "set", "free", "--quotes-per-minute", "0");
   }
 }

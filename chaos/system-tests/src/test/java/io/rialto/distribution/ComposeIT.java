@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rialto.chaos.ValidatedApi;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.RialtoClient;
@@ -149,7 +150,10 @@ class ComposeIT {
     }
 
     assertThat(load.get()).containsOnly(200);
-    assertThat(JSON.readTree(get(api + "/summary?user=scaled")).at("/summary/cash").asText())
+    assertThat(
+            new ValidatedApi(api.replace("api/v1", ""), "")
+                .get("/summary?user=scaled")
+                .at("/summary/cash"))
         .isEqualTo((load.get().size() + 1) + ".00");
   }
 
@@ -164,6 +168,10 @@ class ComposeIT {
                         "{\"command\":\"ADD\",\"user\":\"scaled\",\"amount\":\"1\"}"))
                 .build(),
             HttpResponse.BodyHandlers.ofString());
+    // HAProxy's own errors are HTML.
+    if (response.body().startsWith("{")) {
+      ValidatedApi.SPECIFICATION.check(response);
+    }
     boolean nodesAreSlow = response.statusCode() > 500 && response.body().contains("\"attempts\"");
     return nodesAreSlow ? deposit(api, key) : response.statusCode();
   }

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rialto.chaos.ValidatedApi;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -161,18 +163,30 @@ class HelmChartIT {
   private static JsonNode api(String path, String options)
       throws IOException, InterruptedException {
     String host = "rialto-gateway.rialto.svc.cluster.local:7400";
-    return JSON.readTree(
-        kubernetes.ok(
-            "curl -sS --noproxy '*' --cacert gateway/console.crt --resolve "
-                + host
-                + ":"
-                + pods.address("gateway")
-                + " "
-                + options
-                + " 'https://"
-                + host
-                + "/api/v1"
-                + path
-                + "'"));
+    JsonNode answer =
+        JSON.readTree(
+            kubernetes.ok(
+                "curl -sS --noproxy '*' --cacert gateway/console.crt --resolve "
+                    + host
+                    + ":"
+                    + pods.address("gateway")
+                    + " "
+                    + options
+                    + " 'https://"
+                    + host
+                    + "/api/v1"
+                    + path
+                    + "'"));
+    // All failures have one schema, so any of their statuses selects it.
+    int status = answer.get("kind").asText().equals("done") ? 200 : 400;
+    assertThat(
+            ValidatedApi.SPECIFICATION.faults(
+                options.contains("-d '") ? "POST" : "GET",
+                "/api/v1" + path.replaceFirst("\\?.*", ""),
+                status,
+                Map.of("Content-Type", List.of("application/json")),
+                answer.toString()))
+        .isEmpty();
+    return answer;
   }
 }
