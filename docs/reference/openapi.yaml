@@ -101,6 +101,156 @@ paths:
         "503": {$ref: "#/components/responses/Retry"}
         "504": {$ref: "#/components/responses/Unknown"}
         default: {$ref: "#/components/responses/Other"}
+  /orders:
+    post:
+      operationId: placeOrder
+      summary: Places an order once for its `clientId`. A repeat returns the order as it is now.
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/NewOrder"}}}
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/OrderResult"}}}
+        "429": {$ref: "#/components/responses/ResourceRetry"}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        "504": {$ref: "#/components/responses/ResourceUnknown"}
+        default: {$ref: "#/components/responses/ResourceOther"}
+    get:
+      operationId: listOrders
+      summary: Lists an account's orders, newest first.
+      parameters:
+        - $ref: "#/components/parameters/Account"
+        - {name: status, in: query, schema: {$ref: "#/components/schemas/OrderStatus"}}
+        - $ref: "#/components/parameters/ClientId"
+        - $ref: "#/components/parameters/After"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Consistency"
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/OrderPage"}}}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        default: {$ref: "#/components/responses/ResourceOther"}
+  /orders/{id}:
+    get:
+      operationId: readOrder
+      summary: Reads an order. One that the caller may not read gives 404 too.
+      parameters:
+        - $ref: "#/components/parameters/OrderId"
+        - $ref: "#/components/parameters/Consistency"
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/OrderReply"}}}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        default: {$ref: "#/components/responses/ResourceOther"}
+    delete:
+      operationId: cancelOrder
+      summary: Cancels an order. If it has filled or ended otherwise, 409 has the `order` and the `detail` ORDER_FILLED or ORDER_ENDED.
+      parameters:
+        - $ref: "#/components/parameters/OrderId"
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/OrderResult"}}}
+        "429": {$ref: "#/components/responses/ResourceRetry"}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        "504": {$ref: "#/components/responses/ResourceUnknown"}
+        default: {$ref: "#/components/responses/ResourceOther"}
+  /transfers:
+    post:
+      operationId: makeTransfer
+      summary: Deposits or withdraws once for its `clientId`. A deposit opens the account if there is none.
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/NewTransfer"}}}
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/TransferResult"}}}
+        "429": {$ref: "#/components/responses/ResourceRetry"}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        "504": {$ref: "#/components/responses/ResourceUnknown"}
+        default: {$ref: "#/components/responses/ResourceOther"}
+    get:
+      operationId: listTransfers
+      summary: Lists an account's transfers, newest first.
+      parameters:
+        - $ref: "#/components/parameters/Account"
+        - $ref: "#/components/parameters/ClientId"
+        - $ref: "#/components/parameters/After"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Consistency"
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/TransferPage"}}}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        default: {$ref: "#/components/responses/ResourceOther"}
+  /events:
+    get:
+      operationId: listEvents
+      summary: Reads a page of events, oldest first, or follows them as server-sent events.
+      parameters:
+        - {name: user, in: query, description: "By default the caller, or everyone for an administrator.", schema: {type: string}}
+        - {name: after, in: query, description: "The `cursor` of an event, a page or a summary. By default the feed's beginning.", schema: {type: string}}
+        - $ref: "#/components/parameters/Limit"
+        - {name: Last-Event-ID, in: header, description: Replaces `after` for a stream., schema: {type: string}}
+      responses:
+        "200":
+          description: Done.
+          content:
+            application/json: {schema: {$ref: "#/components/schemas/EventPage"}}
+            text/event-stream:
+              schema:
+                type: string
+                description: |
+                  A message has an `Event` as its data and the cursor as its id. A heartbeat has only an id. A message named `error`
+                  has a `ResourceFailure`, and ends the stream.
+        "410":
+          description: The events after the cursor are hidden, lost or undone, as `detail` says. Resume at `cursor`.
+          content: {application/json: {schema: {$ref: "#/components/schemas/ResourceFailure"}}}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        default: {$ref: "#/components/responses/ResourceOther"}
+  /quotes/{symbol}:
+    get:
+      operationId: readQuote
+      summary: Reads the latest replicated price, however old. It fetches none, and gives 404 if there is none.
+      parameters:
+        - {name: symbol, in: path, required: true, schema: {type: string}}
+        - $ref: "#/components/parameters/Consistency"
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/QuoteReply"}}}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        default: {$ref: "#/components/responses/ResourceOther"}
+  /rules:
+    get:
+      operationId: readRules
+      summary: Reads the cluster's trading settings.
+      parameters:
+        - $ref: "#/components/parameters/Consistency"
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/RulesReply"}}}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        default: {$ref: "#/components/responses/ResourceOther"}
+    patch:
+      operationId: changeRules
+      summary: Changes the given settings. For administrators.
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/RulesChange"}}}
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/RulesResult"}}}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        "504": {$ref: "#/components/responses/ResourceUnknown"}
+        default: {$ref: "#/components/responses/ResourceOther"}
   /commands:
     post:
       operationId: sendCommand
@@ -182,6 +332,15 @@ components:
     bearer: {type: http, scheme: bearer, description: Not needed while authentication is disabled.}
   parameters:
     User: {name: user, in: query, required: true, schema: {type: string, minLength: 1, maxLength: 64}}
+    Account: {name: user, in: query, description: By default the caller., schema: {type: string, minLength: 1, maxLength: 64}}
+    OrderId: {name: id, in: path, required: true, schema: {type: string}}
+    ClientId: {name: clientId, in: query, schema: {$ref: "#/components/schemas/ClientId"}}
+    After: {name: after, in: query, description: The previous page's `next`., schema: {type: string}}
+    Limit:
+      name: limit
+      in: query
+      description: A page has at most 1,000 items, and can be short or empty without being the last. A stream ignores it.
+      schema: {type: integer, minimum: 1, default: 100}
     Consistency:
       name: consistency
       in: query
@@ -210,6 +369,18 @@ components:
         4xx is a rejection: 400 malformed, 401 no valid token or password, 403 not allowed, 404 no such account, 409 a rule failed,
         413 too large, 422 the key belongs to another command. 500 is an unknown outcome.
       content: {application/json: {schema: {$ref: "#/components/schemas/Failure"}}}
+    ResourceRetry:
+      description: This request did nothing; 429 is the rate limit of the user's tier. Send it again after `Retry-After` seconds.
+      headers: {Retry-After: {required: true, schema: {type: integer}}}
+      content: {application/json: {schema: {$ref: "#/components/schemas/ResourceFailure"}}}
+    ResourceUnknown:
+      description: It may or may not have been applied. Send it again unchanged.
+      content: {application/json: {schema: {$ref: "#/components/schemas/ResourceFailure"}}}
+    ResourceOther:
+      description: |
+        4xx is a rejection: 400 malformed, 401 no valid token or API key, 403 not allowed, 404 no such account, order or quote, 409 a rule
+        failed, 413 too large, 422 the `clientId` was used with other content. 500 is an unknown outcome.
+      content: {application/json: {schema: {$ref: "#/components/schemas/ResourceFailure"}}}
   schemas:
     Key:
       type: string
@@ -345,6 +516,7 @@ components:
         - type: object
           required: [summary]
           properties:
+            cursor: {type: string, nullable: true, description: "From here, `/events` gives the changes that this summary lacks. Null before storage format 7."}
             summary: {$ref: "#/components/schemas/Summary"}
     Summary:
       type: object
@@ -445,6 +617,221 @@ components:
                   reply: {type: string, description: Base64.}
                   signedAt: {$ref: "#/components/schemas/Count"}
                   signature: {type: string, description: Base64.}
+    ClientId:
+      type: string
+      pattern: "^[ -~]{1,128}$"
+      description: Unique among an account's orders, or among its transfers, and compared byte for byte.
+    SignedMoney: {type: string, pattern: '^-?[0-9]+\.[0-9]{2}$'}
+    OrderSide: {type: string, enum: [buy, sell]}
+    OrderType: {type: string, enum: [market, limit, stop]}
+    OrderStatus: {type: string, enum: [open, filled, canceled, expired, rejected]}
+    TransferType: {type: string, enum: [deposit, withdrawal]}
+    Result:
+      allOf:
+        - $ref: "#/components/schemas/Outcome"
+        - type: object
+          required: [logIndex, duplicate]
+          properties:
+            logIndex: {$ref: "#/components/schemas/CountOrNull"}
+            duplicate: {type: boolean, description: An earlier request has done it.}
+            needed: {$ref: "#/components/schemas/Shortage"}
+            available: {$ref: "#/components/schemas/Shortage"}
+    ResourceFailure:
+      description: Any answer but 200, with the order or transfer that it concerns, or the cursor after a gap.
+      allOf:
+        - $ref: "#/components/schemas/Outcome"
+        - type: object
+          properties:
+            logIndex: {$ref: "#/components/schemas/CountOrNull"}
+            duplicate: {type: boolean}
+            needed: {$ref: "#/components/schemas/Shortage"}
+            available: {$ref: "#/components/schemas/Shortage"}
+            order: {$ref: "#/components/schemas/Order"}
+            transfer: {$ref: "#/components/schemas/Transfer"}
+            cursor: {type: string}
+    NewOrder:
+      description: A limit or stop order needs a `price`, and a market order has none.
+      additionalProperties: false
+      type: object
+      required: [clientId, symbol, side, shares, type]
+      properties:
+        clientId: {$ref: "#/components/schemas/ClientId"}
+        user: {type: string, description: By default the caller.}
+        symbol: {type: string}
+        side: {$ref: "#/components/schemas/OrderSide"}
+        shares: {type: integer, format: int64, minimum: 1}
+        type: {$ref: "#/components/schemas/OrderType"}
+        price: {$ref: "#/components/schemas/Money"}
+        expires: {oneOf: [{type: integer, format: int64, minimum: 1}, {type: string, format: date-time}]}
+    Order:
+      description: Prices are per share. `reserved` is the cash that an open buy holds, and `reason` says why it was rejected.
+      type: object
+      required: &orderRequired
+        [id, clientId, user, symbol, side, shares, type, price, expires, status, createdAt, endedAt, fillPrice, filledAt, reserved, reason]
+      properties: &orderFields
+        id: {type: string, description: Unique in the cluster.}
+        clientId: {$ref: "#/components/schemas/ClientId"}
+        user: {type: string}
+        symbol: {type: string}
+        side: {$ref: "#/components/schemas/OrderSide"}
+        shares: {$ref: "#/components/schemas/Count"}
+        type: {$ref: "#/components/schemas/OrderType"}
+        price: {$ref: "#/components/schemas/MoneyOrNull"}
+        expires: {$ref: "#/components/schemas/CountOrNull"}
+        status: {$ref: "#/components/schemas/OrderStatus"}
+        createdAt: {$ref: "#/components/schemas/Count"}
+        endedAt: {$ref: "#/components/schemas/CountOrNull"}
+        fillPrice: {$ref: "#/components/schemas/MoneyOrNull"}
+        filledAt: {$ref: "#/components/schemas/CountOrNull"}
+        reserved: {$ref: "#/components/schemas/Money"}
+        reason: {$ref: "#/components/schemas/TextOrNull"}
+    OrderOrNull:
+      type: object
+      nullable: true
+      required: *orderRequired
+      properties: *orderFields
+    OrderResult:
+      allOf:
+        - $ref: "#/components/schemas/Result"
+        - type: object
+          required: [order]
+          properties:
+            order: {$ref: "#/components/schemas/Order"}
+    OrderReply:
+      allOf:
+        - $ref: "#/components/schemas/Outcome"
+        - type: object
+          required: [order]
+          properties:
+            order: {$ref: "#/components/schemas/Order"}
+    OrderPage:
+      allOf:
+        - $ref: "#/components/schemas/Outcome"
+        - type: object
+          required: [orders, next]
+          properties:
+            orders: {type: array, items: {$ref: "#/components/schemas/Order"}}
+            next: {type: string, nullable: true, description: "The next page's `after`, or null on the last page."}
+    NewTransfer:
+      additionalProperties: false
+      type: object
+      required: [clientId, type, amount]
+      properties:
+        clientId: {$ref: "#/components/schemas/ClientId"}
+        user: {type: string, description: By default the caller.}
+        type: {$ref: "#/components/schemas/TransferType"}
+        amount: {$ref: "#/components/schemas/Money"}
+        memo: {type: string, maxLength: 256, description: Without control characters.}
+    Transfer:
+      type: object
+      required: &transferRequired [id, clientId, user, type, amount, memo, status, createdAt, reason]
+      properties: &transferFields
+        id: {type: string, description: Unique in the cluster.}
+        clientId: {$ref: "#/components/schemas/ClientId"}
+        user: {type: string}
+        type: {$ref: "#/components/schemas/TransferType"}
+        amount: {$ref: "#/components/schemas/Money"}
+        memo: {$ref: "#/components/schemas/TextOrNull"}
+        status: {type: string, enum: [completed, rejected]}
+        createdAt: {$ref: "#/components/schemas/Count"}
+        reason: {$ref: "#/components/schemas/TextOrNull"}
+    TransferOrNull:
+      type: object
+      nullable: true
+      required: *transferRequired
+      properties: *transferFields
+    TransferResult:
+      allOf:
+        - $ref: "#/components/schemas/Result"
+        - type: object
+          required: [transfer]
+          properties:
+            transfer: {$ref: "#/components/schemas/Transfer"}
+    TransferPage:
+      allOf:
+        - $ref: "#/components/schemas/Outcome"
+        - type: object
+          required: [transfers, next]
+          properties:
+            transfers: {type: array, items: {$ref: "#/components/schemas/Transfer"}}
+            next: {type: string, nullable: true, description: "The next page's `after`, or null on the last page."}
+    Event:
+      description: |
+        The types `order_placed`, `order_filled`, `order_canceled`, `order_expired` and `order_rejected` have an `order`; `transfer` has
+        a `transfer`; `deposit`, `trade` and `reserve` have a `command`. Later versions may add types. The four changes add to the
+        summary's `cash` and `reserved`, and to the holding's `shares` and `reserved`.
+      type: object
+      required:
+        [cursor, type, user, logIndex, logTime, number, command, symbol, price, cashChange, reservedChange, sharesChange, reservedSharesChange, order, transfer]
+      properties:
+        cursor: {type: string, description: The feed continues after this event from here.}
+        type: {type: string}
+        user: {type: string}
+        logIndex: {$ref: "#/components/schemas/Count"}
+        logTime: {$ref: "#/components/schemas/Count"}
+        number: {$ref: "#/components/schemas/Count"}
+        command: {$ref: "#/components/schemas/TextOrNull"}
+        symbol: {$ref: "#/components/schemas/TextOrNull"}
+        price: {$ref: "#/components/schemas/MoneyOrNull"}
+        cashChange: {$ref: "#/components/schemas/SignedMoney"}
+        reservedChange: {$ref: "#/components/schemas/SignedMoney"}
+        sharesChange: {$ref: "#/components/schemas/Count"}
+        reservedSharesChange: {$ref: "#/components/schemas/Count"}
+        order: {$ref: "#/components/schemas/OrderOrNull"}
+        transfer: {$ref: "#/components/schemas/TransferOrNull"}
+    EventPage:
+      allOf:
+        - $ref: "#/components/schemas/Outcome"
+        - type: object
+          required: [events, cursor, more]
+          properties:
+            events: {type: array, items: {$ref: "#/components/schemas/Event"}}
+            cursor: {type: string, description: The next page's `after`. It can advance without events.}
+            more: {type: boolean, description: The page ends before the log does.}
+    Quote:
+      description: It was fetched at `quoteTime`, and orders fill at it up to `validUntil`. `sourceTime` is the source's own time of the price.
+      type: object
+      required: [symbol, price, source, quoteTime, sourceTime, validUntil]
+      properties:
+        symbol: {type: string}
+        price: {$ref: "#/components/schemas/Money"}
+        source: {type: string}
+        quoteTime: {$ref: "#/components/schemas/Count"}
+        sourceTime: {$ref: "#/components/schemas/CountOrNull"}
+        validUntil: {$ref: "#/components/schemas/Count"}
+    QuoteReply:
+      allOf:
+        - $ref: "#/components/schemas/Outcome"
+        - type: object
+          required: [quote]
+          properties:
+            quote: {$ref: "#/components/schemas/Quote"}
+    Rules:
+      type: object
+      required: [clientIdRetentionMillis]
+      properties: &rulesFields
+        clientIdRetentionMillis:
+          type: integer
+          format: int64
+          description: How long a transfer or an ended order is kept with its `clientId`, from 10 minutes to 3,650 days.
+    RulesChange:
+      type: object
+      additionalProperties: false
+      properties: *rulesFields
+    RulesReply:
+      allOf:
+        - $ref: "#/components/schemas/Outcome"
+        - type: object
+          required: [rules]
+          properties:
+            rules: {$ref: "#/components/schemas/Rules"}
+    RulesResult:
+      allOf:
+        - $ref: "#/components/schemas/Result"
+        - type: object
+          required: [rules]
+          properties:
+            rules: {$ref: "#/components/schemas/Rules"}
     MethodReply:
       allOf:
         - $ref: "#/components/schemas/Outcome"

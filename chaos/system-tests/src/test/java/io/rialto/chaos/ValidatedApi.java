@@ -49,6 +49,11 @@ public record ValidatedApi(String gateway, String token) {
         .header("Authorization", "Bearer " + token);
   }
 
+  Answer call(String method, String path, String body) throws IOException, InterruptedException {
+    return send(
+        request(path).method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"'))));
+  }
+
   private static Answer send(HttpRequest.Builder builder) throws IOException, InterruptedException {
     HttpResponse<String> got =
         SPECIFICATION.check(HTTP.send(builder.build(), HttpResponse.BodyHandlers.ofString()));

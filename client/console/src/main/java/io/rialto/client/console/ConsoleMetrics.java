@@ -25,6 +25,9 @@ final class ConsoleMetrics implements MeterBinder {
     Gauge.builder("rialto.console.viewers", server, ConsoleServer::viewers)
         .description("Pages that are open now.")
         .register(registry);
+    Gauge.builder("rialto.console.api.streams", server.api(), Api::streams)
+        .description("Event streams that are open now.")
+        .register(registry);
     for (CommandResult.Kind kind : CommandResult.Kind.values()) {
       FunctionCounter.builder("rialto.console.api.answers", server.api(), api -> api.answered(kind))
           .description("Answers of the HTTP API.")

@@ -48,6 +48,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
@@ -154,6 +155,11 @@ public final class ConsoleServer implements AutoCloseable {
     HttpConfiguration http = new HttpConfiguration();
     http.setSendServerVersion(false);
     http.setIdleTimeout(ConsoleLimits.STALL_MILLIS_MAX);
+    // Jetty's cache is per connection, and too large for a thousand event streams.
+    http.setHeaderCacheSize(0);
+    // For /quotes/BTC%2FUSD. Routes are matched with the slash still encoded.
+    http.setUriCompliance(
+        UriCompliance.DEFAULT.with("symbols", UriCompliance.Violation.AMBIGUOUS_PATH_SEPARATOR));
     HttpConnectionFactory plain = new HttpConnectionFactory(http);
     if (certificate == null) {
       return new ConnectionFactory[] {plain};
@@ -167,7 +173,7 @@ public final class ConsoleServer implements AutoCloseable {
     Map<String, Request.Handler> routes = new HashMap<>(new PageFiles().routes());
     routes.putAll(new PageCalls(calls(), cookie).routes());
     routes.putAll(reports.routes());
-    routes.putAll(api.routes());
+    routes.putAll(api.routes(() -> gracefulStop.isDraining()));
     routes.put("/audit-log.xml", new AuditLogFile(visitors, cookie));
     routes.put("/live", socket(sockets, this::viewer));
     routes.put(

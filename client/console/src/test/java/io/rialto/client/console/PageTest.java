@@ -238,6 +238,38 @@ class PageTest {
   }
 
   @Test
+  void ordersAndTransfersAreInTheActivityWhateverTheirClientIdsSay() {
+    Object entries =
+        page.evaluate(
+            """
+            async () => (await import("/ledger.js")).entriesOf([
+              "transfer=1 status=completed type=deposit amount=9.00 clientId=a amount=1.00",
+              "transfer=2 status=completed type=withdrawal amount=2.00 clientId=b&type=deposit",
+              "transfer=3 status=rejected type=withdrawal amount=8.00 reason=INSUFFICIENT_FUNDS clientId=c",
+              { tag: "errorEvent", command: "ADD" },
+              "order=4 status=filled type=stop shares=3 price=1.00 fill=1.00 clientId=d",
+              { tag: "systemEvent", command: "SET_SELL_TRIGGER", funds: "3.00" },
+              "filled=3",
+              "order=5 status=open type=limit shares=7 price=1.00 clientId=e status=rejected",
+              "order=5 status=expired type=limit shares=7 price=1.00 clientId=e status=rejected",
+              { tag: "userCommand", command: "COMMIT_BUY" },
+              { tag: "errorEvent", errorMessage: "none" },
+            ].map((it) => it.tag ? it : { tag: "debugEvent", command: "SELL", debugMessage: it }))
+              .map(({ kind, shares, amount, detail }) => [kind, shares, amount, detail].join())
+            """);
+
+    assertThat(entries)
+        .isEqualTo(
+            List.of(
+                "Deposit,0,9.00,",
+                "Withdrawal,0,2.00,",
+                "Rejected,0,8.00,withdrawal: insufficient funds",
+                "Sold,3,3.00,stop order",
+                "Expired,7,,limit sell",
+                "Rejected,0,,COMMIT_BUY: none"));
+  }
+
+  @Test
   void anAmountTypedBeforeTheUpgradeStaysAnAmount() {
     node.status = leading("n1").setRowForm(5).build();
     page.routeWebSocket(

@@ -28,6 +28,8 @@ import io.rialto.proto.trading.EndSessionRequest;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.OpenSessionReply;
 import io.rialto.proto.trading.OpenSessionRequest;
+import io.rialto.proto.trading.QueryReply;
+import io.rialto.proto.trading.QueryRequest;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ReplyBatch;
 import io.rialto.proto.trading.ResolveReply;
@@ -45,6 +47,7 @@ import io.rialto.proto.trading.WatchRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -108,6 +111,10 @@ public final class ScriptedNode implements InMemoryServer, AutoCloseable {
 
   public volatile boolean dumpBreaks;
 
+  /** Answers queries, possibly later. */
+  public volatile Function<QueryRequest, CompletableFuture<QueryReply>> queries =
+      query -> CompletableFuture.failedFuture(Status.UNIMPLEMENTED.asException());
+
   /** What the next call that watches is sent; each one breaks in the end. */
   public volatile List<WatchReply> changes = List.of();
 
@@ -153,6 +160,8 @@ public final class ScriptedNode implements InMemoryServer, AutoCloseable {
     server =
         NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
             .addServices(services)
+            // As a real node.
+            .maxConcurrentCallsPerConnection(256)
             .build()
             .start();
     port = server.getPort();
@@ -314,6 +323,19 @@ public final class ScriptedNode implements InMemoryServer, AutoCloseable {
       response.onNext(
           refused == null ? log.execute(request.getRequestId(), request.getCommand()) : refused);
       response.onCompleted();
+    }
+
+    @Override
+    public void query(QueryRequest request, StreamObserver<QueryReply> response) {
+      queries
+          .apply(request)
+          .thenAccept(response::onNext)
+          .thenRun(response::onCompleted)
+          .exceptionally(
+              failure -> {
+                response.onError(failure);
+                return null;
+              });
     }
 
     @Override

@@ -80,13 +80,28 @@ public final class GatewayClient implements AutoCloseable {
    * @param requestId must not be empty
    */
   public CompletableFuture<CommandResult> request(String token, String requestId, Command command) {
-    Optional<String> fault =
-        requestId.isEmpty()
-            ? Optional.of("a request id is needed")
-            : CommandShape.check(command, SymbolRules.EXCHANGE);
+    return requestId.isEmpty()
+        ? invalid("a request id is needed")
+        : send(token, requestId, command);
+  }
+
+  /**
+   * Sends a typed call that is idempotent by itself, such as an order with a client id, without a
+   * request id. The retries could apply any other command twice.
+   */
+  public CompletableFuture<CommandResult> requestIdempotent(String token, Command command) {
+    return send(token, "", command);
+  }
+
+  private static CompletableFuture<CommandResult> invalid(String fault) {
+    return CompletableFuture.completedFuture(
+        Readings.notSent(CommandResult.Kind.REJECTED, ResultCode.INVALID_ARGUMENT, fault));
+  }
+
+  private CompletableFuture<CommandResult> send(String token, String requestId, Command command) {
+    Optional<String> fault = CommandShape.check(command, SymbolRules.EXCHANGE);
     if (fault.isPresent()) {
-      return CompletableFuture.completedFuture(
-          Readings.notSent(CommandResult.Kind.REJECTED, ResultCode.INVALID_ARGUMENT, fault.get()));
+      return invalid(fault.get());
     }
     ExecuteRequest request =
         ExecuteRequest.newBuilder().setRequestId(requestId).setCommand(command).build();
@@ -122,13 +137,29 @@ public final class GatewayClient implements AutoCloseable {
 
   /** Whose token it is; empty if it is nobody's, or if no node tells by the deadline. */
   public CompletableFuture<String> userOf(String token) {
+    return whoAmI(token, WhoAmIReply::getUser);
+  }
+
+  /** A token's user and role, from one node's own state; UNAVAILABLE if no node tells. */
+  public CompletableFuture<WhoAmIReply> whoAmI(String token) {
+    return whoAmI(token, Function.identity());
+  }
+
+  private <T> CompletableFuture<T> whoAmI(String token, Function<WhoAmIReply, T> result) {
     return call(
         token,
         AccessGrpc.getWhoAmIMethod(),
         WhoAmIRequest::getDefaultInstance,
         (WhoAmIReply who) ->
             new RetryingCall.RefusalNote(who.getCodeValue(), who.getMessage(), 0, ""),
-        ending -> ending.settled() ? ending.reply().getUser() : "");
+        ending ->
+            result.apply(
+                ending.settled()
+                    ? ending.reply()
+                    : WhoAmIReply.newBuilder()
+                        .setCode(ResultCode.UNAVAILABLE)
+                        .setMessage("no node answered by the deadline (" + ending.trouble() + ")")
+                        .build()));
   }
 
   /** See {@link RialtoClient#dumpLog(DumpLogRequest, Consumer, OutputStream)}; blocks. */

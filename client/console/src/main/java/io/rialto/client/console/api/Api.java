@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.http.HttpStatus;
@@ -52,6 +54,7 @@ public final class Api implements AutoCloseable {
   /** Operations call it through {@link ApiRequest#via}, which keeps their requests apart. */
   private final GatewayClient cluster;
 
+  private final EventStreams streams;
   private final AccessCalls access;
   private final TokenOwners owners;
   private final Contract machine;
@@ -67,9 +70,9 @@ public final class Api implements AutoCloseable {
    */
   public Api(
       ClientOptions nodes, ReadPreference reads, AccessCalls access, Optional<Contract> machine) {
-    this.cluster =
-        GatewayClient.connect(
-            nodes.withDeadline(Duration.ofMillis(ConsoleLimits.CALL_MILLIS_MAX)), reads);
+    ClientOptions options = nodes.withDeadline(Duration.ofMillis(ConsoleLimits.CALL_MILLIS_MAX));
+    this.cluster = GatewayClient.connect(options, reads);
+    this.streams = new EventStreams(() -> GatewayClient.connect(options, reads));
     this.access = access;
     this.owners = new TokenOwners(cluster);
     this.machine = machine.orElseGet(MachineVerbs::tradingCalls);
@@ -81,30 +84,79 @@ public final class Api implements AutoCloseable {
     return thread;
   }
 
-  /** By their paths. */
-  public Map<String, Request.Handler> routes() throws IOException {
+  /** By their paths. Event streams end while the gateway drains. */
+  public Map<String, Request.Handler> routes(BooleanSupplier isDraining) throws IOException {
     KeyOperations keys = new KeyOperations(cluster, threads);
     CommandOperations commands = new CommandOperations(cluster, machine);
     HistoryPages history = new HistoryPages(cluster, threads, owners, new HistoryQueue());
+    Map<String, Request.Handler> routes = new HashMap<>(resources(isDraining));
+    routes.putAll(
+        Map.of(
+            V1 + "keys",
+            route(Map.of(HttpMethod.GET, keys::list, HttpMethod.POST, keys::create)),
+            V1 + "keys/*",
+            route(HttpMethod.DELETE, keys::revoke),
+            V1 + "openapi.yaml",
+            specification(),
+            V1 + "login",
+            route(HttpMethod.POST, this::logIn),
+            V1 + "logout",
+            route(HttpMethod.POST, this::logOut),
+            V1 + "commands",
+            route(HttpMethod.POST, commands::trade),
+            V1 + "methods/*",
+            route(HttpMethod.POST, commands::call),
+            V1 + "summary",
+            route(HttpMethod.GET, commands::summary),
+            V1 + "history",
+            route(HttpMethod.GET, history::page)));
+    return routes;
+  }
+
+  private Map<String, Request.Handler> resources(BooleanSupplier isDraining) {
+    ResourceOperations all = new ResourceOperations(cluster);
     return Map.of(
-        V1 + "keys",
-        route(Map.of(HttpMethod.GET, keys::list, HttpMethod.POST, keys::create)),
-        V1 + "keys/*",
-        route(HttpMethod.DELETE, keys::revoke),
-        V1 + "openapi.yaml",
-        specification(),
-        V1 + "login",
-        route(HttpMethod.POST, this::logIn),
-        V1 + "logout",
-        route(HttpMethod.POST, this::logOut),
-        V1 + "commands",
-        route(HttpMethod.POST, commands::trade),
-        V1 + "methods/*",
-        route(HttpMethod.POST, commands::call),
-        V1 + "summary",
-        route(HttpMethod.GET, commands::summary),
-        V1 + "history",
-        route(HttpMethod.GET, history::page));
+        V1 + "orders",
+            route(Map.of(HttpMethod.GET, all::listOrders, HttpMethod.POST, all::placeOrder)),
+        V1 + "orders/*",
+            route(Map.of(HttpMethod.GET, all::readOrder, HttpMethod.DELETE, all::cancelOrder)),
+        V1 + "transfers",
+            route(Map.of(HttpMethod.GET, all::listTransfers, HttpMethod.POST, all::makeTransfer)),
+        V1 + "events", streamOr(route(HttpMethod.GET, all::listEvents), isDraining),
+        V1 + "quotes/*", route(HttpMethod.GET, all::readQuote),
+        V1 + "rules",
+            route(Map.of(HttpMethod.GET, all::readRules, HttpMethod.PATCH, all::changeRules)));
+  }
+
+  private Request.Handler streamOr(Request.Handler page, BooleanSupplier isDraining) {
+    return (request, response, callback) -> {
+      if (!EventStreams.isWantedBy(request)) {
+        return page.handle(request, response, callback);
+      }
+      answer(
+              asked -> streams.serve(asked, response, isDraining),
+              new ApiRequest(request, ByteString.EMPTY))
+          .thenAccept(
+              last -> {
+                if (response.isCommitted()) {
+                  callback.succeeded();
+                } else {
+                  write(last, request, response, callback);
+                }
+              })
+          .exceptionally(
+              failure -> {
+                // Jetty does not log the cause if it is a follower that has left.
+                callback.failed(failure.getCause());
+                return null;
+              });
+      return true;
+    };
+  }
+
+  /** How many event streams are open. */
+  public int streams() {
+    return streams.count();
   }
 
   /** Whose bearer token a request has, if a node has confirmed that; else empty. */
@@ -224,6 +276,7 @@ public final class Api implements AutoCloseable {
   @Override
   public void close() {
     threads.shutdownNow();
+    streams.close();
     cluster.close();
   }
 }

@@ -114,6 +114,7 @@ record CommandOperations(GatewayClient cluster, Contract machine) {
               if (reply.hasSummary()) {
                 answer
                     .body()
+                    .put("cursor", reply.getEventCursor().isEmpty() ? null : reply.getEventCursor())
                     .set(
                         "summary",
                         SummaryJson.of(

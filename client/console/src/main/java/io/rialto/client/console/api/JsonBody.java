@@ -14,6 +14,8 @@ import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -55,6 +57,42 @@ record JsonBody(ObjectNode json) {
       }
     }
     return this;
+  }
+
+  JsonBody require(String... names) {
+    for (String name : names) {
+      if (!json.has(name)) {
+        throw new IllegalArgumentException(name + " is required");
+      }
+    }
+    return this;
+  }
+
+  /** Refuses half a surrogate pair, which Protocol Buffers would send as a question mark. */
+  JsonBody wellFormed() {
+    if (!StandardCharsets.UTF_8.newEncoder().canEncode(json.toString())) {
+      throw new IllegalArgumentException("the body has a string that is not valid Unicode");
+    }
+    return this;
+  }
+
+  /** A time in milliseconds since the Unix epoch, given so or in RFC 3339; 0 if it is absent. */
+  long millis(String name) {
+    if (!json.path(name).isTextual()) {
+      return count(name);
+    }
+    String rule =
+        name
+            + " must be a number of milliseconds, or a time after 1970 such as 2030-01-31T16:00:00Z";
+    try {
+      long millis = OffsetDateTime.parse(text(name)).toInstant().toEpochMilli();
+      if (millis <= 0) {
+        throw new IllegalArgumentException(rule);
+      }
+      return millis;
+    } catch (DateTimeException | ArithmeticException malformed) {
+      throw new IllegalArgumentException(rule, malformed);
+    }
   }
 
   /** Empty if it is absent. */
@@ -122,11 +160,11 @@ record JsonBody(ObjectNode json) {
     return CommandKind.valueOf(named);
   }
 
-  private long cents(String name) {
+  long cents(String name) {
     return json.has(name) ? Money.parseCents(text(name)) : 0;
   }
 
-  private long count(String name) {
+  long count(String name) {
     return json.has(name) ? ApiRequest.number(name, json.get(name).toString()) : 0;
   }
 }

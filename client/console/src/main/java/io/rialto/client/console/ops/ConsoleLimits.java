@@ -130,6 +130,27 @@ public final class ConsoleLimits {
   /** How long a client may stall while it sends a body or reads an answer. */
   public static final int STALL_MILLIS_MAX = 30_000;
 
+  /** Orders, transfers or events in a page; a larger limit means this one. */
+  public static final int API_PAGE_ITEMS_MAX = 1_000;
+
+  /** Those in all pages that are being fetched or sent. */
+  public static final int API_PAGED_ITEMS_MAX = 6_400;
+
+  /** The size of a page beyond that, and of one for an event stream that has caught up. */
+  public static final int API_SHORT_PAGE_ITEMS = 8;
+
+  /** Events that are being fetched for streams that catch up. */
+  public static final int STREAM_FETCHED_EVENTS_MAX = 800;
+
+  /** Event streams that share a connection to a node, which takes 256 calls on each. */
+  public static final int STREAMS_PER_CONNECTION_MAX = 240;
+
+  /** Polls for short pages, of all event streams together. */
+  public static final int STREAM_POLLS_PER_SECOND_MAX = 1_000;
+
+  /** The send buffer of an event stream's socket. */
+  public static final int STREAM_SOCKET_BYTES = 65_536;
+
   /** How long a stopping console waits for requests in flight: longer than any is tried. */
   public static final int STOP_MILLIS_MAX = 10_000;
 

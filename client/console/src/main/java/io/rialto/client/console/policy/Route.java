@@ -43,6 +43,15 @@ public enum Route {
       128,
       512),
   API_HISTORY("/api/v1/history", Caller.NODE_DECIDES, 0, 32, 12, 16),
+  API_RESOURCES(
+      "/api/v1/orders /api/v1/orders/* /api/v1/transfers /api/v1/quotes/* /api/v1/rules",
+      Caller.NODE_DECIDES,
+      CALL_BYTES_MAX,
+      1_024,
+      128,
+      512),
+  /** A stream that begins before its token's user is cached counts by its address to its end. */
+  API_EVENTS("/api/v1/events", Caller.NODE_DECIDES, 0, 1_536, 1_024, 1_280),
   ACCOUNT("/account", Caller.NODE_DECIDES, 0, WATCHES_MAX, 32, 100),
   EVENT("/call/event", Caller.LOGIN, CALL_BYTES_MAX, 32, 2, 8),
   PRICES("/call/prices", Caller.LOGIN, CALL_BYTES_MAX, 32, 4, 8),

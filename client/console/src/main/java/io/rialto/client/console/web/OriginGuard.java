@@ -30,6 +30,7 @@ public final class OriginGuard extends Handler.Wrapper {
           HttpMethod.PUT.asString(),
           HttpMethod.OPTIONS.asString());
 
+  private static final Set<String> API_METHODS = Set.of("DELETE", "PATCH");
   private static final String API_HEADERS =
       "authorization, content-type, idempotency-key, last-event-id, rialto-sent-millis";
   private static final int PREFLIGHT_SECONDS = 600;
@@ -79,7 +80,7 @@ public final class OriginGuard extends Handler.Wrapper {
           HttpStatus.FORBIDDEN_403, "not from another site", response, callback);
     }
     if (!METHODS.contains(request.getMethod())
-        && !(isOfApi && HttpMethod.DELETE.is(request.getMethod()))) {
+        && !(isOfApi && API_METHODS.contains(request.getMethod()))) {
       refusals.add(Reason.METHOD);
       return PlainText.refuse(
           HttpStatus.METHOD_NOT_ALLOWED_405, "not in this way", response, callback);
@@ -111,7 +112,7 @@ public final class OriginGuard extends Handler.Wrapper {
     }
     if (isOfApi) {
       headers
-          .put("Access-Control-Allow-Methods", "GET, POST, DELETE")
+          .put("Access-Control-Allow-Methods", "GET, POST, DELETE, PATCH")
           .put("Access-Control-Expose-Headers", "retry-after")
           .put("Access-Control-Max-Age", PREFLIGHT_SECONDS);
     }

@@ -1,7 +1,7 @@
 // Orders that have not ended: market orders that await confirmation, and limit orders.
 import { html } from "./lit-html.js";
 import { mayTrade, pendingOf, secondsLeft, standingOf } from "./account.js";
-import { money } from "./amounts.js";
+import { cents, money } from "./amounts.js";
 import { whole } from "./figures.js";
 import { action } from "./gesture.js";
 import { forget, isSending, outcome, send } from "./orders.js";
@@ -47,13 +47,24 @@ const standingRow = (side, { symbol, amount, trigger, shares }) => [
   cancel({ command: `CANCEL_SET_${side}`, user: state.person, symbol }, `limit ${side.toLowerCase()} of ${symbol}`),
 ];
 
+/** A summary does not list the orders that have a client id, but it counts their reserves. */
+function hasUnlistedOrders() {
+  const { reserved = "0", holdings = [] } = state.account ?? {};
+  const cash = standingOf("BUY").reduce((sum, { amount }) => sum + cents(amount), 0);
+  const shares = standingOf("SELL").reduce((sum, { trigger, shares = 0 }) => sum + (trigger === null ? 0 : shares), 0);
+  return cents(reserved) > cash || holdings.reduce((sum, holding) => sum + holding.reserved, 0) > shares;
+}
+
 export function openOrders() {
+  const hasMore = hasUnlistedOrders();
   const rows = [
     ...SIDES.flatMap((side) => pendingOf(side).map((order) => pendingRow(side, order))),
     ...SIDES.flatMap((side) => standingOf(side).map((order) => standingRow(side, order))),
   ];
   return html`<section class="panel open-orders" aria-labelledby="open-orders">
     <h2 id="open-orders">Open orders</h2>
-    ${table(["Order", "Type", "#Shares", "#Price", "#Amount", "#Action"], rows, "No open orders.")} ${outcome("orders")}
+    ${table(["Order", "Type", "#Shares", "#Price", "#Amount", "#Action"], rows, hasMore ? "" : "No open orders.")}
+    ${hasMore ? html`<p class="faint">This account has open orders from the API or the command line, which are not listed here.</p>` : ""}
+    ${outcome("orders")}
   </section>`;
 }
