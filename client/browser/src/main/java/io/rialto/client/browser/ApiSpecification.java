@@ -56,7 +56,7 @@ public final class ApiSpecification {
         List.of(),
         faults(
             answer.request().method(),
-            answer.uri().getPath(),
+            answer.uri().getRawPath(),
             answer.statusCode(),
             answer.headers().map(),
             answer.body()),
