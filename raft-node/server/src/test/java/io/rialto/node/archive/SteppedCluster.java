@@ -13,7 +13,6 @@ import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.Segment;
 import io.rialto.node.machine.chassis.Segments;
-import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
@@ -21,6 +20,7 @@ import io.rialto.node.objects.ObjectStore;
 import io.rialto.node.objects.StoreAddress;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.LocalMachine;
+import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.apply.EntryEncoder;
 import io.rialto.node.store.FragileDisk;
 import io.rialto.proto.archive.ArchiveNote;
@@ -222,7 +222,7 @@ final class SteppedCluster implements AutoCloseable {
   }
 
   /** A copy of the node's rows. */
-  StateReader view(String node) {
+  StateView view(String node) {
     return machines.get(node).view();
   }
 
