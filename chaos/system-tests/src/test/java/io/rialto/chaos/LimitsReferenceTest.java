@@ -30,6 +30,7 @@ class LimitsReferenceTest {
       List.of(
           "proto",
           "raft-node/runtime",
+          "raft-node/trading",
           "raft-node/server",
           "client/sdk",
           "client/console",
@@ -39,14 +40,24 @@ class LimitsReferenceTest {
   /** The class that holds each section's limits. */
   private static final Map<String, String> CLASSES =
       Map.of(
-          "Commands", "io.rialto.proto.shape.ShapeLimits",
-          "Sessions and logins", "io.rialto.node.machine.chassis.ChassisLimits",
-          "Custom state machines", "io.rialto.node.plugged.PluggedLimits",
-          "Nodes", "io.rialto.node.ops.Limits",
-          "Console", "io.rialto.client.console.ops.ConsoleLimits",
-          "Workloads", "io.rialto.workloads.WorkloadLimits",
-          "Local clusters", "io.rialto.admin.cluster.ClusterLimits",
-          "Java SDK", "io.rialto.client.sdk.ClientLimits");
+          "Commands",
+          "io.rialto.proto.shape.ShapeLimits",
+          "Sessions and logins",
+          "io.rialto.node.machine.chassis.ChassisLimits",
+          "Custom state machines",
+          "io.rialto.node.plugged.PluggedLimits",
+          "Orders, transfers and events",
+          "io.rialto.node.machine.trading.MachineLimits",
+          "Nodes",
+          "io.rialto.node.ops.Limits",
+          "Console",
+          "io.rialto.client.console.ops.ConsoleLimits",
+          "Workloads",
+          "io.rialto.workloads.WorkloadLimits",
+          "Local clusters",
+          "io.rialto.admin.cluster.ClusterLimits",
+          "Java SDK",
+          "io.rialto.client.sdk.ClientLimits");
 
   /** The Python client's test_limits.py checks this section. */
   private static final String PYTHON = "Python client";

@@ -17,6 +17,7 @@ import io.rialto.node.machine.trading.Quote;
 import io.rialto.node.machine.trading.TestCallRules;
 import io.rialto.node.machine.trading.Trading;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -78,7 +79,10 @@ class CallsAgreeWithTheNaiveModelTest {
     for (int index = 2; index <= ENTRIES; index++) {
       calls.now += 1 + random.nextInt(calls.of(10, 10_000, 10_000));
       List<Operation.RequestCommand> operations =
-          Stream.generate(() -> any(random, calls, sent)).limit(calls.of(0, 0, 1, 12)).toList();
+          Stream.generate(() -> any(random, calls, sent))
+              .limit(calls.of(0, 0, 1, 12))
+              .flatMap(each -> Collections.nCopies(calls.of(1, 1, 1, 2), each).stream())
+              .toList();
       List<Quote> quotes =
           Stream.generate(() -> quote(calls)).limit(calls.of(0, 0, 0, 0, 1, 2)).toList();
       EntryResult result =

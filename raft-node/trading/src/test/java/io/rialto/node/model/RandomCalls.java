@@ -21,10 +21,11 @@ final class RandomCalls {
     this.ordersOf = ordersOf;
   }
 
-  /** Half of them place an order. */
+  /** Most of them place or cancel an order. */
   Call next(String forUser, long number) {
     user = forUser;
-    NaiveCalls.Model<?> model = NaiveCalls.ALL.get(of(0, random.nextInt(NaiveCalls.ALL.size())));
+    int any = random.nextInt(NaiveCalls.ALL.size());
+    NaiveCalls.Model<?> model = NaiveCalls.ALL.get(of(0, 0, 0, 1, random.nextInt(3), any, any));
     return new Call(user, number, model.type(), model.sample().apply(this).toByteString());
   }
 
@@ -34,7 +35,7 @@ final class RandomCalls {
 
   String orderId() {
     List<Order> orders = ordersOf.apply(of(user, user, commands.user()));
-    if (random.nextBoolean()) {
+    if (random.nextInt(4) > 0) {
       orders = orders.stream().filter(order -> order.getStatus().equals("open")).toList();
     }
     return orders.isEmpty()

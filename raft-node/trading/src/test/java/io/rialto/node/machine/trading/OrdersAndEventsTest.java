@@ -28,11 +28,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What random logs against the model do not reach: limits, long times, restores. */
+@Tag("P2")
 class OrdersAndEventsTest {
   private final TradingFloor floor = new TradingFloor();
   private final Queries queries = new Queries(floor.state);
