@@ -4,12 +4,31 @@ from __future__ import annotations
 
 import subprocess
 import time
+from collections.abc import Callable
 from pathlib import Path
 
 import pytest
 from real_cluster import CHECKOUT, started
 
 from rialto import Client, RejectedError, ResultCode, Role
+
+
+def check_api_keys(alice: Client, connect: Callable[[str], Client]) -> None:
+    with connect(alice.access.create_key("report", "read")) as report:
+        assert report.summary("alice").cash_cents == 501
+        with pytest.raises(RejectedError, match="read-only"):
+            report.add("alice", 1)
+
+    with connect(alice.access.create_key("bot", "trade")) as bot:
+        assert bot.add("alice", 1).amount_cents == 1
+        assert [(key.name, key.scope) for key in alice.access.list_keys()] == [("bot", "trade"), ("report", "read")]
+        alice.access.revoke_key("bot")
+        with pytest.raises(RejectedError, match="NOT_LOGGED_IN"):
+            bot.add("alice", 1)
+
+    with pytest.raises(RejectedError) as gone:
+        alice.access.revoke_key("bot")
+    assert gone.value.detail == "UNKNOWN_KEY"
 
 
 @pytest.mark.cluster
@@ -40,6 +59,7 @@ def test_users_log_in_by_password_code_token_and_certificate(tmp_path: Path, req
         subprocess.run(["./rialto", "certs", str(tls), "--client", "alice"], cwd=CHECKOUT, check=True, timeout=60)
         with Client(cluster.endpoints, tls=tls / "client-alice", user="alice") as alice:
             assert alice.add("alice", 1).amount_cents == 1
+            check_api_keys(alice, lambda secret: Client(cluster.endpoints, tls=tls, token=secret))
 
         deadline = time.monotonic() + 30
         while len(idle._ring) < len(cluster.endpoints):

@@ -122,6 +122,10 @@ def _access(name: str) -> Invoke[Any, Any]:
     return _unary(access_pb2_grpc.AccessStub, name)
 
 
+def _keys(name: str) -> Invoke[Any, Any]:
+    return _unary(access_pb2_grpc.ApiKeysStub, name)
+
+
 TERMS_FORMAT = 6
 """The first storage format in which commands can have an order id, shares or a limit price."""
 
@@ -148,6 +152,9 @@ LOG_IN_WITH_CERTIFICATE: Method[access.CertificateRequest, access.LogInReply] = 
     _access("LogInWithCertificate"), _itself
 )
 LOG_OUT: Method[access.LogOutRequest, access.AccessReply] = Method(_access("LogOut"), _itself)
+CREATE_KEY: Method[access.CreateKeyRequest, access.KeyReply] = Method(_keys("CreateKey"), _itself, may_repeat=False)
+LIST_KEYS: Method[access.ListKeysRequest, access.ListKeysReply] = Method(_keys("ListKeys"), _itself)
+REVOKE_KEY: Method[access.RevokeKeyRequest, access.KeyReply] = Method(_keys("RevokeKey"), _itself, may_repeat=False)
 MAKE_CODE: Method[access.MakeCodeRequest, access.MakeCodeReply] = Method(_access("MakeCode"), _itself)
 PUT_USER: Method[access.PutUserRequest, access.AccessReply] = Method(_access("PutUser"), _itself, may_repeat=False)
 SET_PASSWORD: Method[access.SetPasswordRequest, access.AccessReply] = Method(

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import time
 from dataclasses import dataclass, field
+from typing import Literal
 
 from ._contract import access_pb2 as access
-from ._methods import LOG_IN, LOG_OUT, MAKE_CODE, PUT_USER, SET_PASSWORD, Method, Q, R
+from ._methods import CREATE_KEY, LIST_KEYS, LOG_IN, LOG_OUT, MAKE_CODE, PUT_USER, REVOKE_KEY, SET_PASSWORD, Method, Q, R
 from ._process import OwningProcess
 from ._retries import Calls
 from .codes import ResultCode, Role
@@ -20,6 +21,17 @@ class LogIn:
     token: str = field(repr=False)
     end_millis: int
     """The last millisecond of log time at which the token counts."""
+
+
+@dataclass(frozen=True)
+class ApiKey:
+    """An API key, without its secret. Times are in log time."""
+
+    name: str
+    scope: str
+    created_millis: int
+    last_used_millis: int
+    """When a leader last saw the key, to five minutes; at first `created_millis`."""
 
 
 class Access:
@@ -78,13 +90,34 @@ class Access:
         """A code for `set_password`, good for an hour; for administrators."""
         return self._call(self._calls, MAKE_CODE, access.MakeCodeRequest(user=user)).password_code
 
+    def create_key(self, name: str, scope: Literal["read", "trade"]) -> str:
+        """Creates an API key of the logged-in user. Returns its secret for `Client(token=...)`, which is shown once.
+
+        After UNKNOWN_OUTCOME, revoke the name and create it again.
+        """
+        return self._call(self._calls, CREATE_KEY, access.CreateKeyRequest(name=name, scope=scope)).secret
+
+    def list_keys(self, *, user: str = "") -> list[ApiKey]:
+        """The valid API keys of the logged-in user, by name. Administrators may name another user."""
+        reply = self._call(self._calls, LIST_KEYS, access.ListKeysRequest(user=user))
+        return [ApiKey(key.name, key.scope, key.created_millis, key.last_used_millis) for key in reply.keys]
+
+    def revoke_key(self, name: str, *, user: str = "") -> None:
+        """Ends an API key and its open streams. Administrators may name another user.
+
+        After UNKNOWN_OUTCOME, call it again: a rejection with the detail UNKNOWN_KEY then means that the key is gone.
+        """
+        self._call(self._calls, REVOKE_KEY, access.RevokeKeyRequest(name=name, user=user))
+
     def _call(self, calls: Calls, method: Method[Q, R], request: Q) -> R:
         self._process.require()
         ending = calls.call(method, lambda: request, time.monotonic() + self._deadline_seconds)
         if ending.reply is not None and ending.is_settled:
             coded = method.coded(ending.reply)
             if coded.code != ResultCode.OK:
-                raise RejectedError(coded.code, coded.message)
+                rejection = RejectedError(coded.code, coded.message)
+                rejection.detail = getattr(ending.reply, "reason", "")
+                raise rejection
             return ending.reply
         if ending.is_uncertain:
             raise RialtoError(ResultCode.UNKNOWN_OUTCOME, f"it may or may not have happened ({ending.trouble})")

@@ -271,6 +271,59 @@ class HttpApiIT {
     assertThat(limited.at("/detail")).isEqualTo("RATE_LIMITED");
     assertThat(limited.retryAfterSeconds()).isBetween(2L, 60L);
     assertThat(bob.command("allowed", quote).at("/duplicate")).isEqualTo("true");
-    cli.ok("tiers", "set", "free", "--quotes-per-minute", "0");
+    cli.ok("tiers", "set", "free", "--quotes-per-minute", "unlimited");
+  }
+
+  @Test
+  @Order(20)
+  void apiKeysAreManagedByHttpAndSubcommandsAndCountAtEveryGateway() throws Exception {
+    ValidatedApi bob = one.loggedIn("bob", PASSWORD);
+    String create = "{'name':'bot','scope':'trade'}";
+    ValidatedApi trade = new ValidatedApi(other.gateway(), bob.post("/keys", create).at("/secret"));
+    String secret = cli.ok("keys", "create", "report", "--scope=read", "--as=bob").strip();
+    ValidatedApi read = new ValidatedApi(other.gateway(), secret);
+
+    assertThat(
+            List.of(
+                trade.command("by-key", DEPOSIT),
+                read.get("/summary?user=bob"),
+                read.get("/history?user=bob")))
+        .extracting(Answer::status)
+        .containsOnly(200);
+    assertThat(
+            List.of(
+                read.command("by-key", DEPOSIT),
+                trade.get("/summary?user=alice"),
+                trade.post("/keys", create),
+                trade.get("/keys"),
+                trade.delete("/keys/report"),
+                trade.post("/logout", ""),
+                bob.get("/keys?user=root")))
+        .extracting(Answer::status)
+        .containsOnly(403);
+    assertThat(
+            List.of(
+                bob.post("/keys", "{'name':'x'}"),
+                bob.post("/keys?user=root", create),
+                bob.delete("/keys/bot?user=")))
+        .extracting(Answer::status)
+        .containsOnly(400);
+    assertThat(bob.post("/keys", create).at("/detail")).isEqualTo("KEY_EXISTS");
+    assertThat(cli.ok("keys", "list", "--as=bob")).containsPattern("bot +trade.*\\Rreport +read");
+    assertThat(cli.ok("keys", "list", "--json", "--as=bob").strip())
+        .isEqualTo(bob.get("/keys").body().toString())
+        .doesNotContain(secret);
+
+    assertThat(bob.delete("/keys/bot").status()).isEqualTo(200);
+    cli.ok("keys", "revoke", "report", "--user=bob", "--as=root");
+
+    assertThat(
+            List.of(
+                trade.command("revoked", DEPOSIT), read.get("/summary?user=bob"), one.get("/keys")))
+        .extracting(Answer::status)
+        .containsOnly(401);
+    assertThat(bob.delete("/keys/bot").status()).isEqualTo(404);
+    assertThat(cli.run("keys", "revoke", "bot", "--as=bob").exitCode()).isEqualTo(1);
+    assertThat(cli.ok("users", "log", "--as=root")).contains("API key report revoked");
   }
 }

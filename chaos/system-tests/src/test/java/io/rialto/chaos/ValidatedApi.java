@@ -32,6 +32,10 @@ public record ValidatedApi(String gateway, String token) {
     return send(request(path));
   }
 
+  public Answer delete(String path) throws IOException, InterruptedException {
+    return send(request(path).DELETE());
+  }
+
   /** Single quotes in the body stand for double ones. */
   public Answer post(String path, String body, String... headers)
       throws IOException, InterruptedException {

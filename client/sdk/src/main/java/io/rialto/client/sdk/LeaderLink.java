@@ -160,7 +160,7 @@ final class LeaderLink implements CommandStream.Owner {
 
   @Override
   public void closed(CommandStream stream, Status status) {
-    // Nodes answer with this status only as a stream opens, later with replies.
+    // Nodes send this status as a stream opens, or after replying to every command they admitted.
     boolean isRefused = status.getCode() == Status.Code.UNAUTHENTICATED;
     lose(stream, Wires.describe(status), status.isOk(), !isRefused);
     if (isRefused && !wires.identity().renew(stream.openedNanos)) {

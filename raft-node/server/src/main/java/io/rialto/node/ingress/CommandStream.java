@@ -198,7 +198,7 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
     return unreadOfAll.addAndGet(unreadCounted - before);
   }
 
-  /** Commands that were read get their replies first, so that their outcomes are known. */
+  /** Commands that were read get their replies first: clients take the others as not applied. */
   void endIfRevoked() {
     Refusal found = logIn.revocation();
     if (found != null) {

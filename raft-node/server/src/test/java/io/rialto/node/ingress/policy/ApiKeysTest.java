@@ -413,4 +413,26 @@ class ApiKeysTest {
       }
     }
   }
+
+  @Test
+  void aRevokedKeysStreamEndsOnlyAfterTheRepliesToItsAdmittedCommands() {
+    try (TestNode node = new TestNode()) {
+      Channel root = new Callers(node.channel).root;
+      Channel key = Callers.with(create(root, "bot", "trade").getSecret(), node.channel);
+      TestStream busy = new TestStream(key, openSession(key));
+      TestStream idle = new TestStream(key, busy.session);
+      idle.send(1, 0, add("root", 1));
+      idle.reply(1);
+      node.proxy.hold("ABC");
+      busy.send(2, 1, TestNode.quote("root", "ABC"));
+      await().atMost(PATIENCE).until(() -> node.proxy.requestsFor("ABC") > 0);
+
+      revoke(root, "bot", "");
+      idle.ended();
+      node.proxy.release("ABC");
+
+      assertThat(busy.ended().getCode()).isEqualTo(Status.Code.UNAUTHENTICATED);
+      assertThat(busy.replies(2)).hasSize(1);
+    }
+  }
 }
