@@ -33,6 +33,13 @@
       <groupId>io.rialto</groupId>
       <artifactId>client</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>runtime</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- Runs clusters of broken nodes. -->
     <dependency>
       <groupId>io.rialto</groupId>

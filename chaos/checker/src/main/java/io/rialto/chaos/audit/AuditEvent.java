@@ -1,6 +1,9 @@
 package io.rialto.chaos.audit;
 
+import com.google.protobuf.Message;
 import io.rialto.proto.trading.CommandKind;
+import io.rialto.proto.trading.MachineCall;
+import java.util.List;
 
 /**
  * One event of an audit log, as its XML has it (trading rules, "Audit log"). Money in cents, times
@@ -27,8 +30,37 @@ public sealed interface AuditEvent {
       String symbol,
       String filename,
       long fundsCents,
-      Terms terms)
+      Terms terms,
+      TypedCall typed)
       implements AuditEvent {
+
+    /** One of the 16 commands. */
+    public UserCommand(
+        long timestampMillis,
+        String server,
+        long number,
+        CommandKind command,
+        String user,
+        String symbol,
+        String filename,
+        long fundsCents,
+        Terms terms) {
+      this(
+          timestampMillis,
+          server,
+          number,
+          command,
+          user,
+          symbol,
+          filename,
+          fundsCents,
+          terms,
+          null);
+    }
+
+    boolean isTyped() {
+      return typed != null;
+    }
 
     /** The shares that it orders at a price: those it names, or as many as its amount is worth. */
     long sharesAt(long priceCents) {
@@ -56,6 +88,26 @@ public sealed interface AuditEvent {
   record Terms(long order, long shares, long limitCents) {
     public static final Terms NONE = new Terms(0, 0, 0);
   }
+
+  /** A typed call with the changes that the log shows as its own. */
+  record TypedCall(MachineCall call, Message request, List<Change> changes) {}
+
+  /**
+   * A new status of an order or a transfer.
+   *
+   * @param text the whole debugMessage
+   */
+  record Change(
+      long timestampMillis,
+      String server,
+      long number,
+      CommandKind command,
+      String user,
+      String symbol,
+      String id,
+      String status,
+      String text)
+      implements AuditEvent {}
 
   /** A price that entered the log. */
   record QuoteServer(

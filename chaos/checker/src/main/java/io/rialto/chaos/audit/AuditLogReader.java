@@ -5,6 +5,7 @@ import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.MachineCall;
 import java.io.InputStream;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,6 +27,10 @@ public final class AuditLogReader {
   private static final Pattern TERMS =
       Pattern.compile("(?:order=([0-9]+))? ?(?:shares=([0-9]+))? ?(?:limit=([0-9]+\\.[0-9]{2}))?");
 
+  private static final Pattern CALL = Pattern.compile("call=(\\S+) request=(\\S*)");
+  private static final Pattern CHANGE =
+      Pattern.compile("(?:order|transfer)=(\\S+) status=(\\S+) .*");
+
   private final Map<String, String> fields = new HashMap<>();
 
   /** Of the debugEvent just read, and the transaction number of the command that must follow. */
@@ -40,7 +45,10 @@ public final class AuditLogReader {
    * @throws AuditLogException if the stream is no complete audit log
    */
   public long read(InputStream xml, Consumer<AuditEvent> visitor) throws AuditLogException {
-    return walk(xml, this::event, visitor);
+    CallGrouping grouping = new CallGrouping(visitor);
+    long events = walk(xml, this::event, grouping);
+    grouping.flush();
+    return events;
   }
 
   /** The same for the log of a machine that is plugged in. */
@@ -101,7 +109,7 @@ public final class AuditLogReader {
     }
   }
 
-  /** Null for a debugEvent, which belongs to the next command. */
+  /** Null for a debugEvent that belongs to the next command. */
   private AuditEvent event(String element) {
     AuditEvent.Terms announced = terms;
     terms = null;
@@ -110,11 +118,7 @@ public final class AuditLogReader {
       throw new IllegalArgumentException("it follows the terms of command " + termsNumber);
     }
     return switch (element) {
-      case "debugEvent" -> {
-        terms = terms(text("debugMessage"));
-        termsNumber = number("transactionNum");
-        yield null;
-      }
+      case "debugEvent" -> debugEvent(text("debugMessage"));
       case "userCommand" ->
           new AuditEvent.UserCommand(
               number("timestamp"),
@@ -166,6 +170,44 @@ public final class AuditLogReader {
               optional("errorMessage"));
       default -> throw new IllegalArgumentException("no element that Rialto writes");
     };
+  }
+
+  private AuditEvent debugEvent(String message) {
+    Matcher call = CALL.matcher(message);
+    if (call.matches()) {
+      MachineCall sent =
+          MachineCall.newBuilder()
+              .setType(call.group(1))
+              .setBody(ByteString.copyFrom(Base64.getDecoder().decode(call.group(2))))
+              .build();
+      return new AuditEvent.UserCommand(
+          number("timestamp"),
+          text("server"),
+          number("transactionNum"),
+          command(),
+          text("username"),
+          "",
+          "",
+          0,
+          AuditEvent.Terms.NONE,
+          new AuditEvent.TypedCall(sent, TypedCalls.request(sent), new ArrayList<>()));
+    }
+    Matcher change = CHANGE.matcher(message);
+    if (change.matches()) {
+      return new AuditEvent.Change(
+          number("timestamp"),
+          text("server"),
+          number("transactionNum"),
+          command(),
+          text("username"),
+          optional("stockSymbol"),
+          change.group(1),
+          change.group(2),
+          message);
+    }
+    terms = terms(message);
+    termsNumber = number("transactionNum");
+    return null;
   }
 
   private static AuditEvent.Terms terms(String message) {

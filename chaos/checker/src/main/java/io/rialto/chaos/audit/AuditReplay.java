@@ -2,6 +2,7 @@ package io.rialto.chaos.audit;
 
 import io.rialto.chaos.audit.ReplayedCommand.Figures;
 import io.rialto.chaos.audit.ReplayedQuotes.Validity;
+import io.rialto.proto.calls.Event;
 import io.rialto.proto.shape.Money;
 import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.ResultCode;
@@ -34,6 +35,9 @@ public final class AuditReplay {
   private final QuoteCheck quoteCheck;
   private final SettlementWatch settlement;
 
+  private final ClientIds clientIds;
+  private final ReplayedCalls calls;
+
   /** The command whose errorEvent, if it was rejected, is the next event. */
   private AuditEvent.UserCommand waiting;
 
@@ -60,7 +64,18 @@ public final class AuditReplay {
     this.quoteCheck = new QuoteCheck(findings, simulatedQuotes);
     this.expected = new ExpectedEvents(findings);
     this.effects = new ReplayedEffects(expected);
+    this.clientIds = new ClientIds(findings);
+    this.calls = new ReplayedCalls(findings, expected, effects, quotes, clientIds);
     this.settlement = new SettlementWatch(findings, effects, settledPerEntryMax);
+  }
+
+  /** Hands over each event that the feed must have. To be called before the log is read. */
+  public void feedTo(Consumer<Event> consumer) {
+    effects.feed.subscribe(consumer);
+  }
+
+  public ClientIds clientIds() {
+    return clientIds;
   }
 
   /** Takes the next event. */
@@ -81,6 +96,8 @@ public final class AuditReplay {
       take(transaction);
     } else if (event instanceof AuditEvent.SystemEvent system) {
       take(system);
+    } else if (event instanceof AuditEvent.Change change) {
+      take(change);
     }
   }
 
@@ -99,6 +116,7 @@ public final class AuditReplay {
     }
     logTimeMillis = event.timestampMillis();
     settlement.passTo(logTimeMillis);
+    effects.feed.passTo(logTimeMillis);
   }
 
   /** Takes the end of the log. Nothing may be handed in after it. */
@@ -170,6 +188,10 @@ public final class AuditReplay {
     if (command == null) {
       return;
     }
+    if (command.isTyped()) {
+      visitor.accept(calls.replay(command, Optional.empty()));
+      return;
+    }
     Validity validity = quotes.validity(command.symbol(), logTimeMillis);
     boolean priced = validity != Validity.OVER;
     long priceCents = priced ? quotes.priceCents(command.symbol()) : 0;
@@ -228,6 +250,10 @@ public final class AuditReplay {
     }
     waiting = null;
     passTo(error);
+    if (command.isTyped()) {
+      visitor.accept(calls.replay(command, Optional.of(error.errorMessage())));
+      return;
+    }
     Validity validity = quotes.validity(command.symbol(), logTimeMillis);
     long priceCents = validity == Validity.OVER ? 0 : quotes.priceCents(command.symbol());
     ReplayedCommand replayed =
@@ -236,6 +262,7 @@ public final class AuditReplay {
             Optional.of(error.errorMessage()),
             null,
             ReplayedRules.shortage(command, effects.account(command.user()), priceCents),
+            null,
             null);
     checkRule(replayed, validity);
     visit(replayed);
@@ -304,6 +331,24 @@ public final class AuditReplay {
     } else {
       account.transactionsRemoved += transaction.fundsCents();
     }
+  }
+
+  private void take(AuditEvent.Change change) {
+    ReplayedTrigger order = clientIds.order(change.user(), change.id());
+    if (order != null && order.order.getStatus().equals("open")) {
+      settlement.ends(order, change);
+    } else if (order != null) {
+      findings.add(
+          Discrepancy.Kind.DUPLICATED,
+          change.number(),
+          "order "
+              + change.id()
+              + " is "
+              + change.status()
+              + " after it was "
+              + order.order.getStatus());
+    }
+    expected.seenChange(change);
   }
 
   private void take(AuditEvent.SystemEvent event) {

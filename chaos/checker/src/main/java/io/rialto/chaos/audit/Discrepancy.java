@@ -56,7 +56,9 @@ public record Discrepancy(Kind kind, long number, String text, List<String> oper
     /** Money or shares came from nowhere or went nowhere. */
     CONSERVATION,
     /** The audit log cannot be read. */
-    UNREADABLE
+    UNREADABLE,
+    /** The event feed skipped, repeated, reordered or altered an event. */
+    FEED
   }
 
   public Discrepancy {

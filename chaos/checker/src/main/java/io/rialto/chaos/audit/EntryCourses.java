@@ -94,6 +94,29 @@ final class EntryCourses {
     return courses.stream().anyMatch(course -> course.counted == perEntryMax);
   }
 
+  /** The same, once so many idle turns have gone by. */
+  boolean mayBeFullAfter(int idleTurns) {
+    return courses.stream().anyMatch(course -> course.counted + idleTurns >= perEntryMax);
+  }
+
+  /**
+   * An order of PlaceOrder expires. That happens after an entry's earlier rounds, at the order's
+   * turn, or before its user's command, and the log does not tell which: every reading is kept.
+   */
+  void lapse(String user, Due due) {
+    begin();
+    for (Course course : andAnother(due, BEGINNING)) {
+      add(course, 0, due.idleTurns);
+      if (course.stage == Stage.SETTLING) {
+        count(course, new Role(1, 1 + due.idleTurns, "", false, ""));
+      }
+      if (mayEnd(course, due) || isAmongCommandsOf(course, user)) {
+        next.add(AMONG_COMMANDS);
+      }
+    }
+    end(true);
+  }
+
   /** Whether the log may end here. */
   boolean mayEnd(Due due) {
     return courses.stream().anyMatch(course -> mayEnd(course, due));

@@ -26,4 +26,7 @@ interface EventsDue {
    * @param cents paid or received
    */
   void expectFiring(String user, long number, CommandKind command, String symbol, long cents);
+
+  /** A new status of an order or a transfer, as {@link ChangeText} has it. */
+  default void expectChange(String user, long number, String text) {}
 }

@@ -26,7 +26,7 @@ final class ExpectedEvents implements EventsDue {
 
     @Override
     public String toString() {
-      return what + " of " + Money.format(cents) + " for command " + number;
+      return what + (cents == 0 ? "" : " of " + Money.format(cents)) + " for command " + number;
     }
   }
 
@@ -65,6 +65,15 @@ final class ExpectedEvents implements EventsDue {
   void seen(AuditEvent.AccountTransaction event) {
     strike(
         event.user(), new Expected(transaction(event.add()), event.number(), event.fundsCents()));
+  }
+
+  @Override
+  public void expectChange(String user, long number, String text) {
+    expect(user, new Expected("debugEvent " + text, number, 0));
+  }
+
+  void seenChange(AuditEvent.Change event) {
+    strike(event.user(), new Expected("debugEvent " + ChangeText.of(event), event.number(), 0));
   }
 
   void seenFiring(AuditEvent.SystemEvent event) {

@@ -7,7 +7,7 @@ import java.util.function.ToLongFunction;
 /**
  * The money of all users together, in cents. However much it is: the sums are exact.
  *
- * @param added by ADD
+ * @param added by ADD and deposits, less withdrawals
  * @param proceeds for shares sold
  * @param paid for shares bought
  */

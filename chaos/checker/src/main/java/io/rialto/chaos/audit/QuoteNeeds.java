@@ -13,7 +13,7 @@ import java.util.Set;
  * <p>Somebody needs a symbol's price with each QUOTE, BUY and SELL for which the service may fetch
  * one (trading rules, "Price"), and all the time while a trigger is armed for it. A need opens a
  * window of sixty seconds that serves all others; one after it opens the next. Nothing here looks
- * at the prices that came. Not thread-safe.
+ * at the prices that came. Typed calls are not counted. Not thread-safe.
  */
 public final class QuoteNeeds {
 
@@ -55,7 +55,7 @@ public final class QuoteNeeds {
       return;
     }
     settleLatest();
-    if (event instanceof AuditEvent.UserCommand command) {
+    if (event instanceof AuditEvent.UserCommand command && !command.isTyped()) {
       latest = command;
     } else if (event instanceof AuditEvent.SystemEvent system && isTrigger(system.command())) {
       disarm(system.symbol(), system.user(), isBuy(system.command()), system.timestampMillis());

@@ -3,7 +3,9 @@ package io.rialto.chaos.audit;
 import io.rialto.proto.shape.Money;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -36,8 +38,8 @@ public final class ReplayedAccount {
   long reserved;
 
   /**
-   * What came in by ADD, went out for shares, and came back for shares: the three must explain the
-   * money.
+   * What came in by ADD and transfers, less withdrawals, went out for shares, and came back for
+   * shares: the three must explain the money.
    */
   long added;
 
@@ -60,6 +62,9 @@ public final class ReplayedAccount {
   final Deque<ReplayedOrder> pendingSells = new ArrayDeque<>();
   final SortedMap<String, ReplayedTrigger> buyTriggers = new TreeMap<>();
   final SortedMap<String, ReplayedTrigger> sellTriggers = new TreeMap<>();
+
+  /** Those of PlaceOrder, oldest first. */
+  final List<ReplayedTrigger> openOrders = new ArrayList<>();
 
   /** The latest commands, newest first, rejected ones too. */
   final Deque<ReplayedCommand> transactions = new ArrayDeque<>();

@@ -10,13 +10,15 @@ import java.util.Optional;
  * @param figures what a reply must say; null if the command was rejected or cannot have been done
  * @param shortage what a rejection must say is lacking; null if nothing is
  * @param quote the price that a QUOTE must answer; null if there is none
+ * @param outcome of a typed call; null for other commands, and where the log leaves it open
  */
 public record ReplayedCommand(
     AuditEvent.UserCommand command,
     Optional<String> errorMessage,
     Figures figures,
     Shortage shortage,
-    ReplayedQuote quote) {
+    ReplayedQuote quote,
+    CallOutcome outcome) {
 
   /**
    * The figures of a reply; 0 and empty where the command has none.
@@ -69,7 +71,7 @@ public record ReplayedCommand(
 
   static ReplayedCommand done(
       AuditEvent.UserCommand command, Figures figures, ReplayedQuote quote) {
-    return new ReplayedCommand(command, Optional.empty(), figures, null, quote);
+    return new ReplayedCommand(command, Optional.empty(), figures, null, quote, null);
   }
 
   public boolean rejected() {
@@ -78,7 +80,10 @@ public record ReplayedCommand(
 
   /** The name of the rule that a rejection's message begins with; empty if it was done. */
   public String rule() {
-    String message = errorMessage.orElse("");
+    return rule(errorMessage.orElse(""));
+  }
+
+  static String rule(String message) {
     int end = 0;
     while (end < message.length() && isOfName(message.charAt(end))) {
       end++;

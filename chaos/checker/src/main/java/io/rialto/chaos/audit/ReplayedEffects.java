@@ -1,6 +1,7 @@
 package io.rialto.chaos.audit;
 
 import io.rialto.chaos.audit.ReplayedCommand.Figures;
+import io.rialto.proto.calls.Transfer;
 import io.rialto.proto.trading.CommandKind;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,6 +30,13 @@ final class ReplayedEffects {
   private final Map<String, NavigableSet<ReplayedTrigger>> armedBuys = new HashMap<>();
   private final Map<String, NavigableSet<ReplayedTrigger>> armedSells = new HashMap<>();
   private final EventsDue expected;
+  final ReplayedFeed feed = new ReplayedFeed();
+
+  /** The open orders, the next to expire first. */
+  private final NavigableSet<ReplayedTrigger> byExpiry =
+      new TreeSet<>(
+          Comparator.comparingLong(ReplayedTrigger::expiresMillis)
+              .thenComparingLong(order -> order.armedPlace));
 
   /** Counts the places of commands, so that ties are settled as the log has them. */
   private long places;
@@ -48,6 +56,18 @@ final class ReplayedEffects {
 
   /** Carries out a command that breaks no rule. Returns what the reply to it must say. */
   Figures perform(AuditEvent.UserCommand command, long priceCents) {
+    Figures figures = change(command, priceCents);
+    ReplayedAccount account = accounts.get(command.user());
+    CommandKind kind = command.command();
+    if (account != null) {
+      boolean trades = kind == CommandKind.COMMIT_BUY || kind == CommandKind.COMMIT_SELL;
+      feed.command(
+          account, command.number(), kind, figures.symbol(), trades ? figures.priceCents() : 0);
+    }
+    return figures;
+  }
+
+  private Figures change(AuditEvent.UserCommand command, long priceCents) {
     String symbol = command.symbol();
     long cents = command.fundsCents();
     ReplayedAccount account = accounts.get(command.user());
@@ -200,9 +220,15 @@ final class ReplayedEffects {
     trigger.triggerCents = priceCents;
     trigger.orderedShares = 0;
     trigger.number = command.number();
-    trigger.armedPlace = ++places;
-    book.computeIfAbsent(trigger.symbol, s -> new TreeSet<>(firingOrder(book))).add(trigger);
+    enter(book, trigger);
     return Figures.amount(trigger.symbol, trigger.triggerCents);
+  }
+
+  private void enter(Map<String, NavigableSet<ReplayedTrigger>> book, ReplayedTrigger trigger) {
+    trigger.armedPlace = ++places;
+    if (trigger.armed()) {
+      book.computeIfAbsent(trigger.symbol, s -> new TreeSet<>(firingOrder(book))).add(trigger);
+    }
   }
 
   private Comparator<ReplayedTrigger> firingOrder(Map<String, NavigableSet<ReplayedTrigger>> book) {
@@ -246,6 +272,93 @@ final class ReplayedEffects {
   void fire(ReplayedTrigger trigger, long priceCents) {
     disarm(trigger.buy ? armedBuys : armedSells, trigger);
     ReplayedFiring.fire(trigger.account, trigger, priceCents, expected);
+    feed.command(
+        trigger.account,
+        trigger.number,
+        trigger.buy ? CommandKind.SET_BUY_TRIGGER : CommandKind.SET_SELL_TRIGGER,
+        trigger.symbol,
+        priceCents);
+  }
+
+  /** Takes an order's reserve, and enters it in the book unless it is a market order. */
+  void open(ReplayedTrigger order) {
+    ReplayedAccount account = order.account;
+    if (order.buy) {
+      debit(account, order.number, order.amountCents);
+      account.reserved += order.amountCents;
+    } else {
+      account.shares(order.symbol).outside -= order.reservedShares;
+      account.shares(order.symbol).reserved += order.reservedShares;
+    }
+    enter(order.awaitsFall() ? armedBuys : armedSells, order);
+    account.openOrders.add(order);
+    byExpiry.add(order);
+    announce(order, order.number);
+  }
+
+  /** Fills or rejects an open order that the price reaches. */
+  void execute(ReplayedTrigger order, long priceCents, long millis) {
+    String reason = ReplayedFiring.obstacle(order.account, order, priceCents);
+    ReplayedFiring.fire(order.account, order, priceCents, expected);
+    order.order =
+        order.order.toBuilder()
+            .setReason(reason)
+            .setFillPriceCents(reason.isEmpty() ? priceCents : 0)
+            .build();
+    end(order, reason.isEmpty() ? "filled" : "rejected", order.number, millis);
+  }
+
+  /** Ends an open order as canceled or expired. */
+  void release(ReplayedTrigger order, String status, long number, long millis) {
+    ReplayedFiring.release(order.account, order, number, expected);
+    end(order, status, number, millis);
+  }
+
+  /** Ends an order that was never open. */
+  void reject(ReplayedTrigger order, String reason, long millis) {
+    order.order = order.order.toBuilder().setReason(reason).build();
+    end(order, "rejected", order.number, millis);
+  }
+
+  private void end(ReplayedTrigger order, String status, long number, long millis) {
+    if (byExpiry.remove(order)) {
+      order.account.openOrders.remove(order);
+      disarm(order.awaitsFall() ? armedBuys : armedSells, order);
+    }
+    order.order =
+        order.order.toBuilder()
+            .setStatus(status)
+            .setEndedMillis(millis)
+            .clearReservedCents()
+            .build();
+    announce(order, number);
+  }
+
+  private void announce(ReplayedTrigger order, long number) {
+    expected.expectChange(order.order.getUser(), number, ChangeText.of(order.order));
+    feed.order(order.account, number, order.order);
+  }
+
+  /** The open orders that have outlived their expiry. */
+  List<ReplayedTrigger> overdue(long millis) {
+    return byExpiry.stream().takeWhile(order -> order.expiresMillis() < millis).toList();
+  }
+
+  /** Carries out a transfer, or only records one that is rejected. */
+  void transfer(Transfer transfer, long number) {
+    if (transfer.getReason().isEmpty()) {
+      ReplayedAccount account = accounts.computeIfAbsent(transfer.getUser(), ReplayedAccount::new);
+      long cents = transfer.getAmountCents();
+      if (transfer.getType().equals("deposit")) {
+        account.added += cents;
+        credit(account, number, cents);
+      } else {
+        account.added -= cents;
+        debit(account, number, cents);
+      }
+    }
+    expected.expectChange(transfer.getUser(), number, ChangeText.of(transfer));
+    feed.transfer(accounts.get(transfer.getUser()), number, transfer);
   }
 
   private void credit(ReplayedAccount account, long number, long cents) {

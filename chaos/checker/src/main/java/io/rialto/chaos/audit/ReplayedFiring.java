@@ -12,11 +12,42 @@ final class ReplayedFiring {
 
   /** Whether the price reaches the armed trigger, whatever comes of it. */
   static boolean reaches(ReplayedTrigger trigger, long priceCents) {
-    return trigger.buy ? priceCents <= trigger.triggerCents : priceCents >= trigger.triggerCents;
+    return trigger.awaitsFall()
+        ? priceCents <= trigger.triggerCents
+        : priceCents >= trigger.triggerCents;
+  }
+
+  /** Whether its turn changes anything: an order always ends at its turn. */
+  static boolean isPossible(ReplayedAccount account, ReplayedTrigger trigger, long priceCents) {
+    return trigger.order != null || fits(account, trigger, priceCents);
+  }
+
+  /** Why an order that the price reaches is rejected; empty if it fills. */
+  static String obstacle(ReplayedAccount account, ReplayedTrigger order, long priceCents) {
+    if (order.buy && priceCents > order.amountCents / order.orderedShares) {
+      return "PRICE_BEYOND_RESERVE";
+    }
+    if (fits(account, order, priceCents)) {
+      return "";
+    }
+    return order.buy ? "SHARES_LIMIT" : "BALANCE_LIMIT";
+  }
+
+  /** Returns the reserve of an order that ends without a fill. */
+  static void release(
+      ReplayedAccount account, ReplayedTrigger order, long number, EventsDue expected) {
+    if (order.buy) {
+      account.reserved -= order.amountCents;
+      account.cash += order.amountCents;
+      expected.expectTransaction(account.user, number, true, order.amountCents);
+    } else {
+      account.shares(order.symbol).reserved -= order.reservedShares;
+      account.shares(order.symbol).outside += order.reservedShares;
+    }
   }
 
   /** Whether a trigger that the price reaches leaves a share to buy, and the caps let it pass. */
-  static boolean isPossible(ReplayedAccount account, ReplayedTrigger trigger, long priceCents) {
+  private static boolean fits(ReplayedAccount account, ReplayedTrigger trigger, long priceCents) {
     if (trigger.buy) {
       long count = trigger.sharesAt(priceCents);
       return count >= 1 && ReplayedRules.sharesFit(account, trigger.symbol, count);
@@ -28,7 +59,9 @@ final class ReplayedFiring {
   /** Fires, and says which events the log must show for it. */
   static void fire(
       ReplayedAccount account, ReplayedTrigger trigger, long priceCents, EventsDue expected) {
-    if (trigger.buy) {
+    if (trigger.order != null && !obstacle(account, trigger, priceCents).isEmpty()) {
+      release(account, trigger, trigger.number, expected);
+    } else if (trigger.buy) {
       buy(account, trigger, priceCents, expected);
     } else {
       sell(account, trigger, priceCents, expected);
@@ -40,7 +73,7 @@ final class ReplayedFiring {
     long count = trigger.sharesAt(priceCents);
     long cost = Math.multiplyExact(count, priceCents);
     long rest = trigger.amountCents - cost;
-    account.buyTriggers.remove(trigger.symbol);
+    account.buyTriggers.remove(trigger.symbol, trigger);
     account.reserved -= trigger.amountCents;
     account.paid += cost;
     account.shares(trigger.symbol).bought(count, cost);
@@ -55,7 +88,7 @@ final class ReplayedFiring {
   private static void sell(
       ReplayedAccount account, ReplayedTrigger trigger, long priceCents, EventsDue expected) {
     long received = proceeds(trigger, priceCents);
-    account.sellTriggers.remove(trigger.symbol);
+    account.sellTriggers.remove(trigger.symbol, trigger);
     account.shares(trigger.symbol).selling(trigger.reservedShares);
     account.shares(trigger.symbol).reserved -= trigger.reservedShares;
     account.proceeds += received;

@@ -1,6 +1,7 @@
 package io.rialto.chaos.audit;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,12 +44,17 @@ final class ReplayedRounds {
     return null;
   }
 
-  /** A user's turns that are still to come: the oldest round's first, the buy first. */
+  /** A user's turns that are still to come: the oldest round's first, in firing order. */
   List<ReplayedTurn> of(ReplayedAccount account) {
     List<ReplayedTurn> turns = new ArrayList<>();
     for (Round round : rounds) {
+      int first = turns.size();
       add(turns, round, account.buyTriggers.get(round.symbol));
       add(turns, round, account.sellTriggers.get(round.symbol));
+      account.openOrders.forEach(order -> add(turns, round, order));
+      turns
+          .subList(first, turns.size())
+          .sort(Comparator.comparing(turn -> turn.trigger, ReplayedTrigger.FIRING_ORDER));
     }
     return turns;
   }

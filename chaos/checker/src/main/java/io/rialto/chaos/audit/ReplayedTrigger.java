@@ -1,8 +1,12 @@
 package io.rialto.chaos.audit;
 
+import io.rialto.proto.calls.Order;
 import java.util.Comparator;
 
-/** A SET_BUY_AMOUNT or SET_SELL_AMOUNT of a user, and its trigger once that is set. */
+/**
+ * A SET_BUY_AMOUNT or SET_SELL_AMOUNT of a user, and its trigger once that is set; or an order of
+ * PlaceOrder, which rests in the same book.
+ */
 final class ReplayedTrigger {
 
   /** Buys fire highest trigger first, ties by the place of the last arming. */
@@ -14,6 +18,13 @@ final class ReplayedTrigger {
   static final Comparator<ReplayedTrigger> SELL_FIRING_ORDER =
       Comparator.comparingLong((ReplayedTrigger trigger) -> trigger.triggerCents)
           .thenComparingLong(trigger -> trigger.armedPlace);
+
+  /** Within one quote's round. */
+  static final Comparator<ReplayedTrigger> FIRING_ORDER =
+      Comparator.comparing((ReplayedTrigger trigger) -> !trigger.awaitsFall())
+          .thenComparing(
+              (one, other) ->
+                  (one.awaitsFall() ? BUY_FIRING_ORDER : SELL_FIRING_ORDER).compare(one, other));
 
   final ReplayedAccount account;
   final String symbol;
@@ -35,6 +46,15 @@ final class ReplayedTrigger {
   /** Counts armings, so that ties are settled as the log has them. */
   long armedPlace;
 
+  /** The order as it is now; null for a trigger of the 16 commands. */
+  Order order;
+
+  /**
+   * How much earlier than its event in the log the order may have ended. A deferred fill has the
+   * log time of its quote's entry, which a full entry need not show.
+   */
+  long endSlackMillis;
+
   ReplayedTrigger(ReplayedAccount account, String symbol, long amountCents, boolean buy) {
     this.account = account;
     this.symbol = symbol;
@@ -53,6 +73,29 @@ final class ReplayedTrigger {
 
   /** Whether it has neither fired nor been dropped. */
   boolean stands() {
+    if (order != null) {
+      return account.openOrders.contains(this);
+    }
     return (buy ? account.buyTriggers : account.sellTriggers).get(symbol) == this;
+  }
+
+  /** Whether it rests with the buy triggers, as limit buys and stop sells do. */
+  boolean awaitsFall() {
+    return buy != (order != null && order.getType().equals("stop"));
+  }
+
+  /** The last log time at which it can fire. */
+  long expiresMillis() {
+    return order == null || order.getExpiresMillis() == 0
+        ? Long.MAX_VALUE
+        : order.getExpiresMillis();
+  }
+
+  /** The order that a client was shown, with the replay's end time if its own is possible. */
+  Order aligned(Order shown) {
+    long earlyMillis = order.getEndedMillis() - shown.getEndedMillis();
+    return earlyMillis > 0 && earlyMillis <= endSlackMillis
+        ? shown.toBuilder().setEndedMillis(order.getEndedMillis()).build()
+        : shown;
   }
 }

@@ -60,8 +60,10 @@ final class ReplayedTurn {
     return state == State.WAITING && isIdle();
   }
 
-  /** Whether it comes after another turn of the same user: by the rounds, the buy first. */
+  /** Whether it comes after another turn of the same user: by the rounds, in firing order. */
   boolean isAfter(ReplayedTurn other) {
-    return round > other.round || (round == other.round && other.trigger.buy && !trigger.buy);
+    return round > other.round
+        || (round == other.round
+            && ReplayedTrigger.FIRING_ORDER.compare(trigger, other.trigger) > 0);
   }
 }

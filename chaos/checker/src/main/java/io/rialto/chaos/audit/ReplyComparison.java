@@ -42,11 +42,25 @@ public final class ReplyComparison {
     } else {
       compareRejected(reply, entry);
     }
+    if (entry.outcome() != null && !entry.outcome().matches(reply)) {
+      findings.add(
+          Kind.REPLY,
+          number,
+          "the reply to command "
+              + number
+              + " is "
+              + TypedCalls.shown(reply)
+              + "; by the audit log it is "
+              + entry.outcome().describe());
+    }
     compareNumber(number, "log time", reply.getLogTimeMillis(), entry.command().timestampMillis());
     compareNumber(number, "number", reply.getNumber(), number);
   }
 
   private static boolean sameCommand(Command sent, AuditEvent.UserCommand logged) {
+    if (logged.isTyped()) {
+      return sent.getUser().equals(logged.user()) && sent.getCall().equals(logged.typed().call());
+    }
     return sent.getKind() == logged.command()
         && sent.getUser().equals(logged.user())
         && sent.getSymbol().equals(logged.symbol())

@@ -6,7 +6,10 @@ import io.rialto.chaos.audit.EntryCourses.Due;
 import io.rialto.chaos.audit.EntryCourses.Role;
 import io.rialto.chaos.audit.ReplayedTurn.State;
 import io.rialto.proto.trading.CommandKind;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Sees to it that orders end and triggers fire when and in the order that they must (trading rules,
@@ -21,7 +24,14 @@ final class SettlementWatch {
   private final EntryCourses courses;
   private final DueOrders orders = new DueOrders();
   private final ReplayedRounds rounds = new ReplayedRounds();
+
+  /** By symbol, the log time of the last event before its latest quote. */
+  private final Map<String, Long> quotedAfterMillis = new HashMap<>();
+
   private long now;
+
+  /** Whether any entry may have used up its bound. Until then nothing expires late. */
+  private boolean hasBeenFull;
 
   /** The firing that was the last thing to happen; null if something else has happened since. */
   private ReplayedTurn latest;
@@ -63,6 +73,7 @@ final class SettlementWatch {
     } else if (!fits) {
       reportLate("a price of " + symbol + " came");
     }
+    quotedAfterMillis.put(symbol, now);
     rounds.begin(symbol, priceCents, effects.reached(symbol, priceCents));
     latest = null;
   }
@@ -91,6 +102,7 @@ final class SettlementWatch {
       endOverdue(account, command);
       rounds.of(account).forEach(this::bringAbout);
     }
+    requireExpired(order -> !hasBeenFull || order.account == account);
     latest = null;
   }
 
@@ -154,6 +166,44 @@ final class SettlementWatch {
               + firstInstead(counts > 0));
     }
     passIdle(idle);
+  }
+
+  /** The log shows the end of an open order, outside any call. */
+  void ends(ReplayedTrigger order, AuditEvent.Change event) {
+    ReplayedTurn turn = rounds.turnOf(order);
+    if (event.status().equals("expired") && order.expiresMillis() < now) {
+      List<ReplayedTurn> idle = idleTurns();
+      courses.lapse(order.account.user, due(idle));
+      passIdle(idle);
+      effects.release(order, "expired", order.number, now);
+    } else if (turn != null) {
+      order.endSlackMillis = hasBeenFull ? now - quotedAfterMillis.get(order.symbol) : 0;
+      fires(turn);
+      if (order.expiresMillis() < now - order.endSlackMillis) {
+        reportOverdue(order);
+      }
+    }
+  }
+
+  private void requireExpired(Predicate<ReplayedTrigger> isDue) {
+    for (ReplayedTrigger order : effects.overdue(now)) {
+      if (isDue.test(order)) {
+        reportOverdue(order);
+        effects.release(order, "expired", order.number, now);
+      }
+    }
+  }
+
+  private void reportOverdue(ReplayedTrigger order) {
+    findings.add(
+        Kind.EXPIRY,
+        order.number,
+        "order "
+            + order.order.getId()
+            + " was valid until "
+            + order.expiresMillis()
+            + ", but was still open at log time "
+            + now);
   }
 
   /** The turn whose firing an event shows; null if the trigger has none, or cannot fire. */
@@ -278,12 +328,21 @@ final class SettlementWatch {
   /** Whether the log does not tell which of two things a reader sees. */
   boolean isDoubtful(ReplayedAccount account) {
     return rounds.of(account).stream()
-        .anyMatch(turn -> turn.state == State.DOUBTFUL && turn.canFire());
+        .anyMatch(turn -> (turn.state == State.DOUBTFUL && turn.canFire()) || mayHaveExpired(turn));
+  }
+
+  /** The log time of the quote's entry decides that, and a full entry need not show it. */
+  private boolean mayHaveExpired(ReplayedTurn turn) {
+    return hasBeenFull && turn.trigger.expiresMillis() < Long.MAX_VALUE;
   }
 
   private void fire(ReplayedTurn turn) {
     rounds.drop(turn);
-    effects.fire(turn.trigger, turn.priceCents);
+    if (turn.trigger.order == null) {
+      effects.fire(turn.trigger, turn.priceCents);
+    } else {
+      effects.execute(turn.trigger, turn.priceCents, now);
+    }
   }
 
   private List<ReplayedTurn> idleTurns() {
@@ -291,6 +350,7 @@ final class SettlementWatch {
   }
 
   private Due due(List<ReplayedTurn> idle) {
+    hasBeenFull |= courses.mayBeFullAfter(idle.size());
     return new Due(
         orders.first(now) != null,
         rounds.firstThatMustFire() != null,

@@ -4,6 +4,7 @@ import io.rialto.chaos.audit.AuditLogException;
 import io.rialto.chaos.audit.AuditReplay;
 import io.rialto.chaos.audit.Discrepancy;
 import io.rialto.chaos.audit.Findings;
+import io.rialto.chaos.audit.TypedCalls;
 import io.rialto.chaos.history.Call;
 import io.rialto.chaos.history.HistoryRecord;
 import io.rialto.machine.plugin.MachineJar;
@@ -58,7 +59,7 @@ public final class HistoryCheck {
   }
 
   /** The same for a service whose entries settle as much as is said here. */
-  static CheckOutcome check(Path file, int settledPerEntryMax) throws IOException {
+  public static CheckOutcome check(Path file, int settledPerEntryMax) throws IOException {
     return new HistoryCheck(file, settledPerEntryMax, Optional.empty()).run();
   }
 
@@ -79,6 +80,7 @@ public final class HistoryCheck {
       if (!strangers.isEmpty()) {
         doubts.add(strangers);
       }
+      doubts.addAll(replay.doubts());
       if (replay.counts().reads() == 0
           && history.operations.stream().anyMatch(each -> each.call instanceof Call.Query)) {
         doubts.add("queries were asked, and none was answered");
@@ -99,7 +101,9 @@ public final class HistoryCheck {
     if (machine.isPresent()) {
       return new ModelReplay(findings, history, match, machine.get());
     }
-    if (history.byNumber.values().stream().anyMatch(operation -> operation.command().hasCall())) {
+    if (history.byNumber.values().stream()
+        .map(Operation::command)
+        .anyMatch(command -> command.hasCall() && !TypedCalls.isCommand(command.getCall()))) {
       throw new IOException(
           "this is a history of another machine than trading: name its jar with --machine");
     }

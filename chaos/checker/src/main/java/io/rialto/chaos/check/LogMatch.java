@@ -3,10 +3,8 @@ package io.rialto.chaos.check;
 import io.rialto.chaos.audit.Discrepancy.Kind;
 import io.rialto.chaos.audit.Findings;
 import io.rialto.client.sdk.CommandResult;
-import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 
 /**
  * Joins the audit log with the history while it is replayed: gives each command its place, compares
@@ -82,9 +80,9 @@ final class LogMatch {
 
   private static void compare(
       Operation operation, BiConsumer<Operation, CommandResult> comparison) {
-    Stream.concat(Stream.of(operation), Stream.ofNullable(operation.resolves).flatMap(List::stream))
-        .map(Operation::result)
-        .filter(result -> result != null && Settled.inLog(result))
+    operation
+        .results()
+        .filter(result -> Settled.inLog(result) && !operation.mayBeOfLaterAttempt())
         .forEach(result -> comparison.accept(operation, result));
   }
 

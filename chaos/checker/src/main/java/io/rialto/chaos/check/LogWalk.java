@@ -28,6 +28,12 @@ final class LogWalk implements Consumer<AuditEvent> {
   private final List<AuditEvent> block = new ArrayList<>();
 
   private final List<AuditEvent> quotes = new ArrayList<>();
+
+  /**
+   * Reads that fit no place of the last block, and may follow a quote that stands with the next.
+   */
+  private final List<AccountReads.Shown> carried = new ArrayList<>();
+
   private long blockMillis = Long.MIN_VALUE;
   private int nextRead;
   private long latestKnownIndex;
@@ -118,13 +124,13 @@ final class LogWalk implements Consumer<AuditEvent> {
   private List<Open> readUpTo(long millis, int quotesBetween) {
     List<AccountReads.Shown> all = reads.inOrder();
     List<Open> open = new ArrayList<>();
-    boolean caughtUp = false;
+    List<AccountReads.Shown> due = new ArrayList<>(carried);
+    carried.clear();
     while (nextRead < all.size() && all.get(nextRead).logTimeMillis() < millis) {
-      if (!caughtUp) {
-        replay.catchUp();
-        caughtUp = true;
-      }
-      AccountReads.Shown read = all.get(nextRead++);
+      due.add(all.get(nextRead++));
+    }
+    for (AccountReads.Shown read : due) {
+      replay.catchUp();
       Optional<String> difference = reads.difference(read, replay);
       if (difference.isPresent() && quotesBetween > 0) {
         open.add(new Open(read, quotesBetween, difference.get()));
@@ -178,6 +184,8 @@ final class LogWalk implements Consumer<AuditEvent> {
       String first = each.difference.isEmpty() ? difference.orElse("") : each.difference;
       if (difference.isEmpty()) {
         reads.held();
+      } else if (cut == block.size() && replay.mayBeFull()) {
+        carried.add(each.read);
       } else if (cut >= each.lastCut) {
         reads.report(each.read, first, replay);
       } else {
@@ -200,6 +208,7 @@ final class LogWalk implements Consumer<AuditEvent> {
   private static boolean changesAccounts(AuditEvent event) {
     return event instanceof AuditEvent.UserCommand
         || event instanceof AuditEvent.QuoteServer
+        || event instanceof AuditEvent.Change
         || event instanceof AuditEvent.SystemEvent;
   }
 

@@ -1,5 +1,6 @@
 package io.rialto.chaos.check;
 
+import io.rialto.chaos.audit.TypedCalls;
 import io.rialto.chaos.history.Answer;
 import io.rialto.chaos.history.Call;
 import io.rialto.client.sdk.CommandResult;
@@ -12,6 +13,8 @@ import io.rialto.proto.trading.SummaryReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * One call of the history with its answer, and where the audit log has it. A million of them are
@@ -72,7 +75,7 @@ final class Operation {
   /** The first reply that says what the command's result is, its own or a resolve's; else null. */
   Reply settledReply() {
     CommandResult own = result();
-    if (own != null && Settled.inLog(own)) {
+    if (own != null && Settled.inLog(own) && !mayBeOfLaterAttempt()) {
       return own.reply();
     }
     if (resolves != null) {
@@ -83,6 +86,36 @@ final class Operation {
       }
     }
     return null;
+  }
+
+  /** Whether it is a typed call of trading that only its client id protects. */
+  boolean reliesOnClientId() {
+    return call instanceof Call.Request request && request.requestId().isEmpty() && isTypedCall();
+  }
+
+  /** Whether its reply may be that to a repeat, while the audit log has an earlier attempt. */
+  boolean mayBeOfLaterAttempt() {
+    return reliesOnClientId() && result() != null && result().reply().getDuplicate();
+  }
+
+  /** Whether a result speaks of an order or a transfer that was there before. After the replay. */
+  boolean isRepeat(CommandResult result) {
+    return isTypedCall()
+        && (result.reply().getReason().equals("CLIENT_ID_REUSED")
+            || (Settled.inLog(result)
+                && result.reply().getDuplicate()
+                && (position == 0 || reliesOnClientId())));
+  }
+
+  private boolean isTypedCall() {
+    return command() != null && command().hasCall() && TypedCalls.isCommand(command().getCall());
+  }
+
+  /** Its own result and those of its resolves. */
+  Stream<CommandResult> results() {
+    return Stream.concat(Stream.of(this), Stream.ofNullable(resolves).flatMap(List::stream))
+        .map(Operation::result)
+        .filter(Objects::nonNull);
   }
 
   /** Whether a resolve settled that its command never applies. */

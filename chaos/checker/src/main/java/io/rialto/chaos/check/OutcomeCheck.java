@@ -43,6 +43,9 @@ final class OutcomeCheck {
     if (result == null) {
       unknown++;
       checkUnanswered(operation);
+    } else if (operation.position == 0 && operation.isRepeat(result)) {
+      // The replay has compared it with the first use of its client id.
+      acknowledged++;
     } else if (Settled.inLog(result)) {
       acknowledged++;
       if (operation.position == 0) {
@@ -75,7 +78,10 @@ final class OutcomeCheck {
   private void checkUnknown(Operation operation) {
     if (isResolved(operation)) {
       resolved++;
-    } else if (operation.position > 0 || history.diedInTheMiddle(operation) || isPast(operation)) {
+    } else if (operation.position > 0
+        || history.diedInTheMiddle(operation)
+        || isPast(operation)
+        || operation.reliesOnClientId()) {
       settledByLog++;
     } else {
       unsettled(operation, "ended as unknown and was never resolved");
@@ -112,7 +118,7 @@ final class OutcomeCheck {
     }
     for (Operation resolve : operation.resolves) {
       CommandResult result = resolve.result();
-      if (Settled.inLog(result) && operation.position == 0) {
+      if (Settled.inLog(result) && operation.position == 0 && !operation.isRepeat(result)) {
         lost(operation, "was settled as applied at log index " + result.reply().getLogIndex());
       }
       boolean cancelled = result.reply().getCode() == ResultCode.CANCELLED;

@@ -2,6 +2,7 @@ package io.rialto.chaos.check;
 
 import io.rialto.chaos.audit.AuditLogException;
 import java.io.InputStream;
+import java.util.List;
 
 /**
  * The part of a check that knows a machine's rules: replies and reads against its audit log. Used
@@ -16,4 +17,9 @@ interface Replay {
   void run(InputStream xml) throws AuditLogException;
 
   Counts counts();
+
+  /** What could not be checked, in words. */
+  default List<String> doubts() {
+    return List.of();
+  }
 }

@@ -37,7 +37,9 @@ final class SessionCheck {
       CommandResult result = operation.result();
       if (operation.call instanceof Call.Submit && result != null && result.session() != 0) {
         inSession.add(operation);
-      } else if (operation.call instanceof Call.Request request && result != null) {
+      } else if (operation.call instanceof Call.Request request
+          && result != null
+          && !request.requestId().isEmpty()) {
         Operation first = requests.putIfAbsent(request.requestId(), operation);
         if (first != null) {
           compare("request id " + request.requestId(), first, operation);

@@ -3,13 +3,17 @@ package io.rialto.chaos.check;
 import io.rialto.chaos.audit.AuditLogException;
 import io.rialto.chaos.audit.AuditLogReader;
 import io.rialto.chaos.audit.AuditReplay;
+import io.rialto.chaos.audit.Discrepancy.Kind;
 import io.rialto.chaos.audit.Findings;
 import io.rialto.chaos.audit.ReplayedAccount;
 import io.rialto.chaos.audit.ReplayedCommand;
 import io.rialto.chaos.audit.ReplyComparison;
+import io.rialto.chaos.audit.TypedCalls;
 import io.rialto.client.sdk.CommandResult;
+import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Reply;
 import java.io.InputStream;
+import java.util.List;
 
 /** Replays by the trading rules. */
 final class TradingReplay implements Replay {
@@ -18,6 +22,9 @@ final class TradingReplay implements Replay {
   private final AccountReads reads;
   private final AuditReplay replay;
   private final LogWalk walk;
+  private final FeedCheck feed;
+  private final Findings findings;
+  private final List<Operation> operations;
 
   TradingReplay(
       Findings findings, HistoryContents history, LogMatch match, int settledPerEntryMax) {
@@ -27,12 +34,43 @@ final class TradingReplay implements Replay {
     boolean simulated = history.began != null && history.began.simulatedQuotes();
     replay = new AuditReplay(findings, simulated, settledPerEntryMax, this::accept);
     walk = new LogWalk(replay, reads, history.byNumber);
+    this.findings = findings;
+    operations = history.operations;
+    feed = new FeedCheck(findings, replay.clientIds(), operations);
+    if (feed.wasRead()) {
+      replay.feedTo(feed::expect);
+    }
   }
 
   @Override
   public void run(InputStream xml) throws AuditLogException {
     new AuditLogReader().read(xml, walk);
     walk.finish();
+    operations.forEach(this::checkRepeats);
+    feed.check();
+  }
+
+  private void checkRepeats(Operation operation) {
+    Command sent = operation.command();
+    operation
+        .results()
+        .filter(operation::isRepeat)
+        .map(CommandResult::reply)
+        .filter(reply -> !replay.clientIds().explains(sent, reply))
+        .forEach(
+            reply ->
+                findings.add(
+                    Kind.LOST,
+                    sent.getNumber(),
+                    "command "
+                        + sent.getNumber()
+                        + " was answered with an earlier order or transfer, which the audit log does not have in that state: "
+                        + TypedCalls.shown(reply)));
+  }
+
+  @Override
+  public List<String> doubts() {
+    return feed.doubts();
   }
 
   /** While accounts are as right after the command. */

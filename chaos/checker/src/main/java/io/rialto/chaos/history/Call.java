@@ -10,7 +10,7 @@ public sealed interface Call {
   /** A command in the client's session. Its number is its name in the audit log: never 0. */
   record Submit(Command command) implements Call {}
 
-  /** A command without a session, protected by a request id. */
+  /** A command without a session, protected by a request id or else by its client id. */
   record Request(String requestId, Command command) implements Call {}
 
   /** The settling of a command of unknown outcome. */
@@ -22,6 +22,6 @@ public sealed interface Call {
   /** Every user's account at one log index. */
   record ReadAll(Consistency consistency) implements Call {}
 
-  /** A query of a machine that is plugged in. */
+  /** A typed query, of trading or of a custom state machine. */
   record Query(MachineCall request, Consistency consistency) implements Call {}
 }

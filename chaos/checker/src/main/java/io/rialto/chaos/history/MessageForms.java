@@ -58,6 +58,7 @@ final class MessageForms {
 
   static QueryReply queryReply(Fields fields, QueryReply given) {
     return QueryReply.newBuilder()
+        .setReason(fields.text("reason", given.getReason()))
         .setCodeValue((int) fields.number("code", given.getCodeValue()))
         .setMessage(fields.text("message", given.getMessage()))
         .setLogIndex(fields.number("logIndex", given.getLogIndex()))
@@ -83,6 +84,7 @@ final class MessageForms {
             .setExpiresAtMillis(fields.number("expiresAt", given.getExpiresAtMillis()))
             .setQuoteTimeMillis(fields.number("quoteTime", given.getQuoteTimeMillis()))
             .setCryptokey(fields.text("cryptokey", given.getCryptokey()))
+            .setReason(fields.text("reason", given.getReason()))
             .setBody(hex(fields, "body", given.getBody()))
             .setOrder(fields.number("order", given.getOrder()))
             .setNeeded(fields.number("needed", given.getNeeded()))

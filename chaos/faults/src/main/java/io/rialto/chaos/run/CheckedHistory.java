@@ -83,6 +83,11 @@ record CheckedHistory(CheckOutcome outcome, boolean isOfTrading) {
               "balances of " + count(figures.users()) + " users",
               Kind.BALANCE,
               Kind.CONSERVATION));
+      claims.add(
+          claim(
+              "the feed gave each event once and in order",
+              "each page compared with the replay",
+              Kind.FEED));
     }
     claims.add(
         claim(

@@ -32,6 +32,8 @@ final class Reads implements AutoCloseable {
   private final List<ClientSeat> seats;
   private final List<RecordingClient> readers = new ArrayList<>();
   private final RecordingClient replicaReader;
+  private final RecordingClient feedReader;
+  private final List<FeedFollower> followers = new ArrayList<>();
   private final LoadRecorder recorder;
   private final Wishes wishes;
   private final Random random;
@@ -52,6 +54,7 @@ final class Reads implements AutoCloseable {
     replicaReader =
         RecordingClient.of(
             RialtoClient.connect(options, ReadPreference.READ_REPLICAS), history, "replica-reader");
+    feedReader = RecordingClient.connect(options, history, "feed-reader");
     for (String endpoint : options.endpoints()) {
       readers.add(
           RecordingClient.connect(
@@ -94,6 +97,23 @@ final class Reads implements AutoCloseable {
             });
   }
 
+  /** Begins to follow everyone's events and this user's, unless it has begun. */
+  void follow(String user) {
+    if (followers.isEmpty()) {
+      List<RecordingClient> clients = List.of(feedReader, replicaReader);
+      followers.add(new FeedFollower("", clients));
+      followers.add(new FeedFollower(user, clients));
+    }
+  }
+
+  void pollFeeds() {
+    followers.forEach(FeedFollower::poll);
+  }
+
+  boolean feedsHaveReached(long nanos) {
+    return followers.stream().allMatch(follower -> follower.hasReached(nanos));
+  }
+
   boolean isIdle() {
     return underWay.get() == 0;
   }
@@ -102,5 +122,6 @@ final class Reads implements AutoCloseable {
   public void close() {
     readers.forEach(RecordingClient::close);
     replicaReader.close();
+    feedReader.close();
   }
 }

@@ -71,6 +71,24 @@ public final class RunLimits {
   /** One command in so many has an order id, shares or a limit, if its kind takes any. */
   static final int COMMANDS_PER_TERMS = 3;
 
+  /** One command in so many is an order, a cancel or a transfer. */
+  static final int COMMANDS_PER_CALL = 5;
+
+  /** Of the calls with a client id, one in so many is also sent by another client. */
+  static final int CALLS_PER_RACE = 3;
+
+  /** Calls that may be repeated later, and orders that may be canceled. */
+  static final int CALLS_KEPT = 200;
+
+  /** Of an order that expires. */
+  static final Duration ORDER_LIFE_MAX = Duration.ofSeconds(10);
+
+  /** How often a follower that has caught up asks for events, and how long a node may wait. */
+  static final Duration FEED_EVERY = Duration.ofMillis(500);
+
+  /** Taken in turn; the small ones end within an entry. */
+  static final List<Integer> FEED_PAGE_SIZES = List.of(3, 100, 1_000);
+
   /** Of an order that is given in shares. */
   static final int SHARES_MAX = 8;
 

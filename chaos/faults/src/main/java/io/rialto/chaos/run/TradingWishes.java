@@ -4,6 +4,7 @@ import io.rialto.chaos.history.RecordingClient;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.PendingOrder;
+import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.Summary;
 import io.rialto.workloads.GeneratorOptions;
 import io.rialto.workloads.WorkloadGenerator;
@@ -14,11 +15,15 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The mix of the real workload files, and reads of accounts. */
+/** The mix of the real workload files, typed calls, and reads of accounts. */
 final class TradingWishes implements Wishes {
   private final WorkloadGenerator generator;
   private final Random random;
   private final boolean hasTickers;
+  private final CallWishes calls;
+
+  /** The latest command with a symbol, whose user and symbol the next call takes. */
+  private Command latest;
 
   /** Each user's account as it was last read: its orders may have ended since. */
   private final Map<String, Summary> seen = new ConcurrentHashMap<>();
@@ -29,13 +34,30 @@ final class TradingWishes implements Wishes {
             new GeneratorOptions(
                 RunLimits.USERS, WorkloadLimits.COMMANDS_MAX, seed, RunLimits.SYMBOLS));
     this.random = random;
+    this.calls = new CallWishes(random);
     this.hasTickers = hasTickers;
   }
 
   @Override
   public Command nextCommand() {
+    if (latest != null && random.nextInt(RunLimits.COMMANDS_PER_CALL) == 0) {
+      String user = latest.getUser();
+      return calls.next(
+          user, seen.getOrDefault(user, Summary.getDefaultInstance()), latest.getSymbol());
+    }
     Command command = withTerms(asSent(generator.next().command()));
-    return hasTickers ? HttpPrices.withTicker(command, random) : command;
+    if (hasTickers) {
+      command = HttpPrices.withTicker(command, random);
+    }
+    if (!command.getSymbol().isEmpty()) {
+      latest = command;
+    }
+    return command;
+  }
+
+  @Override
+  public void heard(Command command, Reply reply) {
+    calls.heard(command, reply);
   }
 
   @Override

@@ -17,6 +17,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 
 /**
  * Many users who trade at a steady rate whatever happens to the cluster, through a few clients that
@@ -48,6 +49,7 @@ final class Workload implements AutoCloseable {
   private long thoughtOf;
   private long nextDeathNanos;
   private boolean sending;
+  private int racesInFlight;
 
   /**
    * @param reached how the cluster is reached
@@ -118,6 +120,7 @@ final class Workload implements AutoCloseable {
   // Thinking of commands.
 
   private void tick() {
+    reads.pollFeeds();
     if (!sending) {
       return;
     }
@@ -138,6 +141,10 @@ final class Workload implements AutoCloseable {
 
   private void thinkOfOne() {
     Command command = wishes.nextCommand();
+    // A cluster without typed calls gets the same load.
+    while (command.hasCall() && !faults.supports(command)) {
+      command = wishes.nextCommand();
+    }
     if (!faults.supports(command)) {
       return;
     }
@@ -149,8 +156,23 @@ final class Workload implements AutoCloseable {
       userNames.add(name);
     }
     if (user.hasRoom()) {
+      if (CallWishes.hasClientId(command)) {
+        // A cluster that takes this call has a feed too.
+        reads.follow(name);
+        race(user, command);
+      }
       user.add(new Task(command, user.nextOrder(), System.nanoTime()));
       send(user);
+    }
+  }
+
+  /** Now and then another client sends the same call at the same time, without a session. */
+  private void race(UserTasks user, Command command) {
+    if (random.nextInt(RunLimits.CALLS_PER_RACE) == 0) {
+      ClientSeat other = seats.get((seats.indexOf(user.seat()) + 1) % seats.size());
+      racesInFlight++;
+      var unused =
+          other.client().request("", command).thenRunAsync(() -> racesInFlight--, this::run);
     }
   }
 
@@ -199,6 +221,7 @@ final class Workload implements AutoCloseable {
     user.ended();
     task.result = result;
     sessions.saw(result.session());
+    wishes.heard(task.command, result.reply());
     switch (result.kind()) {
       case DONE -> recorder.answered(true, task.meantNanos, task.sentNanos);
       case REJECTED -> recorder.answered(false, task.meantNanos, task.sentNanos);
@@ -268,14 +291,25 @@ final class Workload implements AutoCloseable {
         });
   }
 
-  /** Waits until all that was sent has an outcome; false if some has none in time. */
+  /** Waits until all that was sent has an outcome and the feeds are read; false if not in time. */
   boolean settle() throws InterruptedException {
+    boolean isSettled =
+        await(
+            () ->
+                users.values().stream().allMatch(UserTasks::isIdle)
+                    && racesInFlight == 0
+                    && reads.isIdle());
+    long settledNanos = System.nanoTime();
+    return isSettled && await(() -> reads.feedsHaveReached(settledNanos));
+  }
+
+  private boolean await(BooleanSupplier condition) throws InterruptedException {
     long deadline = System.nanoTime() + RunLimits.SETTLE_MAX.toNanos();
     AtomicReference<Boolean> idle = new AtomicReference<>(false);
     while (!idle.get() && System.nanoTime() < deadline) {
       check();
       TimeUnit.NANOSECONDS.sleep(RunLimits.LOOK_EVERY.toNanos());
-      run(() -> idle.set(users.values().stream().allMatch(UserTasks::isIdle) && reads.isIdle()));
+      run(() -> idle.set(condition.getAsBoolean()));
     }
     return idle.get();
   }

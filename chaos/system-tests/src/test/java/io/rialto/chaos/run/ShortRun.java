@@ -53,6 +53,9 @@ class ShortRun implements ChaosScreen {
     assertThat(report.leaderTerms()).isNotEmpty();
     assertThat(HistoryCheck.check(directory.resolve("history.jsonl.gz")).judgement())
         .isEqualTo(Judgement.PASS);
+    assertThat(Files.readString(directory.resolve("audit-n1.xml")))
+        .as("the audit log")
+        .contains("status=open", "status=completed");
     assertThat(directory.resolve("data")).doesNotExist();
     return report;
   }

@@ -8,6 +8,7 @@ import io.rialto.admin.cluster.NodeOrders;
 import io.rialto.admin.cluster.NodeStatuses;
 import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.Programs;
+import io.rialto.chaos.audit.TypedCalls;
 import io.rialto.chaos.cluster.Network;
 import io.rialto.chaos.cluster.Partition;
 import io.rialto.chaos.fault.Fault;
@@ -47,6 +48,7 @@ final class UpgradeCycle implements Fault, FaultSource, AutoCloseable {
   private static final Pattern TRUNCATION = Pattern.compile("(Truncated|Deleted) log file");
   private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d+)(?:-\\d+)?");
   private static final int ORDER_TERMS_FORMAT = 6;
+  private static final int TYPED_CALLS_FORMAT = 7;
   private static final int TRUNCATION_ATTEMPTS_MAX = 6;
   private static final int SLOWDOWN = 20;
   private static final int ANSWERS_PER_STEP = 20;
@@ -289,6 +291,9 @@ final class UpgradeCycle implements Fault, FaultSource, AutoCloseable {
 
   @Override
   public boolean supports(Command command) {
+    if (TypedCalls.isCommand(command.getCall())) {
+      return storageFormat >= TYPED_CALLS_FORMAT;
+    }
     return storageFormat >= ORDER_TERMS_FORMAT
         || (command.getOrder() == 0 && command.getShares() == 0 && command.getLimitCents() == 0);
   }

@@ -10,7 +10,7 @@ public final class AuditXml {
 
   private final StringBuilder out;
 
-  AuditXml(StringBuilder out) {
+  public AuditXml(StringBuilder out) {
     this.out = out;
   }
 

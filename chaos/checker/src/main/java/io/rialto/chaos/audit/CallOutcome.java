@@ -1,0 +1,52 @@
+package io.rialto.chaos.audit;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.rialto.proto.calls.OrderReply;
+import io.rialto.proto.trading.Reply;
+import io.rialto.proto.trading.ResultCode;
+
+/**
+ * What the reply to a typed call must say.
+ *
+ * @param reason a reason or the name of a result code; empty if the call is done
+ * @param body null if the reply has none
+ * @param order the one in the body; else null
+ */
+record CallOutcome(
+    String reason, Message body, ReplayedCommand.Shortage shortage, ReplayedTrigger order) {
+  static CallOutcome refused(String reason) {
+    return new CallOutcome(reason, null, null, null);
+  }
+
+  static CallOutcome of(String reason, ReplayedTrigger order, ReplayedCommand.Shortage shortage) {
+    return new CallOutcome(
+        reason, OrderReply.newBuilder().setOrder(order.order).build(), shortage, order);
+  }
+
+  /** The name of the result code, with which an errorEvent begins; empty if the call is done. */
+  String rule() {
+    return reason.isEmpty() || ResultCode.getDescriptor().findValueByName(reason) != null
+        ? reason
+        : ResultCode.RULE_FAILED.name();
+  }
+
+  boolean matches(Reply reply) {
+    return reply.getCode().name().equals(reason.isEmpty() ? "OK" : rule())
+        && (rule().equals(reason) || reply.getReason().equals(reason))
+        && isBody(reply.getBody());
+  }
+
+  private boolean isBody(ByteString bytes) {
+    if (body instanceof OrderReply wanted) {
+      return wanted
+          .getOrder()
+          .equals(order.aligned(TypedCalls.parse(OrderReply.parser(), bytes).getOrder()));
+    }
+    return bytes.equals(body == null ? ByteString.EMPTY : body.toByteString());
+  }
+
+  String describe() {
+    return (reason.isEmpty() ? "OK" : reason) + (body == null ? "" : " " + TypedCalls.shown(body));
+  }
+}

@@ -1,0 +1,248 @@
+package io.rialto.chaos.audit;
+
+import com.google.protobuf.Message;
+import io.rialto.chaos.audit.Discrepancy.Kind;
+import io.rialto.chaos.audit.ReplayedCommand.Shortage;
+import io.rialto.chaos.audit.ReplayedQuotes.Validity;
+import io.rialto.proto.calls.CancelOrderRequest;
+import io.rialto.proto.calls.MakeTransferRequest;
+import io.rialto.proto.calls.Order;
+import io.rialto.proto.calls.PlaceOrderRequest;
+import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.calls.Transfer;
+import io.rialto.proto.calls.TransferReply;
+import io.rialto.proto.trading.ResultCode;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The rules of orders and transfers (docs/concepts/orders.md). Only the ids come from the log;
+ * every status and figure follows from the requests. Not thread-safe.
+ */
+final class ReplayedCalls {
+  private static final int OPEN_ORDERS_MAX = 1_000;
+
+  /** A stop buy reserves a twentieth more than it would cost at its stop price. */
+  private static final int STOP_MARGIN_PARTS = 20;
+
+  private final Findings findings;
+  private final ExpectedEvents expected;
+  private final ReplayedEffects effects;
+  private final ReplayedQuotes quotes;
+  private final ClientIds ids;
+
+  ReplayedCalls(
+      Findings findings,
+      ExpectedEvents expected,
+      ReplayedEffects effects,
+      ReplayedQuotes quotes,
+      ClientIds ids) {
+    this.findings = findings;
+    this.expected = expected;
+    this.effects = effects;
+    this.quotes = quotes;
+    this.ids = ids;
+  }
+
+  /** Carries out a call, and compares that with its changes and its errorEvent in the log. */
+  ReplayedCommand replay(AuditEvent.UserCommand command, Optional<String> errorMessage) {
+    String loggedRule = ReplayedCommand.rule(errorMessage.orElse(""));
+    CallOutcome outcome = perform(command, loggedRule);
+    command.typed().changes().forEach(expected::seenChange);
+    if (!outcome.rule().equals(loggedRule)) {
+      findings.add(
+          Kind.RULE,
+          command.number(),
+          "command "
+              + command.number()
+              + " is logged as "
+              + errorMessage.orElse("done")
+              + "; by the rules it is "
+              + outcome.describe());
+    }
+    return new ReplayedCommand(
+        command,
+        errorMessage,
+        null,
+        outcome.shortage(),
+        null,
+        ids.isDoubtful(command) ? null : outcome);
+  }
+
+  private CallOutcome perform(AuditEvent.UserCommand command, String loggedRule) {
+    // The audit log does not show who the caller was.
+    if (loggedRule.equals(ResultCode.PERMISSION_DENIED.name())) {
+      return CallOutcome.refused(loggedRule);
+    }
+    Message request = command.typed().request();
+    if (request instanceof SetRulesRequest rules) {
+      return new CallOutcome("", ids.set(rules), null, null);
+    }
+    if (request instanceof CancelOrderRequest cancel) {
+      return cancel(command, cancel.getId());
+    }
+    if (loggedRule.equals(ResultCode.SEQUENCE_REUSED.name())
+        && ids.isTaken(command.user(), request, command.timestampMillis())) {
+      return CallOutcome.refused(loggedRule);
+    }
+    List<AuditEvent.Change> changes = command.typed().changes();
+    // Nor does it show when ids are deleted, so the quota is not replayed.
+    if (changes.isEmpty()) {
+      return CallOutcome.refused("TOO_MANY_CLIENT_IDS");
+    }
+    String id = changes.get(0).id();
+    return request instanceof PlaceOrderRequest order
+        ? place(command, order, id)
+        : transfer(command, (MakeTransferRequest) request, id);
+  }
+
+  private CallOutcome place(AuditEvent.UserCommand command, PlaceOrderRequest request, String id) {
+    long now = command.timestampMillis();
+    long quoteCents = quoteCents(command, request.getSymbol());
+    ReplayedTrigger order = order(command, request, id, quoteCents);
+    boolean isReached =
+        quoteCents > 0 && (!order.armed() || ReplayedFiring.reaches(order, quoteCents));
+    Shortage shortage = shortage(order);
+    String reason = broken(order, quoteCents, isReached, shortage);
+    if (reason.isEmpty()) {
+      effects.open(order);
+      if (isReached) {
+        effects.execute(order, quoteCents, now);
+      }
+    } else {
+      effects.reject(order, reason, now);
+    }
+    CallOutcome outcome = CallOutcome.of(reason, order, shortage);
+    ids.bind(command, id, outcome, order);
+    return outcome;
+  }
+
+  /** 0 without a valid quote. Where the quote's exact time would decide, the log does. */
+  private long quoteCents(AuditEvent.UserCommand command, String symbol) {
+    Validity validity = quotes.validity(symbol, command.timestampMillis());
+    List<AuditEvent.Change> changes = command.typed().changes();
+    AuditEvent.Change last = changes.get(changes.size() - 1);
+    boolean showsNone =
+        last.status().equals("open")
+            || last.text().contains(" reason=NO_VALID_QUOTE ")
+            || last.text().contains(" reason=TOO_MANY_OPEN_ORDERS ");
+    return validity == Validity.OVER || (validity == Validity.EITHER && showsNone)
+        ? 0
+        : quotes.priceCents(symbol);
+  }
+
+  private ReplayedTrigger order(
+      AuditEvent.UserCommand command, PlaceOrderRequest request, String id, long quoteCents) {
+    boolean buy = request.getSide().equals("buy");
+    // If this overflows, the order is rejected before its reserve counts.
+    long cents =
+        request.getShares()
+            * (request.getType().equals("market") ? quoteCents : request.getPriceCents());
+    long margin =
+        request.getType().equals("stop") ? (cents + STOP_MARGIN_PARTS - 1) / STOP_MARGIN_PARTS : 0;
+    ReplayedTrigger order =
+        new ReplayedTrigger(
+            effects.account(command.user()), request.getSymbol(), buy ? cents + margin : 0, buy);
+    order.triggerCents = request.getPriceCents();
+    order.number = command.number();
+    order.orderedShares = buy ? request.getShares() : 0;
+    order.reservedShares = buy ? 0 : request.getShares();
+    order.order =
+        Order.newBuilder()
+            .setId(id)
+            .setClientId(request.getClientId())
+            .setUser(command.user())
+            .setSymbol(request.getSymbol())
+            .setSide(request.getSide())
+            .setShares(request.getShares())
+            .setType(request.getType())
+            .setPriceCents(request.getPriceCents())
+            .setExpiresMillis(request.getExpiresMillis())
+            .setStatus("open")
+            .setCreatedMillis(command.timestampMillis())
+            .setReservedCents(order.amountCents)
+            .build();
+    return order;
+  }
+
+  private static Shortage shortage(ReplayedTrigger order) {
+    if (order.account == null) {
+      return null;
+    }
+    return order.buy
+        ? new Shortage(order.amountCents, order.account.availableCash())
+        : new Shortage(order.reservedShares, order.account.availableShares(order.symbol));
+  }
+
+  private static String broken(
+      ReplayedTrigger order, long quoteCents, boolean isReached, Shortage shortage) {
+    long priceCents = order.armed() ? order.triggerCents : quoteCents;
+    if (order.account == null) {
+      return "UNKNOWN_USER";
+    }
+    if (order.expiresMillis() < order.order.getCreatedMillis()) {
+      return "ALREADY_EXPIRED";
+    }
+    if (priceCents == 0) {
+      return "NO_VALID_QUOTE";
+    }
+    if (order.order.getShares() > ReplayedRules.BALANCE_MAX_CENTS / priceCents) {
+      return "BALANCE_LIMIT";
+    }
+    if (shortage.needed() > shortage.available()) {
+      return order.buy ? "INSUFFICIENT_FUNDS" : "INSUFFICIENT_SHARES";
+    }
+    if (isReached) {
+      return ReplayedFiring.obstacle(order.account, order, quoteCents);
+    }
+    return order.account.openOrders.size() < OPEN_ORDERS_MAX ? "" : "TOO_MANY_OPEN_ORDERS";
+  }
+
+  private CallOutcome cancel(AuditEvent.UserCommand command, String id) {
+    ReplayedTrigger order = ids.order(command.user(), id);
+    if (order == null) {
+      return CallOutcome.refused("NO_SUCH_ORDER");
+    }
+    String status = order.order.getStatus();
+    if (status.equals("open")) {
+      effects.release(order, "canceled", command.number(), command.timestampMillis());
+      return CallOutcome.of("", order, null);
+    }
+    return CallOutcome.of(status.equals("filled") ? "ORDER_FILLED" : "ORDER_ENDED", order, null);
+  }
+
+  private CallOutcome transfer(
+      AuditEvent.UserCommand command, MakeTransferRequest request, String id) {
+    ReplayedAccount account = effects.account(command.user());
+    long cents = request.getAmountCents();
+    String reason;
+    if (request.getType().equals("deposit")) {
+      reason = account == null || ReplayedRules.cashFits(account, cents) ? "" : "BALANCE_LIMIT";
+    } else if (account == null) {
+      reason = "UNKNOWN_USER";
+    } else {
+      reason = cents <= account.availableCash() ? "" : "INSUFFICIENT_FUNDS";
+    }
+    Transfer transfer =
+        Transfer.newBuilder()
+            .setId(id)
+            .setClientId(request.getClientId())
+            .setUser(command.user())
+            .setType(request.getType())
+            .setAmountCents(cents)
+            .setMemo(request.getMemo())
+            .setStatus(reason.isEmpty() ? "completed" : "rejected")
+            .setCreatedMillis(command.timestampMillis())
+            .setReason(reason)
+            .build();
+    CallOutcome outcome =
+        new CallOutcome(
+            reason,
+            TransferReply.newBuilder().setTransfer(transfer).build(),
+            account == null ? null : new Shortage(cents, account.availableCash()),
+            null);
+    effects.transfer(transfer, command.number());
+    ids.bind(command, id, outcome, null);
+    return outcome;
+  }
+}

@@ -1,0 +1,66 @@
+package io.rialto.chaos.audit;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import com.google.protobuf.TextFormat;
+import io.rialto.proto.calls.CancelOrderRequest;
+import io.rialto.proto.calls.MakeTransferRequest;
+import io.rialto.proto.calls.PlaceOrderRequest;
+import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.trading.MachineCall;
+import java.util.List;
+import java.util.Locale;
+
+/** Decodes trading's typed calls (calls.proto). */
+public final class TypedCalls {
+  private static final List<Message> COMMANDS =
+      List.of(
+          PlaceOrderRequest.getDefaultInstance(),
+          CancelOrderRequest.getDefaultInstance(),
+          MakeTransferRequest.getDefaultInstance(),
+          SetRulesRequest.getDefaultInstance());
+
+  private TypedCalls() {}
+
+  /** Whether it is a command whose rule the replay knows. */
+  public static boolean isCommand(MachineCall call) {
+    return COMMANDS.stream().anyMatch(type -> is(call, type));
+  }
+
+  public static boolean is(MachineCall call, Message type) {
+    return call.getType().equals(type.getDescriptorForType().getFullName());
+  }
+
+  /**
+   * With its symbol in upper case. Throws {@link IllegalArgumentException} if it is unknown or
+   * malformed.
+   */
+  static Message request(MachineCall call) {
+    for (Message type : COMMANDS) {
+      if (is(call, type)) {
+        Message request = parse(type.getParserForType(), call.getBody());
+        return request instanceof PlaceOrderRequest order
+            ? order.toBuilder().setSymbol(order.getSymbol().toUpperCase(Locale.ROOT)).build()
+            : request;
+      }
+    }
+    throw new IllegalArgumentException("the checker has no rule for " + call.getType());
+  }
+
+  /** Throws {@link IllegalArgumentException} if the message is malformed. */
+  public static <M> M parse(Parser<M> parser, ByteString bytes) {
+    try {
+      return parser.parseFrom(bytes);
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalArgumentException(
+          "a typed call or its reply is malformed: " + e.getMessage(), e);
+    }
+  }
+
+  /** In one line, for people. */
+  public static String shown(Message message) {
+    return "{" + TextFormat.printer().emittingSingleLine(true).printToString(message).strip() + "}";
+  }
+}

@@ -1,0 +1,262 @@
+package io.rialto.mutants;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.rialto.chaos.audit.TypedCalls;
+import io.rialto.chaos.check.CheckOutcome;
+import io.rialto.chaos.check.HistoryCheck;
+import io.rialto.chaos.history.Answer;
+import io.rialto.chaos.history.Call;
+import io.rialto.chaos.history.HistoryRecord;
+import io.rialto.chaos.history.HistoryWriter;
+import io.rialto.client.sdk.CommandResult;
+import io.rialto.node.hosting.HostedMachine;
+import io.rialto.node.ingress.reads.AuditXml;
+import io.rialto.node.machine.chassis.AuditBlock;
+import io.rialto.node.machine.chassis.AuditReader;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.ClusterLife;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.InMemoryState;
+import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.Rows;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.trading.AccountReader;
+import io.rialto.node.machine.trading.AuditBlocks;
+import io.rialto.node.machine.trading.CallReply;
+import io.rialto.node.machine.trading.CallRules;
+import io.rialto.node.machine.trading.DeclaredCall;
+import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.QueryContext;
+import io.rialto.node.machine.trading.Quote;
+import io.rialto.node.trading.HostedTrading;
+import io.rialto.node.trading.TradingReplies;
+import io.rialto.node.trading.TradingXml;
+import io.rialto.proto.calls.EventPage;
+import io.rialto.proto.calls.ListEventsRequest;
+import io.rialto.proto.shape.MachineCalls;
+import io.rialto.proto.trading.Command;
+import io.rialto.proto.trading.Consistency;
+import io.rialto.proto.trading.MachineCall;
+import io.rialto.proto.trading.QueryReply;
+import io.rialto.proto.trading.Reply;
+import io.rialto.proto.trading.ResultCode;
+import io.rialto.proto.trading.SummaryReply;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** A seeded log on the real state machine, in memory, recorded as a chaos run would record it. */
+final class SeededRun implements QueryContext, QueryContext.AuditSource {
+  private static final int ENTRIES = 250;
+  private static final List<Integer> PAUSES_MILLIS =
+      List.of(0, 0, 0, 1, 1, 1, 1, 999, 1_000, 10_000, 30_000);
+  private static final String NODE = "n1";
+
+  final List<HistoryRecord> records = new ArrayList<>();
+  final String auditLog;
+
+  private final InMemoryState state = new InMemoryState();
+  private final Map<String, String> cursors = new HashMap<>();
+  private final int settledPerEntryMax;
+  private final Random random;
+  private final RandomTrades trades;
+  private final HostedMachine.Decoder decoder;
+  private final Chassis machine;
+  private long nowMillis = 1_790_000_000_000L;
+  private long index;
+  private long lastNumber;
+
+  SeededRun(long seed, int settledPerEntryMax) {
+    this.settledPerEntryMax = settledPerEntryMax;
+    random = new Random(seed);
+    trades = new RandomTrades(random);
+    HostedTrading trading =
+        new HostedTrading(new MachineLimits(1, 1, 1, 100, 1 << 16, settledPerEntryMax));
+    decoder = trading.newDecoder();
+    machine = new Chassis(state, trading);
+    ClusterLife life = new ClusterLife(1, ClusterLife.FIRST_SESSION_MIN, false);
+    apply(new Entry(1, 1, life, Rows.SEVENTH_FORM, null, NODE, nowMillis, List.of(), List.of()));
+    records.add(new HistoryRecord.RunBegan(0, 1, nowMillis, seed, List.of(), false, 1));
+    while (index < ENTRIES) {
+      readFeed(random.nextBoolean() ? "" : trades.any(RandomTrades.USERS));
+      trade();
+      readAccount(trades.any(RandomTrades.USERS));
+    }
+    records.add(new HistoryRecord.AuditTaken(records.size(), NODE, "audit.xml", index));
+    records.add(new HistoryRecord.RunEnded(records.size(), ""));
+    auditLog = dump();
+  }
+
+  /** Checks a history and an audit log: this run's, or damaged copies of them. */
+  CheckOutcome check(Path folder, List<HistoryRecord> history, String xml) throws IOException {
+    Path file = folder.resolve("history.jsonl");
+    try (HistoryWriter writer = HistoryWriter.create(file)) {
+      history.forEach(writer::write);
+    }
+    Files.writeString(folder.resolve("audit.xml"), xml);
+    return HistoryCheck.check(file, settledPerEntryMax);
+  }
+
+  private EntryResult apply(Entry entry) {
+    EntryResult result = machine.apply(entry, true);
+    state.write(result.changes());
+    index = entry.index();
+    return result;
+  }
+
+  private void trade() {
+    nowMillis += trades.any(PAUSES_MILLIS);
+    List<Quote> quotes =
+        RandomTrades.SYMBOLS.stream()
+            .filter(any -> random.nextInt(8) == 0)
+            .map(this::quote)
+            .toList();
+    List<Command> commands =
+        Stream.generate(() -> trades.next(nowMillis).toBuilder().setNumber(++lastNumber).build())
+            .limit(random.nextInt(5))
+            .toList();
+    List<Operation> operations = new ArrayList<>();
+    int first = records.size();
+    for (Command command : commands) {
+      invoke(new Call.Request("", command));
+      operations.add(
+          new Operation.RequestCommand("", "", decoder.command(command, Integer.MAX_VALUE)));
+    }
+    EntryResult result = apply(new Entry(index + 1, 1, NODE, nowMillis, quotes, operations));
+    for (int i = 0; i < commands.size(); i++) {
+      Reply reply = TradingReplies.reply(result.results().get(i));
+      trades.heard(commands.get(i), reply);
+      CommandResult.Kind kind =
+          reply.getCode() == ResultCode.OK ? CommandResult.Kind.DONE : CommandResult.Kind.REJECTED;
+      answer(first + i, new Answer.OfCommand(new CommandResult(kind, reply, 0, 0, 1)));
+    }
+  }
+
+  private Quote quote(String symbol) {
+    return new Quote(
+        symbol,
+        trades.any(RandomTrades.PRICES),
+        "ann",
+        ++lastNumber,
+        0,
+        nowMillis,
+        nowMillis,
+        "key",
+        "proxy",
+        "k",
+        new byte[1]);
+  }
+
+  private void readAccount(String user) {
+    var summary = AccountReader.summary(state, user);
+    if (summary != null) {
+      answer(
+          invoke(new Call.Read(user, Consistency.STRICT)),
+          new Answer.OfRead(
+              SummaryReply.newBuilder()
+                  .setCode(ResultCode.OK)
+                  .setLogIndex(index)
+                  .setLogTimeMillis(nowMillis)
+                  .setSummary(TradingReplies.summary(summary))
+                  .build()));
+    }
+  }
+
+  private void readFeed(String user) {
+    MachineCall call =
+        MachineCalls.of(
+            ListEventsRequest.newBuilder()
+                .setUser(user)
+                .setAfter(cursors.getOrDefault(user, ""))
+                .setLimit(1 + random.nextInt(9))
+                .build());
+    ByteString body = query(CallRules.STANDARD.query(call.getType()), call);
+    cursors.put(user, TypedCalls.parse(EventPage.parser(), body).getCursor());
+    answer(
+        invoke(new Call.Query(call, Consistency.STRICT)),
+        new Answer.OfQuery(
+            QueryReply.newBuilder()
+                .setCode(ResultCode.OK)
+                .setLogIndex(index)
+                .setLogTimeMillis(nowMillis)
+                .setBody(body)
+                .build()));
+  }
+
+  private <Q extends Message> ByteString query(DeclaredCall<Q> declared, MachineCall call) {
+    return ((CallReply) declared.answer(declared.parse(call.getBody()), this).body()).bytes();
+  }
+
+  /** A record's place serves as its time and as its operation's id. */
+  private int invoke(Call call) {
+    int operation = records.size();
+    records.add(new HistoryRecord.Invoked(operation, operation, "client", "client", call));
+    return operation;
+  }
+
+  private void answer(int operation, Answer answer) {
+    records.add(new HistoryRecord.Returned(records.size(), operation, operation, answer));
+  }
+
+  private String dump() {
+    StringBuilder text = new StringBuilder("<log>\n");
+    TradingXml xml = new TradingXml(new AuditXml(text));
+    AuditReader.everyone(
+        state,
+        1,
+        index,
+        block -> {
+          AuditBlocks.decode(block).forEach(xml::write);
+          return true;
+        });
+    return text.append("</log>\n").toString();
+  }
+
+  @Override
+  public StateReader state() {
+    return state;
+  }
+
+  @Override
+  public boolean isLinearizable() {
+    return true;
+  }
+
+  @Override
+  public boolean mayRead(String user) {
+    return true;
+  }
+
+  @Override
+  public AuditSource audit(String user) {
+    return this;
+  }
+
+  @Override
+  public long visibleFromMillis() {
+    return 0;
+  }
+
+  @Override
+  public long firstVisibleIndex() {
+    return 0;
+  }
+
+  @Override
+  public Optional<Obstacle> blocks(
+      long fromIndex, LongConsumer progress, Predicate<AuditBlock> visitor) {
+    AuditReader.everyone(state, fromIndex, index, visitor);
+    return Optional.empty();
+  }
+}
