@@ -7,7 +7,19 @@ from dataclasses import dataclass, field
 from typing import Literal
 
 from ._contract import access_pb2 as access
-from ._methods import CREATE_KEY, LIST_KEYS, LOG_IN, LOG_OUT, MAKE_CODE, PUT_USER, REVOKE_KEY, SET_PASSWORD, Method, Q, R
+from ._methods import (
+    CREATE_KEY,
+    LIST_KEYS,
+    LOG_IN,
+    LOG_OUT,
+    MAKE_CODE,
+    PUT_USER,
+    REVOKE_KEY,
+    SET_PASSWORD,
+    Method,
+    Q,
+    R,
+)
 from ._process import OwningProcess
 from ._retries import Calls
 from .codes import ResultCode, Role
