@@ -46,6 +46,15 @@ final class ClientLimits {
   /** A request id is sent for this long after it may have been applied; nodes keep it 10 min. */
   static final long REQUEST_RETRY_MILLIS_MAX = 9 * 60_000;
 
+  /** One call resends an order or a transfer for this long; nodes keep its id 10 min or more. */
+  static final long CALL_RETRY_MILLIS_MAX = 8 * 60_000;
+
+  /** Events in one reply (calls.proto). */
+  static final int EVENT_PAGE_MAX = 1_000;
+
+  /** How long a node holds a request for events while there are none (calls.proto). */
+  static final int EVENT_WAIT_MILLIS_MAX = 3_000;
+
   /** Requests of unknown outcome whose retry window a client remembers. */
   static final int UNKNOWN_REQUESTS_MAX = 10_000;
 

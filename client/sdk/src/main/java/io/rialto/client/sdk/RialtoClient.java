@@ -214,17 +214,28 @@ public final class RialtoClient implements Trader, AutoCloseable {
    *     made up, which protects the retries of this call alone
    */
   public CompletableFuture<CommandResult> request(String requestId, Command command) {
+    String id = requestId.isEmpty() ? UUID.randomUUID().toString() : requestId;
+    return send(id, command, unknownRequests, options.deadlineNanos());
+  }
+
+  /** A command that is idempotent by itself: it has no request id, and each call is independent. */
+  CompletableFuture<CommandResult> requestIdempotent(Command command) {
+    long nanosMax = ClientLimits.CALL_RETRY_MILLIS_MAX * Wires.NANOS_PER_MILLI;
+    return send("", command, new UnknownRequests(), Math.min(options.deadlineNanos(), nanosMax));
+  }
+
+  private CompletableFuture<CommandResult> send(
+      String id, Command command, UnknownRequests unknown, long deadlineNanos) {
     Optional<String> fault = CommandShape.check(command, SymbolRules.EXCHANGE);
     if (fault.isPresent()) {
       return notSent(CommandResult.Kind.REJECTED, ResultCode.INVALID_ARGUMENT, fault.get());
     }
-    String id = requestId.isEmpty() ? UUID.randomUUID().toString() : requestId;
     ExecuteRequest request =
         ExecuteRequest.newBuilder().setRequestId(id).setCommand(command).build();
     ResultFuture<CommandResult> future = new ResultFuture<>(resultThread);
-    new RequestCall(wires, unknownRequests, request)
+    new RequestCall(wires, unknown, request)
         .start(
-            options.deadlineNanos(),
+            deadlineNanos,
             result -> {
               seen(result.reply().getLogIndex());
               future.deliver(result);
@@ -368,6 +379,15 @@ public final class RialtoClient implements Trader, AutoCloseable {
           seenLog.seen(reply.getClusterLife(), reply.getLogIndex());
           visitor.accept(reply);
         });
+  }
+
+  /** Orders, transfers, events, the latest quotes and the rules; it ends with this client. */
+  public TradingClient trading() {
+    return new TradingClient(this, options);
+  }
+
+  boolean isClosed() {
+    return closed.get();
   }
 
   /** What concerns users and log-ins, over this client's connections; it ends with this client. */

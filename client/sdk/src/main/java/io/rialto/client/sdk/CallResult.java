@@ -1,0 +1,36 @@
+package io.rialto.client.sdk;
+
+import io.rialto.proto.trading.Reply;
+import java.util.Optional;
+
+/**
+ * How a call of {@link TradingClient} ended.
+ *
+ * @param reply its code, reason and message, and whether it is a duplicate
+ * @param body present if the call is done, and for a rejection that concerns an order, a transfer
+ *     or a gap in the events
+ */
+public record CallResult<T>(Reply reply, Optional<T> body) {
+
+  /** A query never ends as {@code UNKNOWN}. */
+  public CommandResult.Kind kind() {
+    return CommandResult.Kind.of(reply.getCodeValue());
+  }
+
+  /** Whether {@link #kind} is {@code DONE}. */
+  public boolean isDone() {
+    return kind() == CommandResult.Kind.DONE;
+  }
+
+  /**
+   * The body of a call that is done.
+   *
+   * @throws IllegalStateException with the code and the message if it ended otherwise
+   */
+  public T orElseThrow() {
+    if (!isDone()) {
+      throw new IllegalStateException(reply.getCode() + ": " + reply.getMessage());
+    }
+    return body.orElseThrow();
+  }
+}

@@ -1,0 +1,218 @@
+package io.rialto.client.sdk;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import io.rialto.proto.calls.CancelOrderRequest;
+import io.rialto.proto.calls.Event;
+import io.rialto.proto.calls.EventPage;
+import io.rialto.proto.calls.GetOrderRequest;
+import io.rialto.proto.calls.GetQuoteRequest;
+import io.rialto.proto.calls.GetRulesRequest;
+import io.rialto.proto.calls.ListEventsRequest;
+import io.rialto.proto.calls.ListOrdersRequest;
+import io.rialto.proto.calls.ListTransfersRequest;
+import io.rialto.proto.calls.MakeTransferRequest;
+import io.rialto.proto.calls.Order;
+import io.rialto.proto.calls.OrderPage;
+import io.rialto.proto.calls.OrderReply;
+import io.rialto.proto.calls.PlaceOrderRequest;
+import io.rialto.proto.calls.QuoteReply;
+import io.rialto.proto.calls.Rules;
+import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.calls.Transfer;
+import io.rialto.proto.calls.TransferPage;
+import io.rialto.proto.calls.TransferReply;
+import io.rialto.proto.trading.Consistency;
+import io.rialto.proto.trading.QueryReply;
+import io.rialto.proto.trading.Reply;
+import io.rialto.proto.trading.ResultCode;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Orders, transfers, events, the latest quotes and the cluster's rules, as {@code calls.proto}
+ * describes them. They need storage format 7. Thread-safe.
+ *
+ * <p>Futures complete as those of {@link RialtoClient} do: a rejection or an unknown outcome is a
+ * result. Commands use no session, so concurrent ones are applied in any order, and the caller
+ * bounds how many are in flight. To settle an unknown outcome, make the same call again, from any
+ * client. Queries are linearizable.
+ */
+public final class TradingClient {
+  private final RialtoClient client;
+  private final long waitMillisMax;
+
+  TradingClient(RialtoClient client, ClientOptions options) {
+    this.client = client;
+    this.waitMillisMax = Math.min(ClientLimits.EVENT_WAIT_MILLIS_MAX, options.deadlineMillis() / 2);
+  }
+
+  /** Places an order, once per client id. A repeat returns the order in its current state. */
+  public CompletableFuture<CallResult<Order>> placeOrder(String user, PlaceOrderRequest request) {
+    return command(user, request, OrderReply.parser(), OrderReply::getOrder);
+  }
+
+  /** Cancels an open order. If it has filled, the rejection has the reason {@code ORDER_FILLED}. */
+  public CompletableFuture<CallResult<Order>> cancelOrder(String user, String id) {
+    return command(
+        user,
+        CancelOrderRequest.newBuilder().setId(id).build(),
+        OrderReply.parser(),
+        OrderReply::getOrder);
+  }
+
+  /** Reads an order by the id that the cluster gave it. */
+  public CompletableFuture<CallResult<Order>> order(String id) {
+    return query(
+        GetOrderRequest.newBuilder().setId(id).build(), OrderReply.parser(), OrderReply::getOrder);
+  }
+
+  /** One page of an account's orders, newest first. Only an empty {@code next} ends the list. */
+  public CompletableFuture<CallResult<OrderPage>> orders(ListOrdersRequest request) {
+    return query(request, OrderPage.parser(), page -> page);
+  }
+
+  /** Deposits or withdraws cash, once per client id. */
+  public CompletableFuture<CallResult<Transfer>> transfer(
+      String user, MakeTransferRequest request) {
+    return command(user, request, TransferReply.parser(), TransferReply::getTransfer);
+  }
+
+  /** One page of an account's transfers, newest first. */
+  public CompletableFuture<CallResult<TransferPage>> transfers(ListTransfersRequest request) {
+    return query(request, TransferPage.parser(), page -> page);
+  }
+
+  /**
+   * One page of events, oldest first. A gap is a rejection whose body has the cursor to resume at.
+   * The request's wait is cut to 3 s, and to half of the client's deadline.
+   */
+  public CompletableFuture<CallResult<EventPage>> events(ListEventsRequest request) {
+    int waitMillis = (int) Math.min(request.getWaitMillis(), waitMillisMax);
+    return query(
+        request.toBuilder().setWaitMillis(waitMillis).build(), EventPage.parser(), page -> page);
+  }
+
+  /**
+   * Passes each event to the visitor, once and in order, across failovers. It blocks until the
+   * client is closed, and calls the visitor on the calling thread.
+   *
+   * @param user empty for everyone's events
+   * @param after the cursor of an event or a summary; empty for the feed's beginning
+   * @throws EventGapException if events are hidden, lost or undone
+   * @throws RejectedException if the cluster refuses
+   * @throws IOException if no node answers by the deadline, or the caller is interrupted
+   */
+  public void followEvents(String user, String after, Consumer<Event> visitor) throws IOException {
+    ListEventsRequest.Builder request =
+        ListEventsRequest.newBuilder()
+            .setUser(user)
+            .setAfter(after)
+            .setLimit(ClientLimits.EVENT_PAGE_MAX)
+            .setWaitMillis(ClientLimits.EVENT_WAIT_MILLIS_MAX);
+    while (!client.isClosed()) {
+      CallResult<EventPage> result = awaitEvents(request.build());
+      if (result.isDone()) {
+        result.orElseThrow().getEventsList().forEach(visitor);
+        request.setAfter(result.orElseThrow().getCursor());
+      } else if (!client.isClosed()) {
+        throw failure(result);
+      }
+    }
+  }
+
+  private CallResult<EventPage> awaitEvents(ListEventsRequest request) throws IOException {
+    try {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      return events(request).get();
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted while following events");
+    } catch (ExecutionException malformed) {
+      throw new IOException(malformed.getCause());
+    }
+  }
+
+  private static IOException failure(CallResult<EventPage> result) {
+    Reply reply = result.reply();
+    if (result.kind() != CommandResult.Kind.REJECTED) {
+      return new IOException(reply.getMessage());
+    }
+    return result.body().isPresent()
+        ? new EventGapException(
+            reply.getMessage(), reply.getReason(), result.body().get().getCursor())
+        : new RejectedException(reply.getMessage());
+  }
+
+  /** The latest replicated price, however old. It fetches and logs nothing. */
+  public CompletableFuture<CallResult<QuoteReply>> latestQuote(String symbol) {
+    return query(
+        GetQuoteRequest.newBuilder().setSymbol(symbol).build(),
+        QuoteReply.parser(),
+        quote -> quote);
+  }
+
+  /** The cluster's settings. */
+  public CompletableFuture<CallResult<Rules>> rules() {
+    return query(GetRulesRequest.getDefaultInstance(), Rules.parser(), rules -> rules);
+  }
+
+  /**
+   * Changes the cluster's settings; for administrators.
+   *
+   * @param user the name under which the audit log records it
+   */
+  public CompletableFuture<CallResult<Rules>> setRules(String user, SetRulesRequest request) {
+    return client
+        .request("", Commands.call(user, request))
+        .thenApply(result -> read(result.reply(), Rules.parser(), rules -> rules));
+  }
+
+  private <R, T> CompletableFuture<CallResult<T>> command(
+      String user, Message request, Parser<R> parser, Function<R, T> part) {
+    return client
+        .requestIdempotent(Commands.call(user, request))
+        .thenApply(result -> read(result.reply(), parser, part));
+  }
+
+  private <R, T> CompletableFuture<CallResult<T>> query(
+      Message request, Parser<R> parser, Function<R, T> part) {
+    return client
+        .query(request, Consistency.STRICT)
+        .thenApply(reply -> read(asReply(reply), parser, part));
+  }
+
+  private static Reply asReply(QueryReply reply) {
+    boolean isUnknown = CommandResult.Kind.of(reply.getCodeValue()) == CommandResult.Kind.UNKNOWN;
+    return Reply.newBuilder()
+        .setCodeValue(isUnknown ? ResultCode.UNAVAILABLE_VALUE : reply.getCodeValue())
+        .setReason(reply.getReason())
+        .setMessage(reply.getMessage())
+        .setLogIndex(reply.getLogIndex())
+        .setTerm(reply.getTerm())
+        .setLogTimeMillis(reply.getLogTimeMillis())
+        .setRetryAfterMillis(reply.getRetryAfterMillis())
+        .setBody(reply.getBody())
+        .build();
+  }
+
+  private static <R, T> CallResult<T> read(Reply reply, Parser<R> parser, Function<R, T> part) {
+    if (reply.getCode() != ResultCode.OK && reply.getBody().isEmpty()) {
+      return new CallResult<>(reply, Optional.empty());
+    }
+    try {
+      return new CallResult<>(reply, Optional.of(part.apply(parser.parseFrom(reply.getBody()))));
+    } catch (InvalidProtocolBufferException malformed) {
+      throw new UncheckedIOException("the node's reply does not follow calls.proto", malformed);
+    }
+  }
+}
