@@ -43,6 +43,9 @@ class ScriptedNode(trading_pb2_grpc.TradingServicer, access_pb2_grpc.AccessServi
         self.resolves: deque[trading.Reply] = deque()
         self.commands: list[trading.SessionCommand] = []
         self.summaries: list[trading.SummaryRequest] = []
+        self.requests: list[trading.ExecuteRequest] = []
+        self.queries: list[trading.QueryRequest] = []
+        self.answers: deque[trading.QueryReply] = deque()
         self.tokens: list[str] = []
         self.ended: list[int] = []
         self.applied: dict[tuple[int, int], trading.Reply] = {}
@@ -117,6 +120,16 @@ class ScriptedNode(trading_pb2_grpc.TradingServicer, access_pb2_grpc.AccessServi
             if isinstance(step, Lost):
                 context.abort(grpc.StatusCode.UNAVAILABLE, "Socket closed")
             return reply
+
+    def Execute(self, request: trading.ExecuteRequest, context: Any) -> trading.Reply:
+        self.requests.append(request)
+        step = self.steps.popleft()
+        assert isinstance(step, trading.Reply)
+        return step
+
+    def Query(self, request: trading.QueryRequest, context: Any) -> trading.QueryReply:
+        self.queries.append(request)
+        return self.answers.popleft()
 
     def OpenSession(self, request: trading.OpenSessionRequest, context: Any) -> trading.OpenSessionReply:
         self._name_leader(context)

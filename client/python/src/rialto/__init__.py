@@ -3,7 +3,16 @@
 from .access import Access, ApiKey, LogIn
 from .client import Client
 from .codes import CommandKind, Consistency, ResultCode, Role
-from .errors import Handle, RejectedError, RetryError, RialtoError, UnknownOutcomeError
+from .errors import (
+    EventGapError,
+    Handle,
+    RejectedError,
+    RetryError,
+    RialtoError,
+    UnknownCallOutcomeError,
+    UnknownOutcomeError,
+)
+from .trading import Trading
 
 __all__ = [
     "Access",
@@ -11,6 +20,7 @@ __all__ = [
     "Client",
     "CommandKind",
     "Consistency",
+    "EventGapError",
     "Handle",
     "LogIn",
     "RejectedError",
@@ -18,5 +28,7 @@ __all__ = [
     "RetryError",
     "RialtoError",
     "Role",
+    "Trading",
+    "UnknownCallOutcomeError",
     "UnknownOutcomeError",
 ]

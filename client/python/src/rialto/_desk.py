@@ -166,9 +166,14 @@ def _unsettled(session: Session, handle: Handle, ending: Ending[trading.Reply]) 
 def _result(reply: trading.Reply) -> trading.Reply:
     if reply.code == trading.OK:
         return reply
+    raise rejection(reply)
+
+
+def rejection(reply: trading.Reply) -> RejectedError:
+    """The error for a final reply that is not OK."""
     rejected = RejectedError(reply.code, reply.message, reply.needed, reply.available, reply.log_index)
     rejected.detail = reply.reason
     if reply.detail:
         is_known = reply.detail in trading.RejectionDetail.values()
         rejected.detail = trading.RejectionDetail.Name(reply.detail) if is_known else str(reply.detail)
-    raise rejected
+    return rejected

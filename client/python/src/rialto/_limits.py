@@ -6,6 +6,12 @@ MESSAGE_BYTES_MAX = 16 * 1024 * 1024
 """A reply; the service sends far less."""
 REQUEST_BYTES_MAX = 64 * 1024
 """A larger request is rejected unsent; no valid one comes near this."""
+EVENT_PAGE_MAX = 1000
+"""Events in one reply."""
+EVENT_WAIT_SECONDS_MAX = 3.0
+"""How long a node holds a request for events while there are none."""
+CALL_RETRY_SECONDS_MAX = 480.0
+"""How long one call resends an order or a transfer: less than the shortest retention of client ids."""
 
 CONNECT_SECONDS = 1.0
 """For a node to take a connection, before the next node is tried."""

@@ -147,6 +147,8 @@ OPEN_SESSION: Method[trading.OpenSessionRequest, trading.OpenSessionReply] = Met
 END_SESSION: Method[trading.EndSessionRequest, trading.EndSessionReply] = Method(_trading("EndSession"), _itself)
 RESOLVE: Method[trading.ResolveRequest, trading.ResolveReply] = Method(_trading("Resolve"), lambda read: read.reply)
 SUMMARY: Method[trading.SummaryRequest, trading.SummaryReply] = Method(_trading("Summary"), _itself)
+EXECUTE: Method[trading.ExecuteRequest, trading.Reply] = Method(_trading("Execute"), _itself)
+QUERY: Method[trading.QueryRequest, trading.QueryReply] = Method(_trading("Query"), _itself)
 LOG_IN: Method[access.LogInRequest, access.LogInReply] = Method(_access("LogIn"), _itself)
 LOG_IN_WITH_CERTIFICATE: Method[access.CertificateRequest, access.LogInReply] = Method(
     _access("LogInWithCertificate"), _itself

@@ -9,7 +9,7 @@ from ._contract import trading_pb2 as trading
 from .codes import CommandKind
 
 
-def summary(read: trading.Summary, log_index: int, log_time_millis: int) -> replies.Summary:
+def summary(read: trading.Summary, log_index: int, log_time_millis: int, event_cursor: str = "") -> replies.Summary:
     """An account in the state after a log index."""
     return replies.Summary(
         user=read.user,
@@ -24,6 +24,7 @@ def summary(read: trading.Summary, log_index: int, log_time_millis: int) -> repl
         transactions=tuple(_transaction(each) for each in read.transactions),
         log_index=log_index,
         log_time_millis=log_time_millis,
+        event_cursor=event_cursor,
     )
 
 

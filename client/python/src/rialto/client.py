@@ -25,9 +25,11 @@ from ._retries import Calls, require_small
 from ._seen_log import SeenLog
 from ._sessions import Sessions
 from ._summary_read import SummaryRead
+from ._typed_calls import TypedCalls
 from .access import Access
 from .codes import CommandKind, Consistency, ResultCode
 from .errors import Handle, RejectedError, RetryError
+from .trading import Trading
 
 T = TypeVar("T", bound=replies.Reply)
 
@@ -92,6 +94,7 @@ class Client:
         self._sessions = Sessions(self._calls, self._seen_log)
         self._desk = Desk(self._calls, self._sessions, self._seen_log)
         self._access = Access(self._anybody, self._calls, self._deadline_seconds, self._process)
+        self._trading = Trading(TypedCalls(self._calls, self._seen_log, self._deadline_seconds, self._process))
         self._member_watch = MemberWatch(endpoints, self._ring, self._connections, self._closing)
         self._member_watch.start()
         # A client that is dropped unclosed must not ask for ever. At exit, a handler may yet want to close it.
@@ -101,6 +104,11 @@ class Client:
     def access(self) -> Access:
         """Users and their log-ins, over this client's connections."""
         return self._access
+
+    @property
+    def trading(self) -> Trading:
+        """Orders, transfers, events, the latest quotes and the cluster's rules, over this client's connections."""
+        return self._trading
 
     def add(self, user: str, amount_cents: int) -> replies.AmountReply:
         """Puts money into an account, which creates it."""
@@ -251,7 +259,8 @@ class Client:
             raise RetryError(ResultCode.UNAVAILABLE, f"no node could answer by the deadline ({ending.trouble})")
         if ending.reply.code != trading.OK:
             raise RejectedError(ending.reply.code, ending.reply.message)
-        return _reading.summary(ending.reply.summary, ending.reply.log_index, ending.reply.log_time_millis)
+        reply = ending.reply
+        return _reading.summary(reply.summary, reply.log_index, reply.log_time_millis, reply.event_cursor)
 
     def close(self) -> None:
         """Ends the session, which makes room for another, unless an outcome is unknown: that can still be resolved.

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .codes import CommandKind, ResultCode, name_of
+from .resources import Order, Transfer
 
 
 @dataclass(frozen=True)
@@ -41,12 +42,26 @@ class RejectedError(RialtoError):
     """
 
     detail: str = ""
+    order: Order | None = None
+    """The order that a rejection by `Client.trading` concerns, if any."""
+    transfer: Transfer | None = None
+    """Likewise, the transfer."""
 
     def __init__(self, code: int, message: str, needed: int = 0, available: int = 0, log_index: int = 0) -> None:
         super().__init__(code, message)
         self.needed = needed
         self.available = available
         self.log_index = log_index
+
+
+class EventGapError(RejectedError):
+    """Events are unavailable; `detail` is EVENTS_HIDDEN, EVENTS_LOST or EVENTS_UNDONE. The feed resumes at `cursor`."""
+
+    cursor: str = ""
+
+
+class UnknownCallOutcomeError(RialtoError):
+    """A command of `Client.trading` may have been applied. It has no handle: the same call again settles it."""
 
 
 class RetryError(RialtoError):

@@ -3,7 +3,7 @@ cluster's own clock; shares are whole."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 
 @dataclass(frozen=True)
@@ -144,6 +144,8 @@ class Summary:
     """The latest 20 commands, rejected ones too."""
     log_index: int
     log_time_millis: int
+    event_cursor: str = field(default="", compare=False)
+    """Where `Trading.events` continues this state. Empty from `display_summary`, and before storage format 7."""
 
 
 @dataclass(frozen=True)

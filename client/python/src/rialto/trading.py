@@ -1,0 +1,178 @@
+"""Orders, transfers, events, the latest quotes and the cluster's rules."""
+
+from __future__ import annotations
+
+import uuid
+from collections.abc import Iterator
+from typing import Any, Literal, TypeVar
+
+from . import _limits
+from ._contract import calls_pb2 as calls
+from ._contract.trading_pb2 import OK
+from ._desk import rejection
+from ._typed_calls import TypedCalls
+from .errors import EventGapError, RejectedError, RetryError
+from .resources import Event, LatestQuote, Order, Rules, Transfer
+
+T = TypeVar("T")
+
+
+class Trading:
+    """The calls of calls.proto, as `Client.trading`. They need storage format 7. Thread-safe.
+
+    Each raises RejectedError or RetryError as the client's commands do. A command can also raise
+    UnknownCallOutcomeError: make the same call again, from any client. Reads are linearizable.
+    """
+
+    def __init__(self, typed_calls: TypedCalls) -> None:
+        self._calls = typed_calls
+
+    def place_order(
+        self,
+        user: str,
+        side: Literal["buy", "sell"],
+        symbol: str,
+        shares: int,
+        *,
+        client_id: str,
+        type: Literal["market", "limit", "stop"] = "market",
+        price_cents: int = 0,
+        expires_millis: int = 0,
+    ) -> Order:
+        """Places an order, once per client id. A repeat returns the order in its current state."""
+        request = calls.PlaceOrderRequest(
+            client_id=client_id,
+            symbol=symbol,
+            side=side,
+            shares=_whole(shares),
+            type=type,
+            price_cents=_whole(price_cents),
+            expires_millis=_whole(expires_millis),
+        )
+        return self._change_order(user, request)
+
+    def cancel_order(self, user: str, order_id: str) -> Order:
+        """Cancels an open order. If it has filled, the RejectedError has the detail ORDER_FILLED and the order."""
+        return self._change_order(user, calls.CancelOrderRequest(id=order_id))
+
+    def order(self, order_id: str) -> Order:
+        """Reads an order by the id that the cluster gave it."""
+        return _read(Order, self._query(calls.GetOrderRequest(id=order_id), calls.OrderReply).order)
+
+    def orders(self, user: str, *, status: str | None = None, client_id: str | None = None) -> Iterator[Order]:
+        """An account's orders, newest first. Pages are fetched during the iteration."""
+        request = calls.ListOrdersRequest(user=user, status=_filter(status), client_id=_filter(client_id))
+        return (_read(Order, each) for page in self._pages(request, calls.OrderPage) for each in page.orders)
+
+    def deposit(self, user: str, amount_cents: int, *, client_id: str, memo: str = "") -> Transfer:
+        """Adds cash, once per client id, and opens the account if there is none."""
+        return self._transfer(user, "deposit", amount_cents, client_id, memo)
+
+    def withdraw(self, user: str, amount_cents: int, *, client_id: str, memo: str = "") -> Transfer:
+        """Takes available cash out, once per client id."""
+        return self._transfer(user, "withdrawal", amount_cents, client_id, memo)
+
+    def transfers(self, user: str, *, client_id: str | None = None) -> Iterator[Transfer]:
+        """An account's transfers, newest first. Pages are fetched during the iteration."""
+        request = calls.ListTransfersRequest(user=user, client_id=_filter(client_id))
+        return (_read(Transfer, each) for page in self._pages(request, calls.TransferPage) for each in page.transfers)
+
+    def events(self, user: str = "", *, after: str = "", follow: bool = False) -> Iterator[Event]:
+        """A user's events, or everyone's, each once and oldest first, after the cursor of an event or a summary.
+
+        The iteration ends at the end of the log or, with `follow`, when the client is closed. It raises EventGapError
+        where events are hidden, lost or undone.
+        """
+        wait_seconds = min(_limits.EVENT_WAIT_SECONDS_MAX, self._calls.deadline_seconds / 2) if follow else 0
+        request = calls.ListEventsRequest(
+            user=user, after=after, limit=_limits.EVENT_PAGE_MAX, wait_millis=int(wait_seconds * 1000)
+        )
+        while True:
+            try:
+                page = self._query(request, calls.EventPage)
+            except RetryError:
+                if follow and self._calls.closing.is_set():
+                    return
+                raise
+            yield from map(_event, page.events)
+            if not (follow or page.more):
+                return
+            request.after = page.cursor
+
+    def latest_quote(self, symbol: str) -> LatestQuote:
+        """The latest replicated price, however old. It fetches and logs nothing."""
+        return _read(LatestQuote, self._query(calls.GetQuoteRequest(symbol=symbol), calls.QuoteReply))
+
+    def rules(self) -> Rules:
+        """The cluster's settings."""
+        return _read(Rules, self._query(calls.GetRulesRequest(), calls.Rules))
+
+    def set_rules(self, user: str, *, client_id_retention_millis: int) -> Rules:
+        """Changes the cluster's settings; for administrators. The audit log records it under the name `user`."""
+        request = calls.SetRulesRequest(client_id_retention_millis=_whole(client_id_retention_millis))
+        reply = self._calls.command(user, request, str(uuid.uuid4()))
+        if reply.code != OK:
+            raise rejection(reply)
+        return _read(Rules, calls.Rules.FromString(reply.body))
+
+    def _change_order(self, user: str, request: Any) -> Order:
+        reply = self._calls.command(user, request)
+        order = _read(Order, calls.OrderReply.FromString(reply.body).order, duplicate=reply.duplicate)
+        if reply.code == OK:
+            return order
+        rejected = rejection(reply)
+        rejected.order = order if reply.body else None
+        raise rejected
+
+    def _transfer(self, user: str, kind: str, cents: int, client_id: str, memo: str) -> Transfer:
+        request = calls.MakeTransferRequest(client_id=client_id, type=kind, amount_cents=_whole(cents), memo=memo)
+        reply = self._calls.command(user, request)
+        transfer = _read(Transfer, calls.TransferReply.FromString(reply.body).transfer, duplicate=reply.duplicate)
+        if reply.code == OK:
+            return transfer
+        rejected = rejection(reply)
+        rejected.transfer = transfer if reply.body else None
+        raise rejected
+
+    def _pages(self, request: Any, page_type: Any) -> Iterator[Any]:
+        while True:
+            page = self._query(request, page_type)
+            yield page
+            if not page.next:
+                return
+            request.after = page.next
+
+    def _query(self, request: Any, body_type: Any) -> Any:
+        reply = self._calls.query(request)
+        body = body_type.FromString(reply.body)
+        if reply.code == OK:
+            return body
+        rejected = RejectedError(reply.code, reply.message)
+        if body_type is calls.EventPage and body.cursor:
+            rejected = gap = EventGapError(reply.code, reply.message)
+            gap.cursor = body.cursor
+        rejected.detail = reply.reason
+        raise rejected
+
+
+def _whole(value: int) -> int:
+    if not isinstance(value, int) or isinstance(value, bool):
+        raise TypeError(f"cents, shares and milliseconds are whole numbers (int), not {value!r}")
+    return value
+
+
+def _filter(value: str | None) -> str:
+    if value == "":
+        raise ValueError("a filter must not be empty: it would match everything")
+    return value or ""
+
+
+def _read(resource: type[T], message: Any, **others: Any) -> T:
+    """A resource has the field names of its message."""
+    return resource(**{name: getattr(message, name) for name in message.DESCRIPTOR.fields_by_name} | others)
+
+
+def _event(read: calls.Event) -> Event:
+    order = _read(Order, read.order) if read.HasField("order") else None
+    transfer = _read(Transfer, read.transfer) if read.HasField("transfer") else None
+    return _read(Event, read, order=order, transfer=transfer)

@@ -1,0 +1,125 @@
+"""Orders, transfers, events, quotes and rules."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+from conftest import Connect, StartNode
+from real_cluster import CHECKOUT, Cluster
+
+from rialto import Client, EventGapError, RejectedError, ResultCode, UnknownCallOutcomeError
+from rialto._contract import calls_pb2 as calls
+from rialto._contract import trading_pb2 as trading
+
+
+@pytest.fixture
+def client(cluster: Cluster) -> Iterator[Client]:
+    with Client(cluster.endpoints) as connected:
+        yield connected
+
+
+def answer(body: Any, reason: str = "") -> trading.QueryReply:
+    return trading.QueryReply(code="RULE_FAILED" if reason else "OK", reason=reason, body=body.SerializeToString())
+
+
+@pytest.mark.cluster
+def test_a_client_id_binds_a_transfer(client: Client) -> None:
+    first = client.trading.deposit("payee", 5_00, client_id="p-1", memo="wire")
+    again = client.trading.deposit("payee", 5_00, client_id="p-1", memo="wire")
+    assert (again, first.duplicate, again.duplicate) == (first, False, True)
+    with pytest.raises(RejectedError) as reused:
+        client.trading.deposit("payee", 6_00, client_id="p-1")
+    assert reused.value.detail == "CLIENT_ID_REUSED"
+    with pytest.raises(RejectedError) as short:
+        client.trading.withdraw("payee", 5_01, client_id="p-2")
+    assert (short.value.code, short.value.available) == (ResultCode.INSUFFICIENT_FUNDS, 5_00)
+    assert list(client.trading.transfers("payee")) == [short.value.transfer, first]
+    assert list(client.trading.transfers("payee", client_id="p-1")) == [first]
+
+
+@pytest.mark.cluster
+def test_the_events_after_a_summary_add_up_to_what_the_orders_did(client: Client) -> None:
+    client.trading.deposit("orderer", 100_000_00, client_id="p-1")
+    before = client.summary("orderer")
+    filled = client.trading.place_order("orderer", "buy", "PYO", 2, client_id="o-1")
+    assert filled.fill_price_cents > 0 and client.trading.latest_quote("PYO").price_cents > 0
+    with pytest.raises(RejectedError) as late:
+        client.trading.cancel_order("orderer", filled.id)
+    assert (late.value.detail, late.value.order) == ("ORDER_FILLED", filled)
+    rests = client.trading.place_order("orderer", "sell", "PYO", 1, client_id="o-2", type="limit", price_cents=10**9)
+    assert list(client.trading.orders("orderer", status="open")) == [client.trading.order(rests.id)] == [rests]
+    canceled = client.trading.cancel_order("orderer", rests.id)
+
+    events = list(client.trading.events("orderer", after=before.event_cursor))
+    assert (events[-1].type, events[-1].order, events[-1].transfer) == ("order_canceled", canceled, None)
+    assert sum(each.shares_change for each in events) == 2
+    assert before.cash_cents + sum(each.cash_change_cents for each in events) == client.summary("orderer").cash_cents
+
+
+@pytest.mark.cluster
+def test_rules_are_changed_within_their_limits(client: Client) -> None:
+    changed = client.trading.set_rules("admin", client_id_retention_millis=86_400_000)
+    with pytest.raises(RejectedError, match="INVALID_ARGUMENT"):
+        client.trading.set_rules("admin", client_id_retention_millis=0)
+    assert client.trading.rules() == changed
+    assert changed.client_id_retention_millis == 86_400_000
+
+
+@pytest.mark.cluster
+def test_the_manuals_example_runs(client: Client, capsys: pytest.CaptureFixture[str]) -> None:
+    page = (CHECKOUT / "docs/coding/python.md").read_text(encoding="utf-8")
+    exec(re.findall(r"^```python\n(.*?)^```$", page, re.DOTALL | re.MULTILINE)[1], {"client": client})
+    assert "order_filled" in capsys.readouterr().out
+
+
+def test_a_resent_transfer_has_no_request_id_and_a_corrected_clock(start_node: StartNode, connect: Connect) -> None:
+    cluster_time = 10**14
+    node = start_node(
+        trading.Reply(code="UNAVAILABLE", cluster_time_millis=cluster_time),
+        trading.Reply(code="UNKNOWN_OUTCOME"),
+        trading.Reply(code="PERMISSION_DENIED"),
+    )
+    with pytest.raises(UnknownCallOutcomeError):
+        connect(node).trading.deposit("ann", 1, client_id="p-1")
+    assert [each.request_id for each in node.requests] == ["", "", ""]
+    assert 0 < node.requests[0].sent_millis < cluster_time <= node.requests[1].sent_millis
+
+
+def test_a_follower_advances_over_empty_pages_and_stops_at_a_gap(start_node: StartNode, connect: Connect) -> None:
+    node = start_node()
+    node.answers.append(answer(calls.EventPage(cursor="a")))
+    node.answers.append(answer(calls.EventPage(cursor="c", events=[calls.Event(cursor="b")])))
+    node.answers.append(answer(calls.EventPage(cursor="x"), "EVENTS_LOST"))
+    events = connect(node).trading.events("ann", follow=True)
+    assert next(events).cursor == "b"
+    with pytest.raises(EventGapError) as gap:
+        next(events)
+    assert (gap.value.detail, gap.value.cursor) == ("EVENTS_LOST", "x")
+    asked = [calls.ListEventsRequest.FromString(each.call.body) for each in node.queries]
+    assert [(each.after, each.wait_millis) for each in asked] == [("", 3000), ("a", 3000), ("c", 3000)]
+
+
+def test_closing_the_client_ends_its_follower(start_node: StartNode, connect: Connect) -> None:
+    client = connect(start_node())
+    events = client.trading.events(follow=True)
+    client.close()
+    assert list(events) == []
+
+
+def test_a_list_goes_on_after_an_empty_page(start_node: StartNode, connect: Connect) -> None:
+    node = start_node()
+    node.answers.extend([answer(calls.OrderPage(next="p")), answer(calls.OrderPage(orders=[calls.Order(id="o")]))])
+    assert [each.id for each in connect(node).trading.orders("ann", status="filled")] == ["o"]
+    assert calls.ListOrdersRequest.FromString(node.queries[1].call.body).after == "p"
+
+
+def test_values_that_would_be_misread_are_refused(start_node: StartNode, connect: Connect) -> None:
+    client = connect(start_node())
+    dollars: Any = 250.0
+    with pytest.raises(TypeError, match="whole"):
+        client.trading.deposit("ann", dollars, client_id="p-1")
+    with pytest.raises(ValueError, match="empty"):
+        client.trading.transfers("ann", client_id="")
