@@ -69,6 +69,16 @@ class BenchCommandsIT {
     assertThat(ended.exitCode()).isEqualTo(figures.get("controlSaturated").asBoolean() ? 0 : 1);
   }
 
+  @Tag("extended")
+  @Tag("share-18")
+  @Test
+  void transfersAreEachAppliedOnceAndTheFirstStaysADuplicate() throws Exception {
+    JsonNode figures = successful("transfers --transfers=1000 --accounts=10");
+
+    requirePositive(figures, "transfersPerSecond", "bytesPerId");
+    assertThat(figures.required("repeatIsDuplicate").asBoolean()).isTrue();
+  }
+
   private LinkedCheckout.Ended bench(String arguments) throws IOException, InterruptedException {
     return checkout.run("rialto", ("bench " + arguments + " --json").split(" ", -1));
   }

@@ -18,6 +18,7 @@ import picocli.CommandLine.Spec;
       BenchSnapshotVerb.class,
       BenchQuotesVerb.class,
       BenchRefusalsVerb.class,
+      BenchTransfersVerb.class,
       BenchScaleVerb.class,
       BenchFiguresVerb.class
     })
@@ -30,6 +31,6 @@ public final class BenchVerb implements Runnable {
     throw new ParameterException(
         spec.commandLine(),
         "missing subcommand: throughput, latency, failover, restart, snapshot, quotes,"
-            + " refusals, scale or figures");
+            + " refusals, transfers, scale or figures");
   }
 }
