@@ -3,6 +3,7 @@ package io.rialto.launcher;
 import io.rialto.node.NodeMain;
 import io.rialto.quoteproxy.QuoteProxyMain;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -15,6 +16,20 @@ import picocli.CommandLine.Spec;
  * command lines. The launcher puts all programs on the class path for it.
  */
 public final class HelpMain {
+
+  /** Typed calls that {@code orders} and its like offer; their derived subcommands are unlisted. */
+  private static final Set<String> HAND_WRITTEN =
+      Set.of(
+          "place-order",
+          "cancel-order",
+          "get-order",
+          "list-orders",
+          "make-transfer",
+          "list-transfers",
+          "list-events",
+          "get-quote",
+          "set-rules",
+          "get-rules");
 
   private HelpMain() {}
 
@@ -30,7 +45,9 @@ public final class HelpMain {
   /** Everything that the launcher accepts, whichever program runs it. */
   static CommandLine allSubcommands() {
     CommandLine all = RialtoMain.commandLine();
-    RialtoMain.typedCalls().forEach(all::addSubcommand);
+    RialtoMain.typedCalls().stream()
+        .filter(call -> !HAND_WRITTEN.contains(call.name()))
+        .forEach(all::addSubcommand);
     List.of(new NodeMain(), new Completion()).forEach(all::addSubcommand);
     QuoteProxyMain.commandLine().getSubcommands().values().forEach(all::addSubcommand);
     addScripted(all, "train", "Runs a minute of load that makes later starts faster (JDK 25).");

@@ -60,7 +60,7 @@ public final class RialtoMain implements Runnable {
    * Runs a verb of the whole command line, or of the machine that takes trading's place in the
    * cluster that is meant.
    */
-  private static int execute(CommandLine whole, String... arguments) {
+  static int execute(CommandLine whole, String... arguments) {
     String verb = arguments.length == 0 ? "-" : arguments[0];
     boolean isCall = verb.equals("call") && arguments.length > 1;
     boolean isOurs =

@@ -54,6 +54,23 @@ public final class ReplyJson {
     return json;
   }
 
+  /** Only the fields that apply to a typed call. */
+  static ObjectNode outcome(Reply reply) {
+    CommandResult result =
+        new CommandResult(CommandResult.Kind.of(reply.getCodeValue()), reply, 0, 0, 0);
+    return of(Command.getDefaultInstance(), "", result)
+        .retain(
+            "kind",
+            "code",
+            "name",
+            "message",
+            "detail",
+            "logIndex",
+            "duplicate",
+            "needed",
+            "available");
+  }
+
   /** A code's name; one that is newer than this program has none, and shows its number. */
   static String name(Reply reply) {
     return reply.getCode() == ResultCode.UNRECOGNIZED

@@ -39,7 +39,7 @@ final class ReplyText {
     }
   }
 
-  private static String why(Reply reply) {
+  static String why(Reply reply) {
     String name = ReplyJson.name(reply);
     String message = reply.getMessage();
     if (message.isEmpty() || message.startsWith(name)) {

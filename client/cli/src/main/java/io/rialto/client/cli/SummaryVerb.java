@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
           + " linearizable unless --stale is given, and is not recorded in the audit log.",
       "With --json, prints one object per line: user, logIndex, logTime, cash,"
           + " available, reserved, holdings, pendingBuys, pendingSells, buyTriggers,"
-          + " sellTriggers, transactions."
+          + " sellTriggers, transactions, cursor."
     })
 final class SummaryVerb implements Callable<Integer> {
 
@@ -111,7 +111,8 @@ final class SummaryVerb implements Callable<Integer> {
   private void print(SummaryReply reply, Console console) {
     if (json) {
       console.printJson(
-          SummaryJson.of(reply.getSummary(), reply.getLogIndex(), reply.getLogTimeMillis()));
+          SummaryJson.of(reply.getSummary(), reply.getLogIndex(), reply.getLogTimeMillis())
+              .put("cursor", reply.getEventCursor().isEmpty() ? null : reply.getEventCursor()));
     } else {
       new SummaryText(console)
           .print(reply.getSummary(), reply.getLogIndex(), reply.getLogTimeMillis());

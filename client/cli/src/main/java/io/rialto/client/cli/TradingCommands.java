@@ -6,11 +6,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The verbs of this module, for the program that puts all verbs together. */
 public final class TradingCommands {
+
+  private static final Set<String> OF_TRADING =
+      Set.of("summary", "orders", "transfers", "events", "price", "rules");
 
   private TradingCommands() {}
 
@@ -20,6 +24,11 @@ public final class TradingCommands {
     for (TradingVerb.Shape shape : TradingVerb.SHAPES) {
       verbs.add(TradingVerb.spec(shape));
     }
+    verbs.add(spec(OrdersVerb::new));
+    verbs.add(spec(TransfersVerb::new));
+    verbs.add(spec(EventsVerb::new));
+    verbs.add(spec(PriceVerb::new));
+    verbs.add(spec(RulesVerb::new));
     verbs.add(spec(SummaryVerb::new));
     verbs.add(spec(WatchVerb::new));
     verbs.add(spec(DumplogVerb::new));
@@ -35,7 +44,7 @@ public final class TradingCommands {
 
   /** Whether a verb is of use to trading alone, so that another machine may have its name. */
   public static boolean isOfTrading(String verb) {
-    return verb.equals("summary")
+    return OF_TRADING.contains(verb)
         || TradingVerb.SHAPES.stream().anyMatch(shape -> verbOf(shape.kind()).equals(verb));
   }
 

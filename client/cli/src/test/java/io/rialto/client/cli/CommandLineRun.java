@@ -1,6 +1,6 @@
 package io.rialto.client.cli;
 
-import io.rialto.client.scripted.ScriptedNode;
+import io.rialto.client.scripted.InMemoryServer;
 import io.rialto.client.sdk.VirtualClient;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -22,7 +22,7 @@ record CommandLineRun(int exitCode, String out, String error) {
   }
 
   /** For a run that lasts until its deadline, which then takes no time. */
-  static CommandLineRun onVirtualTime(ScriptedNode node, String... arguments) {
+  static CommandLineRun onVirtualTime(InMemoryServer node, String... arguments) {
     Connector connector = options -> VirtualClient.connect(options, node);
     List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(List.of("--endpoints", node.endpoint()));

@@ -14,7 +14,9 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Measures the rate and the disk use of transfers with distinct client ids. Uses a temporary cluster with the default heap, and repeats the first transfer at the end.",
+      "Measures the rate and the disk use of transfers with distinct client ids. Uses a"
+          + " temporary cluster with the default heap, and repeats the first transfer"
+          + " at the end.",
       "Stops all processes that it started before it exits."
     },
     exitCodeListHeading = "%nExit codes:%n",
