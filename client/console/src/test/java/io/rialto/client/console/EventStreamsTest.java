@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.grpc.Context;
 import io.rialto.client.browser.ApiSpecification;
 import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.console.ops.ConsoleOptions;
 import io.rialto.client.scripted.ScriptedLog;
 import io.rialto.client.scripted.ScriptedNode;
 import io.rialto.client.sdk.ClientOptions;
-import io.grpc.Context;
 import io.rialto.proto.access.Role;
 import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.calls.EventPage;
@@ -46,10 +46,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Server-sent events and pages, from a node whose cursors count its events. */
+@Tag("full")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class EventStreamsTest {
   private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -162,10 +164,9 @@ class EventStreamsTest {
     feed(asked -> page(asked, 0));
     Iterator<String> lines = follow("").iterator();
     assertThat(lines.next()).isEqualTo(": heartbeat");
-    // The SDK gives this status up at once, and others at its deadline.
     node.queries =
-        query -> CompletableFuture.failedFuture(io.grpc.Status.UNIMPLEMENTED.asException());
-    await().atMost(PATIENCE).until(() -> lines.next().equals(": waiting for the cluster"));
+        query -> CompletableFuture.failedFuture(io.grpc.Status.UNAVAILABLE.asException());
+    await().atMost(PATIENCE).until(() -> lines.next().startsWith(": waiting"));
     feed(asked -> page(asked, 1));
     await().atMost(PATIENCE).until(() -> lines.next().startsWith("data:"));
 

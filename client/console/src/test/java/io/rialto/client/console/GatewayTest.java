@@ -253,7 +253,7 @@ class GatewayTest {
                 .method("OPTIONS", HttpRequest.BodyPublishers.noBody()));
     assertThat(preflight.statusCode()).isEqualTo(204);
     assertThat(preflight.headers().firstValue("Access-Control-Allow-Methods"))
-        .hasValue("GET, POST, DELETE");
+        .hasValue("GET, POST, DELETE, PATCH");
     assertThat(preflight.headers().firstValue("Access-Control-Allow-Headers").orElseThrow())
         .contains(
             "authorization",

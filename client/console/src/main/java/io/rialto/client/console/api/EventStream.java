@@ -122,6 +122,8 @@ final class EventStream {
     continueAfter(
         calls
             .cluster()
+            // This loop retries instead of the SDK, whose attempts would escape the pacing.
+            .relay(Duration.ofMillis(ConsoleLimits.CALL_MILLIS_MAX), () -> true)
             .query(calls.request().token(), position.build(), Consistency.STRICT)
             .whenComplete((reply, failure) -> streams.budget().release(limit))
             .thenCompose(this::send));
@@ -134,7 +136,7 @@ final class EventStream {
       case RETRY, UNKNOWN -> {
         isBehind = false;
         pauseMillis = RETRY_MILLIS;
-        yield write(": waiting for the cluster\n\n");
+        yield write(": waiting: " + answer.body().get("message") + "\n\n");
       }
       // Without an id: a client that reconnects by itself must not skip a gap.
       case REJECTED ->

@@ -146,7 +146,7 @@ public final class ConsoleLimits {
   public static final int STREAMS_PER_CONNECTION_MAX = 240;
 
   /** Polls for short pages, of all event streams together. */
-  public static final int STREAM_POLLS_PER_SECOND_MAX = 1_000;
+  public static final int STREAM_POLLS_PER_SECOND_MAX = 500;
 
   /** The send buffer of an event stream's socket. */
   public static final int STREAM_SOCKET_BYTES = 65_536;
