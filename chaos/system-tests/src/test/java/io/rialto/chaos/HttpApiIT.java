@@ -259,7 +259,8 @@ class HttpApiIT {
   @Test
   @Order(7)
   void aTiersLimitIsNamedAndHidesNoEarlierReply() throws Exception {
-    cli.ok("login", "root", "--password-file", checkout.path("password.txt").toString());
+    String password = checkout.write("password.txt", PASSWORD).toString();
+    cli.ok("login", "root", "--password-file", password);
     cli.ok("tiers", "set", "free", "--quotes-per-minute", "1");
     ValidatedApi bob = one.loggedIn("bob", PASSWORD);
     String quote = "{'command':'QUOTE','user':'bob','symbol':'QA'}";
