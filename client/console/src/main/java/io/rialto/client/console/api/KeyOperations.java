@@ -46,7 +46,8 @@ record KeyOperations(GatewayClient cluster, Executor threads) {
   private CompletableFuture<JsonAnswer> call(
       ApiRequest request, Function<AccessClient, JsonAnswer> blocking) {
     String token = request.token();
-    return CompletableFuture.supplyAsync(() -> blocking.apply(cluster.access(token)), threads);
+    return CompletableFuture.supplyAsync(
+        () -> blocking.apply(request.via(cluster).access(token)), threads);
   }
 
   private static JsonAnswer answer(KeyReply reply) {
