@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 final class OpenApi {
   private static final String COMPONENTS = "\ncomponents:\n";
 
+  @SuppressWarnings("InlineFormatString") // Too long to read among its arguments.
   private static final String ROUTE =
       """
     /methods/%1$s:
