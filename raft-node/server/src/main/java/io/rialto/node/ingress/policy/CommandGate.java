@@ -94,7 +94,8 @@ public final class CommandGate {
   }
 
   private Refusal denial(Identity identity, Command command) {
-    Refusal denial = identity.mayExecute(command);
+    Refusal outOfScope = KeyScopes.refusal(identity, command);
+    Refusal denial = outOfScope == null ? identity.mayExecute(command) : outOfScope;
     return denial == null ? rates.take(identity) : denial;
   }
 

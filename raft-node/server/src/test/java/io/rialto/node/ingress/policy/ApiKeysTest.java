@@ -47,6 +47,7 @@ import io.rialto.proto.access.Role;
 import io.rialto.proto.access.TierLimits;
 import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.access.WhoAmIRequest;
+import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.testcalls.ReadCashRequest;
@@ -221,6 +222,8 @@ class ApiKeysTest {
     WhoAmIReply who = access(key).whoAmI(WhoAmIRequest.getDefaultInstance());
     assertThat(who.getRole()).isEqualTo(Role.VIEWER);
     assertThat(who.getKey().getName()).isEqualTo("backend");
+    assertThat(execute(key, Commands.call("rex", SetRulesRequest.getDefaultInstance())))
+        .isEqualTo(ResultCode.PERMISSION_DENIED);
     assertThat(execute(key, add("alice", 1))).isEqualTo(ResultCode.OK);
 
     callers.put(PutUserRequest.newBuilder().setUser("rex").setRole(Role.TRADER));
