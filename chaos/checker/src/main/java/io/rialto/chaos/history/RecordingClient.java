@@ -79,6 +79,15 @@ public final class RecordingClient implements AutoCloseable {
         Answer.OfCommand::new);
   }
 
+  /** As {@link RialtoClient#requestIdempotent}, for an order or a transfer. */
+  public CompletableFuture<CommandResult> requestIdempotent(Command command) {
+    Command numbered = numbered(command);
+    return recorded(
+        new Call.Request("", numbered),
+        () -> client.requestIdempotent(numbered),
+        Answer.OfCommand::new);
+  }
+
   /** As {@link RialtoClient#resolve}. */
   public CompletableFuture<CommandResult> resolve(long session, long sequence) {
     return recorded(

@@ -172,7 +172,7 @@ final class Workload implements AutoCloseable {
       ClientSeat other = seats.get((seats.indexOf(user.seat()) + 1) % seats.size());
       racesInFlight++;
       var unused =
-          other.client().request("", command).thenRunAsync(() -> racesInFlight--, this::run);
+          other.client().requestIdempotent(command).thenRunAsync(() -> racesInFlight--, this::run);
     }
   }
 

@@ -218,8 +218,11 @@ public final class RialtoClient implements Trader, AutoCloseable {
     return send(id, command, unknownRequests, options.deadlineNanos());
   }
 
-  /** A command that is idempotent by itself: it has no request id, and each call is independent. */
-  CompletableFuture<CommandResult> requestIdempotent(Command command) {
+  /**
+   * Sends a typed call that is idempotent by itself, such as an order with a client id, without a
+   * request id. The retries could apply any other command twice.
+   */
+  public CompletableFuture<CommandResult> requestIdempotent(Command command) {
     long nanosMax = ClientLimits.CALL_RETRY_MILLIS_MAX * Wires.NANOS_PER_MILLI;
     return send("", command, new UnknownRequests(), Math.min(options.deadlineNanos(), nanosMax));
   }
