@@ -18,6 +18,7 @@ import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Fact;
 import io.rialto.node.machine.chassis.InMemoryState;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Rows;
@@ -27,7 +28,9 @@ import io.rialto.node.machine.trading.AuditBlocks;
 import io.rialto.node.machine.trading.CallReply;
 import io.rialto.node.machine.trading.CallRules;
 import io.rialto.node.machine.trading.DeclaredCall;
+import io.rialto.node.machine.trading.Detail;
 import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.MissingQuote;
 import io.rialto.node.machine.trading.QueryContext;
 import io.rialto.node.machine.trading.Quote;
 import io.rialto.node.trading.HostedTrading;
@@ -117,11 +120,14 @@ final class SeededRun implements QueryContext, QueryContext.AuditSource {
 
   private void trade() {
     nowMillis += trades.any(PAUSES_MILLIS);
-    List<Quote> quotes =
-        RandomTrades.SYMBOLS.stream()
-            .filter(any -> random.nextInt(8) == 0)
-            .map(this::quote)
-            .toList();
+    List<Fact> facts = new ArrayList<>();
+    RandomTrades.SYMBOLS.stream()
+        .filter(any -> random.nextInt(8) == 0)
+        .map(this::quote)
+        .forEach(facts::add);
+    if (random.nextBoolean()) {
+      facts.add(new MissingQuote("B", Detail.FOREIGN_CURRENCY));
+    }
     List<Command> commands =
         Stream.generate(() -> trades.next(nowMillis).toBuilder().setNumber(++lastNumber).build())
             .limit(random.nextInt(5))
@@ -133,7 +139,7 @@ final class SeededRun implements QueryContext, QueryContext.AuditSource {
       operations.add(
           new Operation.RequestCommand("", "", decoder.command(command, Integer.MAX_VALUE)));
     }
-    EntryResult result = apply(new Entry(index + 1, 1, NODE, nowMillis, quotes, operations));
+    EntryResult result = apply(new Entry(index + 1, 1, NODE, nowMillis, facts, operations));
     for (int i = 0; i < commands.size(); i++) {
       Reply reply = TradingReplies.reply(result.results().get(i));
       trades.heard(commands.get(i), reply);

@@ -95,6 +95,7 @@ public sealed interface AuditEvent {
   /**
    * A new status of an order or a transfer.
    *
+   * @param reason empty unless it is rejected
    * @param text the whole debugMessage
    */
   record Change(
@@ -106,6 +107,7 @@ public sealed interface AuditEvent {
       String symbol,
       String id,
       String status,
+      String reason,
       String text)
       implements AuditEvent {}
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -29,7 +30,7 @@ public final class AuditLogReader {
 
   private static final Pattern CALL = Pattern.compile("call=(\\S+) request=(\\S*)");
   private static final Pattern CHANGE =
-      Pattern.compile("(?:order|transfer)=(\\S+) status=(\\S+) .*");
+      Pattern.compile("(?:order|transfer)=(\\S+) status=(\\S+) .*?(?:reason=(\\S+) )?clientId=.*");
 
   private final Map<String, String> fields = new HashMap<>();
 
@@ -203,6 +204,7 @@ public final class AuditLogReader {
           optional("stockSymbol"),
           change.group(1),
           change.group(2),
+          Objects.toString(change.group(3), ""),
           message);
     }
     terms = terms(message);

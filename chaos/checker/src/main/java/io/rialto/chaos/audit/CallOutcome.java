@@ -3,6 +3,7 @@ package io.rialto.chaos.audit;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.rialto.proto.calls.OrderReply;
+import io.rialto.proto.trading.RejectionDetail;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
 
@@ -26,9 +27,18 @@ record CallOutcome(
 
   /** The name of the result code, with which an errorEvent begins; empty if the call is done. */
   String rule() {
+    if (isLackOfQuote(reason)) {
+      return ResultCode.NO_VALID_QUOTE.name();
+    }
     return reason.isEmpty() || ResultCode.getDescriptor().findValueByName(reason) != null
         ? reason
         : ResultCode.RULE_FAILED.name();
+  }
+
+  /** The price source's own reason, if it gave one, stands for NO_VALID_QUOTE. */
+  static boolean isLackOfQuote(String reason) {
+    return reason.equals(ResultCode.NO_VALID_QUOTE.name())
+        || RejectionDetail.getDescriptor().findValueByName(reason) != null;
   }
 
   boolean matches(Reply reply) {

@@ -104,6 +104,10 @@ final class ReplayedCalls {
         quoteCents > 0 && (!order.armed() || ReplayedFiring.reaches(order, quoteCents));
     Shortage shortage = shortage(order);
     String reason = broken(order, quoteCents, isReached, shortage);
+    String logged = command.typed().changes().get(0).reason();
+    if (CallOutcome.isLackOfQuote(reason) && CallOutcome.isLackOfQuote(logged)) {
+      reason = logged;
+    }
     if (reason.isEmpty()) {
       effects.open(order);
       if (isReached) {
@@ -124,8 +128,8 @@ final class ReplayedCalls {
     AuditEvent.Change last = changes.get(changes.size() - 1);
     boolean showsNone =
         last.status().equals("open")
-            || last.text().contains(" reason=NO_VALID_QUOTE ")
-            || last.text().contains(" reason=TOO_MANY_OPEN_ORDERS ");
+            || CallOutcome.isLackOfQuote(last.reason())
+            || last.reason().equals("TOO_MANY_OPEN_ORDERS");
     return validity == Validity.OVER || (validity == Validity.EITHER && showsNone)
         ? 0
         : quotes.priceCents(symbol);

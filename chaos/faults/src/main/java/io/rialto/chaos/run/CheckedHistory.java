@@ -85,7 +85,7 @@ record CheckedHistory(CheckOutcome outcome, boolean isOfTrading) {
               Kind.CONSERVATION));
       claims.add(
           claim(
-              "the feed gave each event once and in order",
+              "the feed gave each event once, in order",
               "each page compared with the replay",
               Kind.FEED));
     }

@@ -47,11 +47,8 @@ final class FeedFollower {
             .setLimit(RunLimits.FEED_PAGE_SIZES.get(pages % RunLimits.FEED_PAGE_SIZES.size()))
             .setWaitMillis((int) RunLimits.FEED_EVERY.toMillis())
             .build();
-    var unused =
-        clients
-            .get(pages % clients.size())
-            .query(request, Consistency.STRICT)
-            .thenAccept(this::take);
+
+    clients.get(pages % clients.size()).query(request, Consistency.STRICT).thenAccept(this::take);
   }
 
   private synchronized void take(QueryReply reply) {

@@ -171,8 +171,8 @@ final class Workload implements AutoCloseable {
     if (random.nextInt(RunLimits.CALLS_PER_RACE) == 0) {
       ClientSeat other = seats.get((seats.indexOf(user.seat()) + 1) % seats.size());
       racesInFlight++;
-      var unused =
-          other.client().requestIdempotent(command).thenRunAsync(() -> racesInFlight--, this::run);
+
+      other.client().requestIdempotent(command).thenRunAsync(() -> racesInFlight--, this::run);
     }
   }
 
