@@ -98,6 +98,8 @@ const stop = new AbortController();
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => stop.abort());
 // The last round cannot end while no gateway answers.
 stop.signal.onabort = () => setTimeout(() => process.exit(1), 60_000).unref();
+// Without the whole history the balances would be wrong, so find that out before trading.
+await catchUp();
 const following = follow(stop.signal);
 while (!stop.signal.aborted) await trade();
 await following;

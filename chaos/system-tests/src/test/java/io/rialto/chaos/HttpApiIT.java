@@ -309,6 +309,13 @@ class HttpApiIT {
                 bob.delete("/keys/bot?user=")))
         .extracting(Answer::status)
         .containsOnly(400);
+    String backend = cli.ok("keys", "create", "backend", "--scope=read", "--as=root").strip();
+    assertThat(
+            new ValidatedApi(other.gateway(), backend)
+                .get("/events")
+                .body()
+                .findValuesAsText("user"))
+        .contains("alice");
     assertThat(bob.post("/keys", create).at("/detail")).isEqualTo("KEY_EXISTS");
     assertThat(cli.ok("keys", "list", "--as=bob")).containsPattern("bot +trade.*\\Rreport +read");
     assertThat(cli.ok("keys", "list", "--json", "--as=bob").strip())

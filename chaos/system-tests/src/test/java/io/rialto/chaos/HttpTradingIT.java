@@ -169,6 +169,7 @@ class HttpTradingIT {
             "/transfers?user=ada&clientId=",
             "/events?user=",
             "/events?after=x",
+            "/events?after=",
             "/events?limit=0")) {
       expect(400, api.get(bad));
     }

@@ -48,7 +48,7 @@ final class HttpTrader {
 
   /** Sends a random command, whose right answer depends on all before it. */
   void trade() throws InterruptedException {
-    long dollars = 1 + random.nextInt(100);
+    long dollars = 1L + random.nextInt(100);
     if (numbers.isEmpty() || random.nextInt(3) == 0) {
       cashDollars += isApplied("'ADD','amount':'" + dollars + "'", true) ? dollars : 0;
     } else if (reservedDollars == 0 && random.nextBoolean()) {

@@ -75,6 +75,13 @@ abstract class CallVerb implements Callable<Integer> {
       }
     }
     explain(result.kind(), ReplyText.why(reply));
+    if (System.out.checkError()) {
+      complain("standard output cannot be written");
+      // A script that took an applied command for a failure would send it again under a new id.
+      if (clientId().isEmpty() && result.kind() == CommandResult.Kind.DONE) {
+        return ExitCodes.USAGE;
+      }
+    }
     return reply.getCode() == ResultCode.INVALID_ARGUMENT
         ? ExitCodes.USAGE
         : ExitCodes.of(result.kind());
@@ -108,6 +115,12 @@ abstract class CallVerb implements Callable<Integer> {
     if (!holds) {
       throw new ParameterException(spec.commandLine(), fault);
     }
+  }
+
+  /** An empty one, as from an unset shell variable, would match everything. */
+  final String filter(String option, String value) {
+    require(!"".equals(value), option + " must not be empty");
+    return value == null ? "" : value;
   }
 
   /** A command that is applied once per client id. */
@@ -148,12 +161,6 @@ abstract class CallVerb implements Callable<Integer> {
         paramLabel = "N",
         description = "At most so many, 1 to 1000 (default: 100).")
     int count;
-
-    /** An empty one, as from an unset shell variable, would match everything. */
-    final String filter(String option, String value) {
-      require(!"".equals(value), option + " must not be empty");
-      return value == null ? "" : value;
-    }
   }
 
   /** Reads decimal money. */

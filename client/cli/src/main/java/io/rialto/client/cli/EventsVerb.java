@@ -34,7 +34,7 @@ final class EventsVerb extends CallVerb {
       description =
           "Start after an event's cursor, or the cursor of summary --json (default: the"
               + " beginning).")
-  private String after = "";
+  private String after;
 
   @Option(
       names = "--follow",
@@ -47,7 +47,7 @@ final class EventsVerb extends CallVerb {
     ListEventsRequest.Builder request =
         ListEventsRequest.newBuilder()
             .setUser(user)
-            .setAfter(after)
+            .setAfter(filter("--after", after))
             .setLimit(PAGE_EVENTS)
             .setWaitMillis(follow ? WAIT_MILLIS : 0);
     while (true) {

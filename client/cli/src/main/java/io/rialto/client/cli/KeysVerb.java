@@ -67,7 +67,15 @@ final class KeysVerb implements Runnable {
       return run(
           (client, console) -> {
             KeyReply reply = client.createKey(name, scope);
-            return print(console, reply.getCode(), KeyJson.of(reply), reply.getSecret());
+            int exitCode = print(console, reply.getCode(), KeyJson.of(reply), reply.getSecret());
+            if (reply.getCode() == ResultCode.OK && System.out.checkError()) {
+              console.complain(
+                  "keys create: standard output cannot be written, so the secret is lost: revoke "
+                      + name
+                      + " and create it again");
+              return ExitCodes.USAGE;
+            }
+            return exitCode;
           });
     }
   }

@@ -57,6 +57,7 @@ class CallVerbsTest {
     "transfers deposit ann 1.005, not an amount of money",
     "transfers list ann --client-id=, must not be empty",
     "orders list ann --status=, must not be empty",
+    "events ann --after=, must not be empty",
     "events, either a user or --all",
     "events ann --all, either a user or --all",
     "rules set --client-id-retention 30, such as 12h"

@@ -75,13 +75,19 @@ final class FeedSource implements QueryContext.AuditSource {
     }
   }
 
+  /** A fault's own message names the store, which `archive status` shows to operators only. */
   private Obstacle obstacle(ArchiveException fault, long fromIndex, long upToIndex) {
     if (fault.kind() == ArchiveException.Kind.LOST) {
-      return new Obstacle(Obstacle.Kind.LOST, fault.getMessage(), fault.lostUpToIndex());
+      return new Obstacle(
+          Obstacle.Kind.LOST,
+          "the archive has lost the next events, up to log index " + fault.lostUpToIndex(),
+          fault.lostUpToIndex());
     }
-    if (fault.kind() == ArchiveException.Kind.COLD
-        && visibleFromMillis() > 0
-        && fromIndex < roughlyFirstVisibleIndex()) {
+    if (fault.kind() == ArchiveException.Kind.UNREACHABLE) {
+      return new Obstacle(
+          Obstacle.Kind.BUSY, "the archive with the next events cannot be reached", 0);
+    }
+    if (visibleFromMillis() > 0 && fromIndex < roughlyFirstVisibleIndex()) {
       return new Obstacle(Obstacle.Kind.HIDDEN, "", 0);
     }
     return new Obstacle(

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Client ids, by docs/concepts/orders.md: one list of all orders and transfers that are kept. */
@@ -23,7 +22,7 @@ final class NaiveReceipts {
 
   private final NaiveRules rules;
   private final List<Kept> newestFirst = new ArrayList<>();
-  private final Map<Kept, Long> endedAt = new IdentityHashMap<>();
+  private final IdentityHashMap<Kept, Long> endedAt = new IdentityHashMap<>();
   private long steadyMillis;
 
   long retentionMillis = Duration.ofDays(30).toMillis();

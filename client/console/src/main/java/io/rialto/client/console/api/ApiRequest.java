@@ -98,7 +98,8 @@ record ApiRequest(Request http, ByteString body, long arrivedNanos) {
 
   static long number(String name, String text) {
     if (!NUMBER.matcher(text).matches()) {
-      throw new IllegalArgumentException(name + " must be a whole number from 1");
+      throw new IllegalArgumentException(
+          name + " must be a whole number from 1, with at most 18 digits");
     }
     return Long.parseLong(text);
   }

@@ -45,7 +45,8 @@ final class EventStreams implements AutoCloseable {
     Map<String, String> given = request.parameters("user", "after", "limit");
     // A browser reconnects to the same address, so the header is the later position.
     String resumed = request.http().getHeaders().get("Last-Event-ID");
-    String after = resumed == null || resumed.isEmpty() ? given.getOrDefault("after", "") : resumed;
+    String after =
+        resumed == null || resumed.isEmpty() ? ResourceOperations.filter(given, "after") : resumed;
     GatewayClient client = enter();
     Request.addCompletionListener(request.http(), failure -> leave(client));
     TypedCalls calls = new TypedCalls(client, request);

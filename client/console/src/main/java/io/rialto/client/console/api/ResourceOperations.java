@@ -153,7 +153,7 @@ final class ResourceOperations {
     Map<String, String> given = request.parameters("user", "after", "limit");
     ListEventsRequest.Builder list =
         ListEventsRequest.newBuilder()
-            .setAfter(given.getOrDefault("after", ""))
+            .setAfter(filter(given, "after"))
             .setLimit(limit(request, given));
     TypedCalls calls = new TypedCalls(cluster, request);
     return calls.withUserOrAll(
@@ -222,8 +222,11 @@ final class ResourceOperations {
     return body.json().has("user") ? body.text("user") : null;
   }
 
-  /** An empty one would match everything, and so report a payment that was never made. */
-  private static String filter(Map<String, String> given, String name) {
+  /**
+   * An empty one would match everything, and so report a payment that was never made, or replay the
+   * feed.
+   */
+  static String filter(Map<String, String> given, String name) {
     if ("".equals(given.get(name))) {
       throw new IllegalArgumentException(name + " must not be empty");
     }

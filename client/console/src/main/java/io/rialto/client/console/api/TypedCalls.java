@@ -59,7 +59,9 @@ record TypedCalls(GatewayClient cluster, ApiRequest request) {
         : withCaller(
             caller ->
                 next.apply(
-                    !caller.getIsClosed() || caller.getRole() == Role.ADMINISTRATOR
+                    !caller.getIsClosed()
+                            || caller.getRole() == Role.ADMINISTRATOR
+                            || caller.getIsAdministratorsKey()
                         ? ""
                         : caller.getUser()));
   }

@@ -60,6 +60,7 @@ public final class AccessReads {
         // Consoles, released ones too, let a caller stop and add nodes by this role alone.
         return reply
             .setRole(identity.role().seesAll() ? Role.VIEWER : Role.TRADER)
+            .setIsAdministratorsKey(identity.isAdministrator())
             .setKey(ApiKeyService.message(identity.loggedIn().logIn()))
             .build();
       }
