@@ -89,12 +89,7 @@ final class EntryCourses {
     return idleMost;
   }
 
-  /** Whether the bound of the present entry may be used up. */
-  boolean mayBeFull() {
-    return courses.stream().anyMatch(course -> course.counted == perEntryMax);
-  }
-
-  /** The same, once so many idle turns have gone by. */
+  /** Whether the bound of the present entry may be used up once so many idle turns have gone by. */
   boolean mayBeFullAfter(int idleTurns) {
     return courses.stream().anyMatch(course -> course.counted + idleTurns >= perEntryMax);
   }

@@ -14,6 +14,7 @@ import java.util.NavigableSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The trading rules' column "effect", written anew: carries out commands that {@link ReplayedRules}
@@ -240,6 +241,12 @@ final class ReplayedEffects {
     if (trigger.armed()) {
       book.get(trigger.symbol).remove(trigger);
     }
+  }
+
+  int armedCount() {
+    return Stream.concat(armedBuys.values().stream(), armedSells.values().stream())
+        .mapToInt(NavigableSet::size)
+        .sum();
   }
 
   /** Every armed trigger of the symbol that the price reaches, in firing order. */

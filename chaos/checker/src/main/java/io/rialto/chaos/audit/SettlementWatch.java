@@ -295,7 +295,8 @@ final class SettlementWatch {
    * Whether the bound of the present entry may be used up: then later ones bring about the rest.
    */
   boolean mayBeFull() {
-    return courses.mayBeFull();
+    // The turns of a quote that is next may fill it without a firing.
+    return courses.mayBeFullAfter(effects.armedCount());
   }
 
   /** The log ends: what is due now must be explained by the bound, or it is lacking. */

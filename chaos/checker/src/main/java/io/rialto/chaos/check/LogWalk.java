@@ -106,7 +106,7 @@ final class LogWalk implements Consumer<AuditEvent> {
     while (count < block.size() && block.get(count) instanceof AuditEvent.QuoteServer) {
       count++;
     }
-    return replay.mayBeFull() ? count : 0;
+    return count > 0 && replay.mayBeFull() ? count : 0;
   }
 
   private boolean isRead(long millis) {
