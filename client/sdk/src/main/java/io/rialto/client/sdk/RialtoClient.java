@@ -215,7 +215,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
    */
   public CompletableFuture<CommandResult> request(String requestId, Command command) {
     String id = requestId.isEmpty() ? UUID.randomUUID().toString() : requestId;
-    return send(id, command, unknownRequests, options.deadlineNanos());
+    return send(id, command, options.deadlineNanos());
   }
 
   /**
@@ -224,11 +224,10 @@ public final class RialtoClient implements Trader, AutoCloseable {
    */
   public CompletableFuture<CommandResult> requestIdempotent(Command command) {
     long nanosMax = ClientLimits.CALL_RETRY_MILLIS_MAX * Wires.NANOS_PER_MILLI;
-    return send("", command, new UnknownRequests(), Math.min(options.deadlineNanos(), nanosMax));
+    return send("", command, Math.min(options.deadlineNanos(), nanosMax));
   }
 
-  private CompletableFuture<CommandResult> send(
-      String id, Command command, UnknownRequests unknown, long deadlineNanos) {
+  private CompletableFuture<CommandResult> send(String id, Command command, long deadlineNanos) {
     Optional<String> fault = CommandShape.check(command, SymbolRules.EXCHANGE);
     if (fault.isPresent()) {
       return notSent(CommandResult.Kind.REJECTED, ResultCode.INVALID_ARGUMENT, fault.get());
@@ -236,7 +235,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
     ExecuteRequest request =
         ExecuteRequest.newBuilder().setRequestId(id).setCommand(command).build();
     ResultFuture<CommandResult> future = new ResultFuture<>(resultThread);
-    new RequestCall(wires, unknown, request)
+    new RequestCall(wires, unknownRequests, request)
         .start(
             deadlineNanos,
             result -> {

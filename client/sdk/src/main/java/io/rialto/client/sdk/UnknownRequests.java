@@ -27,7 +27,11 @@ final class UnknownRequests {
     return known == null ? ClientLimits.REQUEST_RETRY_MILLIS_MAX : known.window().millisLeft();
   }
 
+  /** A call without a request id is idempotent by itself, and may be sent again at any time. */
   synchronized void remember(ExecuteRequest request, RetryWindow window) {
+    if (request.getRequestId().isEmpty()) {
+      return;
+    }
     byId.put(request.getRequestId(), new Unknown(request.getCommand(), window));
     if (byId.size() > ClientLimits.UNKNOWN_REQUESTS_MAX) {
       byId.remove(byId.keySet().iterator().next());
