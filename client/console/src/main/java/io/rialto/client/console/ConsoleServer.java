@@ -191,6 +191,7 @@ public final class ConsoleServer implements AutoCloseable {
     calls.putAll(new TradeCalls(visitors).all());
     calls.putAll(new OrderCalls(visitors, broadcast::latest).all());
     calls.putAll(playground.all());
+    calls.put("method", api.pageCall());
     calls.put("history", this::history);
     calls.put("invite", this::invite);
     return calls;

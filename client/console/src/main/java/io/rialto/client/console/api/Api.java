@@ -154,6 +154,13 @@ public final class Api implements AutoCloseable {
     };
   }
 
+  /** The typed calls for the console's own page, whose token is in a cookie. */
+  public PageCalls.Call pageCall() {
+    CommandOperations commands = new CommandOperations(cluster, machine);
+    return question ->
+        commands.callOfPage(question).thenApply(answer -> PageCalls.Answer.of(answer.body()));
+  }
+
   /** How many event streams are open. */
   public int streams() {
     return streams.count();

@@ -7,16 +7,20 @@ import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.rialto.client.cli.ReplyJson;
 import io.rialto.client.cli.SummaryJson;
+import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.console.web.JsonAnswer;
+import io.rialto.client.console.web.PageCalls;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.Commands;
 import io.rialto.client.sdk.GatewayClient;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
+import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -134,23 +138,30 @@ record CommandOperations(GatewayClient cluster, Contract machine) {
       return request
           .via(cluster)
           .query(request.token(), message, consistency)
-          .thenApply(
-              reply ->
-                  answer(
-                      method,
-                      Reply.newBuilder()
-                          .setCodeValue(reply.getCodeValue())
-                          .setMessage(reply.getMessage())
-                          .setLogIndex(reply.getLogIndex())
-                          .setRetryAfterMillis(reply.getRetryAfterMillis())
-                          .setBody(reply.getBody())
-                          .setReason(reply.getReason())
-                          .build()));
+          .thenApply(reply -> answer(method, reply));
     }
     Command command = Commands.call(ApiRequest.user(request.parameters("user")), message);
     return send(request, command)
         .thenApply(result -> answer(method, result.reply()))
         .thenApply(answer -> isTrading() ? answer : answer.withReleasedStatus());
+  }
+
+  /** The same for the page, which has the method, user and request id beside the request. */
+  CompletableFuture<JsonAnswer> callOfPage(PageCalls.Question question) {
+    Contract.Method method = method(question.text("method"));
+    Message message =
+        parse(method, question.body().path("request").toString().getBytes(StandardCharsets.UTF_8));
+    GatewayClient relay =
+        cluster.relay(Duration.ofMillis(ConsoleLimits.CALL_MILLIS_MAX), () -> false);
+    if (method.isQuery()) {
+      return relay
+          .query(question.token(), message, Consistency.STRICT)
+          .thenApply(reply -> answer(method, reply));
+    }
+    Command command = Commands.call(question.text("user"), message);
+    return relay
+        .request(question.token(), question.text("requestId"), command)
+        .thenApply(result -> answer(method, result.reply()));
   }
 
   private Contract.Method method(String name) {
@@ -186,6 +197,19 @@ record CommandOperations(GatewayClient cluster, Contract machine) {
     } catch (InvalidProtocolBufferException malformed) {
       throw new IllegalArgumentException(malformed.getMessage(), malformed);
     }
+  }
+
+  private static JsonAnswer answer(Contract.Method method, QueryReply reply) {
+    return answer(
+        method,
+        Reply.newBuilder()
+            .setCodeValue(reply.getCodeValue())
+            .setMessage(reply.getMessage())
+            .setLogIndex(reply.getLogIndex())
+            .setRetryAfterMillis(reply.getRetryAfterMillis())
+            .setBody(reply.getBody())
+            .setReason(reply.getReason())
+            .build());
   }
 
   private static JsonAnswer answer(Contract.Method method, Reply reply) {

@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public enum Route {
   PAGE(
-      "/ /*.js /*.css /icon.svg /exit-codes.md /api/v1/openapi.yaml",
+      "/ /*.js /directives/*.js /*.css /icon.svg /exit-codes.md /api/v1/openapi.yaml",
       Caller.ANYBODY,
       0,
       1_024,
@@ -35,6 +35,7 @@ public enum Route {
   LOG_OUT("/call/log-out /api/v1/logout", Caller.NODE_DECIDES, CALL_BYTES_MAX, 32, 4, 8),
   API_KEYS("/api/v1/keys /api/v1/keys/*", Caller.NODE_DECIDES, CALL_BYTES_MAX, 64, 8, 32),
   COMMAND("/call/command", Caller.NODE_DECIDES, CALL_BYTES_MAX, 512, 64, 128),
+  METHOD("/call/method", Caller.NODE_DECIDES, CALL_BYTES_MAX, 1_024, 64, 128),
   API(
       "/api/v1/commands /api/v1/summary /api/v1/methods/*",
       Caller.NODE_DECIDES,

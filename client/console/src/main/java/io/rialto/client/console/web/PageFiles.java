@@ -44,6 +44,7 @@ public final class PageFiles {
           "machines.js",
           "open-orders.js",
           "orders.js",
+          "calls.js",
           "positions.js",
           "review.js",
           "state.js",

@@ -75,12 +75,12 @@ export function activity() {
   const pages = Math.max(1, Math.ceil(entries.length / PAGE_ENTRIES));
   pageNumber = Math.min(pageNumber, pages - 1);
   const end = entries.length - pageNumber * PAGE_ENTRIES;
-  const rows = entries.slice(Math.max(0, end - PAGE_ENTRIES), end).reverse().map(row);
+  const rows = entries.slice(Math.max(0, end - PAGE_ENTRIES), end).reverse();
   return html`<section class="panel activity" aria-labelledby="activity">
     <h2 id="activity">Activity</h2>
     ${trouble ? html`<p class="caution">${trouble}</p>` : ""}
     <p class="faint" id="older" role="status">${notice}</p>
-    ${table(["Event", "Time", "#Shares", "#Price", "#Amount"], rows, trouble ? "" : "Deposits, fills and rejections appear here.")}
+    ${table(["Event", "Time", "#Shares", "#Price", "#Amount"], rows, (entry) => entry, row, trouble ? "" : "Deposits, fills and rejections appear here.")}
     ${state.account === null || !mayTrade()
       ? ""
       : html`<div class="buttons">

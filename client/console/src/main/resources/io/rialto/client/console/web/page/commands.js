@@ -34,7 +34,7 @@ export const nameOf = (kind) => COMMANDS.find((command) => command.kind === kind
 
 /** @param {Answer} answer @returns {string} what became of it */
 export function words(answer) {
-  if (answer.kind === "done") return done(answer);
+  if (answer.kind === "done") return answer.text ?? done(answer);
   return answer.kind === "retry" ? `Nothing happened: ${answer.message.replace(/^[A-Z_]+: /u, "")}.` : refused(answer);
 }
 
@@ -77,8 +77,8 @@ function done({ command, symbol, shares, price, amount, sourceTime }) {
 }
 
 /** @param {Answer} answer */
-function refused({ name, detail, needed, available, symbol, user, message }) {
-  if (detail) return `Rejected: ${message.replace(`${name}: `, "")}.`;
+function refused({ command, name, detail, needed, available, symbol, user, message }) {
+  if (detail || !command) return `Rejected: ${message.replace(/^([A-Z]+_[A-Z_]+: )+/u, "")}.`;
   switch (name) {
     case "INSUFFICIENT_FUNDS":
       return `That takes ${money(needed)}, and ${money(available)} is there.`;

@@ -1,4 +1,4 @@
-// Makes one gesture one command: for a moment after each, and after a review appears, no button acts.
+// Makes one gesture one command: a control pauses after it has acted or moved, and all do after a review appears.
 import { html } from "./lit-html.js";
 import { change, state } from "./state.js";
 
@@ -6,6 +6,36 @@ import { change, state } from "./state.js";
 const SETTLE_MILLIS = 500;
 
 let timer = 0;
+
+/** A row that moves less is still under the pointer. */
+const MOVE_PIXELS_MIN = 4;
+
+/** @type {WeakMap<Element, number>} */
+const pauses = new WeakMap();
+
+/** @type {WeakMap<Element, number>} */
+const tops = new WeakMap();
+
+/** The style sheet makes its controls ignore the pointer. @param {Element} element */
+function pause(element) {
+  clearTimeout(pauses.get(element));
+  element.setAttribute("data-paused", "");
+  pauses.set(element, setTimeout(() => element.removeAttribute("data-paused"), SETTLE_MILLIS));
+}
+
+/** Scrolling does not change it. @param {Element | null} element @returns {number} */
+const topOf = (element) => (element instanceof HTMLElement ? element.offsetTop + topOf(element.offsetParent) : 0);
+
+/** Rows are measured, because a banner or another table moves them too. The keyboard needs no pause: focus moves with its row. */
+function pauseMovedRows() {
+  const rows = [...document.querySelectorAll(":is(tbody tr, li):has(button)")].map((row) => ({ row, top: topOf(row) }));
+  for (const { row, top } of rows) {
+    if (Math.abs(top - (tops.get(row) ?? Infinity)) >= MOVE_PIXELS_MIN) pause(row);
+    tops.set(row, top);
+  }
+}
+
+new MutationObserver(pauseMovedRows).observe(document.body, { subtree: true, childList: true, characterData: true, attributeFilter: ["open", "class"] });
 
 export function settle() {
   clearTimeout(timer);
@@ -23,8 +53,9 @@ export const once =
   (act, isOff = false) =>
   (event) => {
     event.preventDefault();
-    if (isOff || state.isSettling) return;
-    settle();
+    const control = /** @type {Element} */ (event.currentTarget);
+    if (isOff || state.isSettling || control.hasAttribute("data-paused")) return;
+    pause(control);
     act(event);
   };
 

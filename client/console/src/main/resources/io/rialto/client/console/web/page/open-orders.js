@@ -58,12 +58,12 @@ function hasUnlistedOrders() {
 export function openOrders() {
   const hasMore = hasUnlistedOrders();
   const rows = [
-    ...SIDES.flatMap((side) => pendingOf(side).map((order) => pendingRow(side, order))),
-    ...SIDES.flatMap((side) => standingOf(side).map((order) => standingRow(side, order))),
+    ...SIDES.flatMap((side) => pendingOf(side).map((order) => ({ key: `${side} ${order.order} ${order.expiresAt}`, cells: pendingRow(side, order) }))),
+    ...SIDES.flatMap((side) => standingOf(side).map((order) => ({ key: `${side} ${order.symbol}`, cells: standingRow(side, order) }))),
   ];
   return html`<section class="panel open-orders" aria-labelledby="open-orders">
     <h2 id="open-orders">Open orders</h2>
-    ${table(["Order", "Type", "#Shares", "#Price", "#Amount", "#Action"], rows, hasMore ? "" : "No open orders.")}
+    ${table(["Order", "Type", "#Shares", "#Price", "#Amount", "#Action"], rows, ({ key }) => key, ({ cells }) => cells, hasMore ? "" : "No open orders.")}
     ${hasMore ? html`<p class="faint">This account has open orders from the API or the command line, which are not listed here.</p>` : ""}
     ${outcome("orders")}
   </section>`;

@@ -53,7 +53,16 @@ export function outcome(origin, hidesSuccess = false) {
  * @param {string} id the request id
  * @returns {Promise<Answer | null>} null if it was no command at all, or nobody can tell what became of it
  */
-export async function send(order, origin, id = newRequestId()) {
+export const send = (order, origin, id = newRequestId()) => deliver(order, origin, id, () => ask("command", { ...order, requestId: id }));
+
+/**
+ * @param {Record<string, string>} order
+ * @param {string} origin
+ * @param {string} id
+ * @param {() => Promise<Answer>} attempt
+ * @returns {Promise<Answer | null>} as `send`
+ */
+export async function deliver(order, origin, id, attempt) {
   const begun = Date.now();
   // From then on a try that did nothing says nothing of the one before.
   let wasLost = false;
@@ -62,8 +71,7 @@ export async function send(order, origin, id = newRequestId()) {
   change({ sent: [{ id, order, origin, answer: null, trouble: "", isOver: false, event: null }, ...own, ...others] });
   while (Date.now() - begun < KNOWN_MILLIS) {
     try {
-      /** @type {Answer} */
-      const answer = await ask("command", { ...order, requestId: id });
+      const answer = await attempt();
       const isSettled = answer.kind === "done" || (answer.kind === "rejected" && !(wasLost && answer.name === "NOT_LOGGED_IN"));
       const isGivenUp = answer.kind === "retry" && !wasLost && Date.now() - begun > PATIENCE_MILLIS;
       if (isSettled || isGivenUp) {

@@ -50,16 +50,17 @@ export function totals() {
 }
 
 export function positions() {
-  const rows = (state.account?.holdings ?? []).map(valued).map(({ symbol, shares, available, quote, cost, value, gain }) => [
+  const held = (state.account?.holdings ?? []).map(valued);
+  const row = (/** @type {ReturnType<typeof valued>} */ { symbol, shares, available, quote, cost, value, gain }) => [
     symbolButton(symbol),
     html`${whole(shares)}${available < shares ? html`<small>${whole(shares - available)} in orders</small>` : ""}`,
     cost === null ? "unknown" : moneyOfCents((2n * cost + BigInt(shares)) / (2n * BigInt(shares))),
     quote ? html`${money(quote.price)}<small>${age(logTime() - quote.time)} ago</small>` : "unknown",
     value === null ? "–" : moneyOfCents(value),
     gain === null ? "–" : signed(gain),
-  ]);
+  ];
   return html`<section class="panel holdings" aria-labelledby="positions">
     <h2 id="positions">Positions</h2>
-    ${table(["Symbol", "#Shares", "#Average cost", "#Last price", "#Value", "#P&L"], rows, "No positions yet.")}
+    ${table(["Symbol", "#Shares", "#Average cost", "#Last price", "#Value", "#P&L"], held, ({ symbol }) => symbol, row, "No positions yet.")}
   </section>`;
 }

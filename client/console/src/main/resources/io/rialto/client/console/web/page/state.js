@@ -39,7 +39,8 @@
  * @typedef {{ command: string, name: string, kind: string, message: string, logIndex: number | null,
  *   detail?: string | null, sourceTime?: number | null, order: number | null, expiresAt: number | null,
  *   symbol: string | null, price: string | null, shares: number | null, amount: string | null,
- *   needed: string | number | null, available: string | number | null, user: string | null }} Answer
+ *   needed: string | number | null, available: string | number | null, user: string | null,
+ *   text?: string, reply?: any, quoteTime?: number | null }} Answer
  * @typedef {{ id: string, order: Record<string, string>, answer: Answer | null, trouble: string, isOver: boolean,
  *   origin: string, event: string[][] | null }} Sent
  */
@@ -109,7 +110,10 @@ export function change(news) {
     isDue = true;
     requestAnimationFrame(() => {
       isDue = false;
+      const focused = document.activeElement;
       show();
+      // A browser drops the focus of a row that changes places.
+      if (focused instanceof HTMLElement && focused !== document.activeElement) focused.focus({ preventScroll: true });
     });
   }
 }

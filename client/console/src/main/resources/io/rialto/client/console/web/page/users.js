@@ -151,7 +151,7 @@ export function users() {
         </form>
       </div>
       <p class="outcome" role="status">${state.said.users ?? ""}</p>
-      ${table(["User", "Role", "Tier", "Status", "Last seen", "#Actions"], shown.map(row), "No users found.")}
+      ${table(["User", "Role", "Tier", "Status", "Last seen", "#Actions"], shown, ({ user }) => user, row, "No users found.")}
       ${count > shown.length ? html`<p class="empty">${shown.length} of ${count} users. Search to see others.</p>` : ""}
     </section>
     <section class="panel users-tiers" aria-labelledby="tiers">
@@ -160,7 +160,7 @@ export function users() {
     </section>
     <section class="panel access-log" aria-labelledby="access-log">
       <h2 id="access-log">Access log</h2>
-      ${table(["Event", "Time", "By", "User", "#Count"], [...log].reverse().map(logRow), logFault ?? "Nothing yet.")}
+      ${table(["Event", "Time", "By", "User", "#Count"], [...log].reverse(), (event) => event, logRow, logFault ?? "Nothing yet.")}
     </section>
   </div>`;
 }

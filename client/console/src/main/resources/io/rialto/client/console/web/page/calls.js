@@ -1,0 +1,99 @@
+// The typed calls of calls.proto, in Protocol Buffers' JSON: 64-bit numbers are strings.
+import { Refused, ask } from "./link.js";
+import { deliver, newRequestId } from "./orders.js";
+import { change, state } from "./state.js";
+
+/**
+ * @typedef {{ deposits: string, startingCashCents: string, fills: string, minimumPriceCents: string, haltOnMovePercent: number,
+ *   ranking: string, marketOrderWaitMillis: string, sourceDelayMillis: string, priceIntervalMillis: string,
+ *   clientIdRetentionMillis: string }} Rules
+ * @typedef {{ symbol: string, reason: string, sinceMillis: string, fromPriceCents: string, toPriceCents: string,
+ *   actionId: string }} Halt
+ */
+
+const SETTINGS_MILLIS = 5_000;
+const AGAIN_MILLIS = 1_000;
+const POLLS_MAX = 100;
+
+export const hasTypedCalls = () => state.frames.some(({ storageFormat }) => storageFormat >= 7);
+
+/**
+ * A linearizable read.
+ *
+ * @param {string} method
+ * @param {object} request
+ * @returns {Promise<any>} the reply; fails with Refused, whose cause is the reason, or with another error if asking again may help
+ */
+export async function query(method, request = {}) {
+  const { kind, name, detail, message, reply } = await ask("method", { method, request });
+  if (kind === "done") return reply;
+  throw kind === "rejected" ? new Refused(message.replace(/^[A-Z_]+: /u, ""), { cause: detail ?? name }) : new Error(message);
+}
+
+/**
+ * Sends a command, and repeats it until its outcome is known.
+ *
+ * @param {string} method
+ * @param {string} user
+ * @param {object} request
+ * @param {string} origin the part of the page that shows the outcome
+ * @param {(reply: any) => string} success what the outcome says when the command is done
+ */
+export async function call(method, user, request, origin, success) {
+  const requestId = newRequestId();
+  const answer = await deliver({ method, user: state.person }, origin, requestId, async () => {
+    const told = await ask("method", { method, user, request, requestId });
+    return { ...told, text: told.kind === "done" ? success(told.reply) : "" };
+  });
+  refresh();
+  return answer;
+}
+
+/** The least recently shown first. @type {Map<string, { value: any, fault: string, dueAt: number, version: string, isLoading: boolean }>} */
+const polls = new Map();
+let refreshes = 0;
+
+/** Reads everything that is shown again. */
+export function refresh() {
+  refreshes++;
+  change({});
+}
+
+/**
+ * Keeps a value current for as long as it is rendered. The page renders each second, and not at all while it is hidden.
+ *
+ * @template T
+ * @param {string} key
+ * @param {number} everyMillis
+ * @param {() => Promise<T>} load
+ * @param {string | number} version another one reads the value at once
+ * @returns {{ value: T | null, fault: string }} the value outlasts an outage, but not a rejection
+ */
+export function polled(key, everyMillis, load, version = "") {
+  const poll = polls.get(key) ?? { value: null, fault: "", dueAt: 0, version: "", isLoading: false };
+  polls.delete(key);
+  polls.set(key, poll);
+  if (polls.size > POLLS_MAX) polls.delete([...polls.keys()][0]);
+  const wanted = `${refreshes} ${version}`;
+  if (poll.isLoading || (poll.version === wanted && performance.now() < poll.dueAt)) return poll;
+  Object.assign(poll, { isLoading: true, version: wanted });
+  /** @param {T | null} value @param {string} fault @param {number} waitMillis */
+  const keep = (value, fault, waitMillis) => {
+    Object.assign(poll, { value, fault, dueAt: performance.now() + waitMillis, isLoading: false });
+    change({});
+  };
+  load().then(
+    (value) => keep(value, "", everyMillis),
+    (failure) =>
+      failure instanceof Refused ? keep(null, failure.message, everyMillis) : keep(poll.value, "the cluster does not answer", AGAIN_MILLIS),
+  );
+  return poll;
+}
+
+const mayQuery = () => hasTypedCalls() && state.who !== null && (!state.who.isClosed || state.who.user !== "");
+
+/** @returns {Rules | null} null while they are unknown, and before storage format 7 */
+export const rules = () => (mayQuery() ? polled("rules", SETTINGS_MILLIS, () => query("GetRules")).value : null);
+
+/** @returns {Halt[]} the first 1,000 */
+export const halts = () => (mayQuery() && polled("halts", SETTINGS_MILLIS, () => query("ListHalts", { limit: 1000 })).value?.halts) || [];
