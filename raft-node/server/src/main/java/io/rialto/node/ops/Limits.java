@@ -346,6 +346,15 @@ public final class Limits {
   /** A query that has not returned by then is answered with RULE_FAILED. */
   public static final long QUERY_MILLIS_MAX = 8_000;
 
+  /** A large ranking is shared for so many times as long as it took to compute. */
+  public static final int RANKING_SHARED_TIMES = 4;
+
+  /** Rankings that are kept for their further pages; fewer if they are large. */
+  public static final int RANKINGS_KEPT_MAX = 64;
+
+  /** How long a query waits for another one's ranking. */
+  public static final long RANKING_WAIT_MILLIS_MAX = 100;
+
   /** How often a node that waits at a halting entry asks the other members. */
   public static final long TAKEOVER_LOOK_MILLIS = 100;
 

@@ -531,7 +531,8 @@ public final class StateStore implements AutoCloseable {
           CLIENT_IDS,
           RECEIPT_ENDS,
           ORDER_OWNERS,
-          OPEN_ORDERS ->
+          OPEN_ORDERS,
+          LISTINGS ->
           state;
     };
   }

@@ -4,10 +4,13 @@ import io.rialto.node.ingress.adapter.AskedQuery;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.trading.QueryContext;
+import io.rialto.node.machine.trading.Ranking;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
 /** Gives a typed query the state and the audit log, within its caller's rights and tier. */
-record CallerView(AskedQuery query, Semaphore archiveReaders) implements QueryContext {
+record CallerView(AskedQuery query, Semaphore archiveReaders, Rankings rankings)
+    implements QueryContext {
   @Override
   public StateReader state() {
     return query.view();
@@ -27,5 +30,10 @@ record CallerView(AskedQuery query, Semaphore archiveReaders) implements QueryCo
   public AuditSource audit(String user) {
     Reads.require(query.asker().mayDump(user));
     return new FeedSource(query, user, archiveReaders);
+  }
+
+  @Override
+  public Optional<Ranking> ranking(String id) {
+    return id.isEmpty() ? Optional.of(rankings.current(state())) : rankings.named(id);
   }
 }

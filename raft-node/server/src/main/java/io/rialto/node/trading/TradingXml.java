@@ -4,6 +4,8 @@ import io.rialto.node.ingress.reads.AuditXml;
 import io.rialto.node.machine.trading.AuditEvent;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.machine.trading.Terms;
+import io.rialto.proto.calls.Action;
+import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.Transfer;
 import io.rialto.proto.shape.Money;
@@ -33,6 +35,10 @@ public record TradingXml(AuditXml xml) {
       write(change);
     } else if (event instanceof AuditEvent.TransferMade made) {
       write(made);
+    } else if (event instanceof AuditEvent.Adjustment adjustment) {
+      write(adjustment);
+    } else if (event instanceof AuditEvent.HaltChange change) {
+      write(change);
     } else {
       throw new IllegalStateException("an audit event of unknown kind: " + event);
     }
@@ -80,6 +86,10 @@ public record TradingXml(AuditXml xml) {
             + term("shares", Long.toString(order.getShares()))
             + moneyTerm("price", order.getPriceCents())
             + moneyTerm("fill", order.getFillPriceCents())
+            + term("fills", order.getNextPrice() ? "next-price" : "")
+            + timeTerm("until", order.getFillsUntilMillis())
+            + timeTerm("cancelRequested", order.getCancelRequestedMillis())
+            + timeTerm("priceTime", order.getFillPriceTimeMillis())
             + term("reason", order.getReason())
             + term("clientId", order.getClientId()));
   }
@@ -97,6 +107,39 @@ public record TradingXml(AuditXml xml) {
             + moneyTerm("amount", transfer.getAmountCents())
             + term("reason", transfer.getReason())
             + term("clientId", transfer.getClientId()));
+  }
+
+  private void write(AuditEvent.Adjustment event) {
+    Action action = event.action();
+    debug(
+        event,
+        CommandKind.ADD,
+        event.symbol(),
+        "action="
+            + action.getId()
+            + term("type", action.getType())
+            + term(
+                "ratio",
+                action.getNewShares() == 0
+                    ? ""
+                    : action.getNewShares() + ":" + action.getOldShares())
+            + moneyTerm("price", action.getCashPriceCents())
+            + term("sharesChange", Long.toString(event.shares()))
+            + term("clientId", action.getClientId()));
+  }
+
+  private void write(AuditEvent.HaltChange event) {
+    Halt halt = event.halt();
+    debug(
+        event,
+        CommandKind.QUOTE,
+        "",
+        (event.isResume() ? "resume=" : "halt=")
+            + halt.getSymbol()
+            + term("reason", halt.getReason())
+            + moneyTerm("from", halt.getFromPriceCents())
+            + moneyTerm("to", halt.getToPriceCents())
+            + term("action", halt.getActionId()));
   }
 
   private void write(AuditEvent.QuoteServer event) {
@@ -140,7 +183,7 @@ public record TradingXml(AuditXml xml) {
   private void debug(AuditEvent event, CommandKind command, String symbol, String message) {
     begin("debugEvent", event);
     xml.field("command", command.name());
-    xml.field("username", event.user());
+    xml.text("username", event.user());
     xml.text("stockSymbol", symbol);
     xml.field("debugMessage", message);
     xml.end("debugEvent");
@@ -148,6 +191,10 @@ public record TradingXml(AuditXml xml) {
 
   private static String term(String name, String value) {
     return value.isEmpty() ? "" : " " + name + "=" + value;
+  }
+
+  private static String timeTerm(String name, long millis) {
+    return millis == 0 ? "" : term(name, Long.toString(millis));
   }
 
   private static String moneyTerm(String name, long cents) {

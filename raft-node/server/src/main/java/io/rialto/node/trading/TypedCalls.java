@@ -27,13 +27,18 @@ import java.util.concurrent.Semaphore;
 
 /** Admits trading's typed commands to the log, and answers its typed queries. Any thread. */
 record TypedCalls(
-    ReplicatedMachine machine, CallRules rules, EventPolls polls, Semaphore archiveReaders) {
+    ReplicatedMachine machine,
+    CallRules rules,
+    EventPolls polls,
+    Semaphore archiveReaders,
+    Rankings rankings) {
   TypedCalls(ReplicatedMachine machine) {
     this(
         machine,
         rulesOf(machine),
         new EventPolls(machine),
-        new Semaphore(Limits.EVENT_ARCHIVE_READERS_MAX));
+        new Semaphore(Limits.EVENT_ARCHIVE_READERS_MAX),
+        new Rankings());
   }
 
   private static CallRules rulesOf(ReplicatedMachine machine) {
@@ -91,7 +96,7 @@ record TypedCalls(
         Rows.formOf(query.view()) < Rows.SEVENTH_FORM
             ? Refusal.overloaded("the cluster is being upgraded")
             : null);
-    return declared.answer(request, new CallerView(query, archiveReaders));
+    return declared.answer(request, new CallerView(query, archiveReaders, rankings));
   }
 
   private static <Q extends Message> Q parse(DeclaredCall<Q> declared, MachineCall call) {

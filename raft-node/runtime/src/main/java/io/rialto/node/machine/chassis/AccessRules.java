@@ -347,6 +347,9 @@ final class AccessRules {
     if (before == null) {
       rows.put(Table.USERS, User.likenessKey(after.id()), new byte[0]);
     }
+    if (after.role() == Role.TRADER && (before == null || before.role() != Role.TRADER)) {
+      machine.traderAdded(after.id());
+    }
     int more =
         (after.isAdministrator() ? 1 : 0) - (before != null && before.isAdministrator() ? 1 : 0);
     if (more != 0) {

@@ -55,6 +55,9 @@ public final class Keys {
   /** The cluster incarnations that trading's event feed spans; since storage format 7. */
   public static final byte[] LINEAGE = {31};
 
+  /** Trading's running resets, splits and settlements; since storage format 7. */
+  public static final byte[] ACTIONS = {32};
+
   private static final int REQUEST_BY_ID = 1;
   private static final int REQUEST_BY_TIME = 2;
 

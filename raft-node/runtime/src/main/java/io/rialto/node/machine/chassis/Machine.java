@@ -48,6 +48,9 @@ public interface Machine {
   /** Whether something may belong to this name, so that nobody can sign up with it. */
   boolean knows(String user);
 
+  /** A user has been created as a trader, or has become one. */
+  default void traderAdded(String user) {}
+
   /** Asked after each entry, so it must be quick. */
   default Status status() {
     return Status.NONE;

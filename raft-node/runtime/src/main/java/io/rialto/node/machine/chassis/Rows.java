@@ -36,7 +36,7 @@ public final class Rows implements StateReader, RowSink {
    * Format 7 is unreleased and changes without migrations. Raise this with every change to its
    * rows, entries or results, so that no build misreads the data of another.
    */
-  public static final int REVISION = 2;
+  public static final int REVISION = 3;
 
   private final StateReader reader;
   private final EnumMap<Table, TreeMap<byte[], byte[]>> changed = new EnumMap<>(Table.class);

@@ -81,7 +81,9 @@ public enum Table {
   /** The user of each order. */
   ORDER_OWNERS(33),
   /** The triggers of open orders by user, newest first. */
-  OPEN_ORDERS(34);
+  OPEN_ORDERS(34),
+  /** Halts and reference prices, by the canonical spelling of a symbol. Since format 7. */
+  LISTINGS(35);
 
   private final byte id;
 
@@ -99,7 +101,7 @@ public enum Table {
    */
   public boolean isWrittenOnce() {
     return switch (this) {
-      case PENDING, TRIGGERS, REPLIES, OPEN_ORDERS -> true;
+      case PENDING, TRIGGERS, REPLIES -> true;
       case META,
           ACCOUNTS,
           HOLDINGS,
@@ -127,7 +129,9 @@ public enum Table {
           RECEIPTS,
           CLIENT_IDS,
           RECEIPT_ENDS,
-          ORDER_OWNERS ->
+          ORDER_OWNERS,
+          OPEN_ORDERS,
+          LISTINGS ->
           false;
     };
   }

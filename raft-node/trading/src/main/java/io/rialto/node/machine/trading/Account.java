@@ -5,6 +5,7 @@ import io.rialto.node.machine.rows.RowEncoder;
 import io.rialto.node.machine.rows.Table;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 
@@ -19,6 +20,9 @@ import java.util.function.BiFunction;
  * #checkConservation}).
  */
 final class Account {
+  /** Added to the row's count of amounts and triggers, which stays below it, if funding follows. */
+  private static final long HAS_FUNDING = 1 << 20;
+
   private final UserRows rows;
 
   private long cashCents;
@@ -30,6 +34,10 @@ final class Account {
   private final LatestTransactions transactions;
 
   private final EntryFlow flow = new EntryFlow();
+
+  /** Null if it is unknown, as for an account from before storage format 7. */
+  private Funding funding;
+
   private boolean inUse;
   private boolean changed;
   private AuditedUser audited;
@@ -82,15 +90,26 @@ final class Account {
       UserRows rows,
       RowDecoder decoder,
       BiFunction<UserRows, RowDecoder, LatestTransactions> transactions) {
-    return new Account(
-        rows,
-        decoder.number(),
-        decoder.number(),
-        decoder.number(),
-        new Holdings(rows, decoder.number(), decoder.number()),
-        new PendingOrders(rows, decoder.number()),
-        new StandingOrders(rows, decoder.number()),
-        transactions.apply(rows, decoder));
+    long cash = decoder.number();
+    long reserved = decoder.number();
+    long held = decoder.number();
+    Holdings holdings = new Holdings(rows, decoder.number(), decoder.number());
+    PendingOrders pending = new PendingOrders(rows, decoder.number());
+    long standing = decoder.number();
+    Funding funding =
+        standing < HAS_FUNDING ? null : new Funding(decoder.number(), decoder.number());
+    Account account =
+        new Account(
+            rows,
+            cash,
+            reserved,
+            held,
+            holdings,
+            pending,
+            new StandingOrders(rows, standing % HAS_FUNDING),
+            transactions.apply(rows, decoder));
+    account.funding = funding;
+    return account;
   }
 
   /** Writes the account and what has been read of its shares and orders; not while in use. */
@@ -218,7 +237,30 @@ final class Account {
   /** Money from outside. */
   void add(long cents) {
     cashCents += cents;
+    funding = funding == null ? null : funding.with(cents);
     flow.in(cents);
+    balancesChanged();
+  }
+
+  Optional<Funding> funding() {
+    return Optional.ofNullable(funding);
+  }
+
+  /** The account has nothing but its cash, which counts as its only deposit. */
+  void countDepositsFromNow() {
+    funding = new Funding(cashCents, 0);
+    changed = true;
+  }
+
+  /** An action replaces a holding that no order has a claim on, and pays so much. */
+  void convert(String symbol, Holding next, long cents) {
+    Holding before = holding(symbol);
+    if (before.available() != before.total()) {
+      throw new IllegalStateException(user() + " still has orders for " + symbol + ": " + before);
+    }
+    holdings.put(symbol, next);
+    cashCents += cents;
+    flow.sold(before.total() - next.total(), cents);
     balancesChanged();
   }
 
@@ -379,14 +421,19 @@ final class Account {
   }
 
   private RowEncoder encodeNumbers(RowEncoder encoder) {
-    return encoder
+    encoder
         .number(cashCents)
         .number(reservedCents)
         .number(heldCents)
         .number(holdings.count())
         .number(holdings.shares())
-        .number(pending.count())
-        .number(standing.count());
+        .number(pending.count());
+    return funding == null
+        ? encoder.number(standing.count())
+        : encoder
+            .number(standing.count() + HAS_FUNDING)
+            .number(funding.depositedCents())
+            .number(funding.withdrawnCents());
   }
 
   private String balances() {

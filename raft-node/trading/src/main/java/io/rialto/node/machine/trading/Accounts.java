@@ -15,6 +15,7 @@ import java.util.List;
 final class Accounts {
   private final Rows rows;
   private final UserSlots slots;
+  private final Settings settings;
   private final int cachedMax;
 
   /** Those that were used last stand last. */
@@ -27,7 +28,8 @@ final class Accounts {
   /** Where one account after the other is written. */
   private final RowEncoder row = new RowEncoder();
 
-  Accounts(Rows rows, UserSlots slots, int cachedMax, long packedBytesMax) {
+  Accounts(Rows rows, UserSlots slots, Settings settings, int cachedMax, long packedBytesMax) {
+    this.settings = settings;
     this.rows = rows;
     this.slots = slots;
     this.cachedMax = cachedMax;
@@ -57,8 +59,24 @@ final class Accounts {
     return account;
   }
 
-  Account create(String user) {
+  /** Credits money from outside. If that opens the account, the starting cash follows. */
+  void deposit(String user, long cents, long number, Trail trail) {
+    Account found = find(user);
+    Account account = found == null ? create(user) : found;
+    account.add(cents);
+    trail.cashAdded(number, account, cents);
+    long startingCents = found == null ? settings.rules().getStartingCashCents() : 0;
+    if (startingCents > 0) {
+      account.add(startingCents);
+      trail.startingCash(number, account, startingCents);
+    }
+  }
+
+  private Account create(String user) {
     Account account = Account.create(rowsOf(user));
+    if (rows.form() >= Rows.SEVENTH_FORM) {
+      account.countDepositsFromNow();
+    }
     accounts.put(user, account);
     slots.add(user);
     touch(account);

@@ -11,6 +11,7 @@ import io.rialto.node.machine.rows.RowEncoder;
  * @param number transaction number of the command that armed it
  * @param expiresMillis of an order: its last millisecond, or {@link #NEVER}; 0 for a trigger of the
  *     16 commands
+ * @param window of a next-price order; else null
  */
 record ArmedTrigger(
     String symbol,
@@ -20,13 +21,19 @@ record ArmedTrigger(
     int place,
     String user,
     long number,
-    long expiresMillis)
+    long expiresMillis,
+    Window window)
     implements Comparable<ArmedTrigger> {
 
   /** An entry has fewer places, as a rule. */
   private static final int PLACE_BITS = 13;
 
   static final long NEVER = Long.MAX_VALUE;
+
+  /**
+   * The price times that can fill an order; {@code untilMillis} is inclusive, or {@link #NEVER}.
+   */
+  record Window(long afterMillis, long untilMillis) {}
 
   /** One of SET_BUY_TRIGGER or SET_SELL_TRIGGER. */
   ArmedTrigger(
@@ -37,7 +44,7 @@ record ArmedTrigger(
       int place,
       String user,
       long number) {
-    this(symbol, side, triggerCents, index, place, user, number, 0);
+    this(symbol, side, triggerCents, index, place, user, number, 0, null);
   }
 
   boolean isOrder() {
@@ -88,7 +95,10 @@ record ArmedTrigger(
 
   byte[] encode() {
     RowEncoder row = new RowEncoder().text(user).number(number);
-    return (isOrder() ? row.number(expiresMillis) : row).toBytes();
+    if (isOrder()) {
+      row.number(expiresMillis);
+    }
+    return (window == null ? row : row.number(window.afterMillis)).toBytes();
   }
 
   /** Writes its key and its row. */
@@ -114,7 +124,8 @@ record ArmedTrigger(
             keyDecoder.fixed4(),
             value.text(),
             value.number(),
-            value.isAtEnd() ? 0 : value.number());
+            value.isAtEnd() ? 0 : value.number(),
+            value.isAtEnd() ? null : new Window(value.number(), keyDecoder.fixed8()));
     keyDecoder.end();
     value.end();
     return trigger;

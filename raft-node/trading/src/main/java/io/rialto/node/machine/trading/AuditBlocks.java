@@ -8,6 +8,8 @@ import io.rialto.node.machine.chassis.Moment;
 import io.rialto.node.machine.chassis.Step;
 import io.rialto.node.machine.rows.RowDecoder;
 import io.rialto.node.machine.rows.RowEncoder;
+import io.rialto.proto.calls.Action;
+import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.Transfer;
 import java.util.ArrayList;
@@ -35,6 +37,8 @@ public final class AuditBlocks {
   private static final int TRANSFER = 11;
   private static final int SHARES_RESERVED = 12;
   private static final int DEFERRED = 13;
+  private static final int ADJUSTMENT = 14;
+  private static final int HALT = 15;
 
   private AuditBlocks() {}
 
@@ -125,6 +129,15 @@ public final class AuditBlocks {
               user,
               decoder.text(),
               decoder.number());
+      default -> decodeOfFormat7(type, block, number, user);
+    };
+  }
+
+  private static AuditEvent decodeOfFormat7(int type, AuditBlock block, long number, String user) {
+    RowDecoder decoder = block.events();
+    long time = block.logTimeMillis();
+    String server = block.server();
+    return switch (type) {
       case CALL ->
           new AuditEvent.TypedCall(
               time,
@@ -143,6 +156,18 @@ public final class AuditBlocks {
           new AuditEvent.SharesReserved(
               time, server, number, user, decoder.text(), decoder.number());
       case DEFERRED -> new AuditEvent.Deferred(time, server, number, user, decoder.number());
+      case ADJUSTMENT ->
+          new AuditEvent.Adjustment(
+              time,
+              server,
+              number,
+              user,
+              message(Action.parser(), decoder),
+              decoder.text(),
+              decoder.number());
+      case HALT ->
+          new AuditEvent.HaltChange(
+              time, server, number, user, message(Halt.parser(), decoder), decoder.byte1() == 1);
       default -> throw new IllegalStateException("an audit event of unknown type " + type);
     };
   }
@@ -236,6 +261,21 @@ public final class AuditBlocks {
 
     void sharesReserved(long number, AuditedUser user, String symbol, long shares) {
       block.begin(SHARES_RESERVED, user.place(), number).text(symbol).number(shares);
+    }
+
+    void adjustment(long number, AuditedUser user, Action action, String symbol, long shares) {
+      block
+          .begin(ADJUSTMENT, user.place(), number)
+          .block(action.toByteArray())
+          .text(symbol)
+          .number(shares);
+    }
+
+    void halt(long number, Halt halt, boolean isResume) {
+      block
+          .begin(HALT, stranger("").place(), number)
+          .block(halt.toByteArray())
+          .byte1(isResume ? 1 : 0);
     }
 
     void deferred(long number, AuditedUser user, long dueIndex) {

@@ -1,6 +1,8 @@
 package io.rialto.node.machine.trading;
 
 import com.google.protobuf.ByteString;
+import io.rialto.proto.calls.Action;
+import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.Transfer;
 
@@ -64,7 +66,9 @@ public sealed interface AuditEvent {
       long shares)
       implements AuditEvent {}
 
-  /** An order was placed or has ended. What that does to the account follows. */
+  /**
+   * An order was placed, has a pending cancel, or has ended. What that does to the account follows.
+   */
   record OrderChange(
       long timestampMillis, String server, long transactionNumber, String user, Order order)
       implements AuditEvent {
@@ -76,6 +80,30 @@ public sealed interface AuditEvent {
   /** A transfer was completed or rejected. Its change of cash follows. */
   record TransferMade(
       long timestampMillis, String server, long transactionNumber, String user, Transfer transfer)
+      implements AuditEvent {}
+
+  /**
+   * An action has changed a holding by so many shares, or without a symbol resets the cash. The
+   * change of cash follows.
+   */
+  record Adjustment(
+      long timestampMillis,
+      String server,
+      long transactionNumber,
+      String user,
+      Action action,
+      String symbol,
+      long shares)
+      implements AuditEvent {}
+
+  /** A halt has begun, has another reason now, or has ended. It belongs to no user. */
+  record HaltChange(
+      long timestampMillis,
+      String server,
+      long transactionNumber,
+      String user,
+      Halt halt,
+      boolean isResume)
       implements AuditEvent {}
 
   /** What only the event feed needs to know about the event before it; in no dump. */

@@ -22,7 +22,16 @@ public final class CallRules {
           new ListEvents(),
           new GetQuote(),
           new SetRules(),
-          new GetRules());
+          new GetRules(),
+          new ResetAccount(),
+          new SplitSymbol(),
+          new SettleSymbol(),
+          new HaltSymbol(),
+          new ResumeSymbol(),
+          new ListActions(),
+          new ListHalts(),
+          new GetPortfolio(),
+          new GetRanking());
 
   public static final CallRules STANDARD =
       new CallRules().with(CallsProto.getDescriptor().findServiceByName("TradingCalls"), RULES);

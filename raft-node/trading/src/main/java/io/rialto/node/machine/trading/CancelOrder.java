@@ -30,8 +30,8 @@ final class CancelOrder implements CallRule.OfCommand<CancelOrderRequest> {
       return Optional.of(Orders.noSuchOrder());
     }
     return switch (order.getStatus()) {
-      case Orders.OPEN -> Optional.empty();
-      case Orders.CANCELED -> Optional.of(CallReply.repeated(Orders.answer(Answer.done(), order)));
+      case Orders.OPEN -> isPending(order, call) ? repeated(order) : Optional.empty();
+      case Orders.CANCELED -> repeated(order);
       case Orders.FILLED -> tooLate("ORDER_FILLED", order);
       default -> tooLate("ORDER_ENDED", order);
     };
@@ -41,6 +41,16 @@ final class CancelOrder implements CallRule.OfCommand<CancelOrderRequest> {
   public Answer execute(CancelOrderRequest request, Invocation call) {
     return Orders.answer(
         Answer.done(), call.parts().orders().cancel(find(request, call).orElseThrow(), call));
+  }
+
+  /** A cancel from a future that a rewind has undone can be made again. */
+  private static boolean isPending(Order order, Invocation call) {
+    return order.getCancelRequestedMillis() != 0
+        && order.getCancelRequestedMillis() <= call.timeMillis();
+  }
+
+  private static Optional<Answer> repeated(Order order) {
+    return Optional.of(CallReply.repeated(Orders.answer(Answer.done(), order)));
   }
 
   private static Optional<Order> find(CancelOrderRequest request, Invocation call) {

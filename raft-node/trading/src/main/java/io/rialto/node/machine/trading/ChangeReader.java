@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Reads out of a consistent view of the rows what entries have changed. The audit log tells: no
@@ -54,6 +55,7 @@ public final class ChangeReader {
             });
     // Of who reads everyone's log, which is nobody's.
     users.remove("");
+    quotes.values().removeIf(Predicate.not(new Listings(reader)::counts));
     return isWhole ? Optional.of(new Changed(users, quotes.values())) : Optional.empty();
   }
 
@@ -66,6 +68,7 @@ public final class ChangeReader {
             quotes.add(
                 new WatchedQuote(
                     held.symbol(), held.priceCents(), held.timeMillis(), held.sourceTimeMillis())));
+    quotes.removeIf(Predicate.not(new Listings(reader)::counts));
     return quotes;
   }
 }

@@ -107,15 +107,11 @@ public final class DeclaredCall<Q extends Message> {
     return command().isWorthAQuote(request(body), user, state);
   }
 
-  /**
-   * Executes and audits a command.
-   *
-   * @param caller empty for an administrator
-   */
-  Answer execute(Call call, String caller, Invocation invocation) {
+  /** Executes and audits a command. */
+  Answer execute(Call call, Invocation invocation) {
     Q request = request(call.body());
     Optional<Answer> decided =
-        denial(caller, invocation).or(() -> command().decided(request, invocation));
+        denial(invocation.caller(), invocation).or(() -> command().decided(request, invocation));
     if (decided.isPresent() && CallReply.in(decided.get()).isRepeat()) {
       return decided.get();
     }

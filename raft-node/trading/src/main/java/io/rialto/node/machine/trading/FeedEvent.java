@@ -31,14 +31,21 @@ final class FeedEvent {
         .setNumber(cause.transactionNumber());
     if (cause instanceof AuditEvent.OrderChange change) {
       Order order = change.order();
-      event
-          .setType(
-              "order_" + (order.getStatus().equals(Orders.OPEN) ? "placed" : order.getStatus()))
-          .setOrder(order)
-          .setSymbol(order.getSymbol());
+      event.setType(typeOf(order)).setOrder(order).setSymbol(order.getSymbol());
       movesReserve = Orders.isBuy(order);
     } else if (cause instanceof AuditEvent.TransferMade made) {
       event.setType("transfer").setTransfer(made.transfer());
+    } else if (cause instanceof AuditEvent.Adjustment adjustment) {
+      event
+          .setType(adjustment.action().getType())
+          .setAction(adjustment.action())
+          .setSymbol(adjustment.symbol())
+          .setSharesChange(adjustment.shares());
+    } else if (cause instanceof AuditEvent.HaltChange change) {
+      event
+          .setType(change.isResume() ? "resume" : "halt")
+          .setHalt(change.halt())
+          .setSymbol(change.halt().getSymbol());
     } else if (cause instanceof AuditEvent.UserCommand command) {
       causedBy(command.command(), command.symbol());
     } else if (cause instanceof AuditEvent.TypedCall call) {
@@ -47,6 +54,13 @@ final class FeedEvent {
       causedBy(system.command(), system.symbol());
       firedCents = system.fundsCents();
     }
+  }
+
+  private static String typeOf(Order order) {
+    if (!order.getStatus().equals(Orders.OPEN)) {
+      return "order_" + order.getStatus();
+    }
+    return order.getCancelRequestedMillis() == 0 ? "order_placed" : "order_cancel_requested";
   }
 
   private void causedBy(CommandKind command, String symbol) {
@@ -111,6 +125,8 @@ final class FeedEvent {
   private boolean isWithoutEffect() {
     return !event.hasOrder()
         && !event.hasTransfer()
+        && !event.hasAction()
+        && !event.hasHalt()
         && event.getCashChangeCents() == 0
         && event.getSharesChange() == 0;
   }
@@ -127,7 +143,8 @@ final class FeedEvent {
   }
 
   Event toMessage(EventCursor cursor) {
-    long traded = Math.abs(event.getSharesChange() + event.getReservedSharesChange());
+    long traded =
+        event.hasAction() ? 0 : Math.abs(event.getSharesChange() + event.getReservedSharesChange());
     long cash = event.getCashChangeCents();
     return event
         .setCursor(cursor.text())

@@ -40,6 +40,12 @@ final class FieldChecks {
         : Optional.of(field + " must be 0.01 to " + Cents.text(ShapeLimits.AMOUNT_CENTS_MAX));
   }
 
+  static Optional<String> moneyOrZero(String field, long cents) {
+    return unless(
+        cents >= 0 && cents <= ShapeLimits.AMOUNT_CENTS_MAX,
+        field + " must be 0 to " + Cents.text(ShapeLimits.AMOUNT_CENTS_MAX));
+  }
+
   static Optional<String> limit(int limit) {
     return limit == 0 ? Optional.empty() : within("limit", limit, 1, MachineLimits.PAGE_SIZE_MAX);
   }

@@ -3,7 +3,6 @@ package io.rialto.node.machine.trading;
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.proto.calls.GetQuoteRequest;
 import io.rialto.proto.calls.QuoteReply;
-import io.rialto.proto.shape.QuoteText;
 import io.rialto.proto.shape.SymbolRules;
 import java.util.Locale;
 import java.util.Optional;
@@ -25,23 +24,33 @@ final class GetQuote implements CallRule.OfQuery<GetQuoteRequest> {
   public Answer answer(GetQuoteRequest request, QueryContext context) {
     String symbol = request.getSymbol().toUpperCase(Locale.ROOT);
     HeldQuote quote = QuoteBoard.newest(context.state(), symbol);
-    if (quote == null) {
+    Listings listings = new Listings(context.state());
+    if (quote == null || !listings.counts(quote)) {
       return CallReply.rejected(
           "NO_QUOTE",
           "the cluster has no price of " + symbol + "; a QUOTE or an order fetches one");
     }
-    String key = quote.cryptokey();
+
     return CallReply.done(
         QuoteReply.newBuilder()
             .setSymbol(symbol)
             .setPriceCents(quote.priceCents())
-            .setSource(
-                key.startsWith(QuoteText.API_PREFIX)
-                    ? key.substring(QuoteText.API_PREFIX.length())
-                    : "quote-server")
+            .setSource(quote.source())
+            .setUnusableReason(unusableReason(quote, listings))
             .setQuoteTimeMillis(quote.timeMillis())
             .setSourceTimeMillis(quote.sourceTimeMillis())
             .setValidUntilMillis(quote.timeMillis() + MachineLimits.QUOTE_LIFE_MILLIS)
             .build());
+  }
+
+  private static String unusableReason(HeldQuote quote, Listings listings) {
+    if (listings.halt(quote.symbol()).isPresent()) {
+      return Restrictions.SYMBOL_HALTED;
+    }
+    if (!Settings.isNextPrice(Settings.in(listings.state()))
+        || listings.of(quote.symbol()).seeing(quote).datedMillis() != 0) {
+      return "";
+    }
+    return quote.hasTimeOfDay() ? "SOURCE_TIME_AHEAD" : HeldQuote.NO_SOURCE_TIME;
   }
 }

@@ -1,6 +1,7 @@
 package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.Moment;
+import io.rialto.proto.shape.QuoteText;
 
 /**
  * The quote that counts for a symbol.
@@ -11,6 +12,31 @@ import io.rialto.node.machine.chassis.Moment;
  */
 record HeldQuote(
     String symbol, long priceCents, long timeMillis, String cryptokey, long sourceTimeMillis) {
+
+  static final String NO_SOURCE_TIME = "NO_SOURCE_TIME";
+
+  /** When the price was current at the latest: a source cannot know one after it was fetched. */
+  long priceTimeMillis() {
+    return sourceTimeMillis == 0 ? timeMillis : Math.min(sourceTimeMillis, timeMillis);
+  }
+
+  /** A date alone arrives as midnight UTC. */
+  boolean hasTimeOfDay() {
+    return sourceTimeMillis % Settings.DAY_MILLIS != 0;
+  }
+
+  /** Whether its time can be compared with an order's. */
+  boolean isDated() {
+    return hasTimeOfDay()
+        && sourceTimeMillis - timeMillis <= MachineLimits.PRICE_TIME_AHEAD_MILLIS_MAX;
+  }
+
+  /** The price provider's name. */
+  String source() {
+    return cryptokey.startsWith(QuoteText.API_PREFIX)
+        ? cryptokey.substring(QuoteText.API_PREFIX.length())
+        : "quote-server";
+  }
 
   /** Whether it may still be used (trading rules, "Price"). */
   boolean isValidAt(Moment moment) {

@@ -47,6 +47,24 @@ public record MachineLimits(
   /** The orders and transfers that are kept of one account. */
   public static final int CLIENT_IDS_MAX = 5_000_000;
 
+  /** Under next-price fills: the symbols in which one account has open orders. */
+  public static final int ORDER_SYMBOLS_MAX = 25;
+
+  /** A source's time that is further ahead of the fetch dates no price. */
+  public static final long PRICE_TIME_AHEAD_MILLIS_MAX = 5_000;
+
+  /** Resets, splits and settlements that are running or queued. */
+  public static final int ACTIONS_MAX = 100;
+
+  /** Either side of a split's ratio. */
+  public static final int SPLIT_SHARES_MAX = 10_000;
+
+  /** The positions that a portfolio lists. */
+  public static final int POSITIONS_MAX = 10_000;
+
+  /** The accounts that a ranking lists, from the top. */
+  public static final int RANKED_MAX = 200_000;
+
   public static final int CLIENT_ID_LENGTH_MAX = 128;
   public static final int MEMO_LENGTH_MAX = 256;
 

@@ -46,17 +46,19 @@ final class MakeTransfer implements CallRule.OfCommand<MakeTransferRequest> {
   @Override
   public Optional<Answer> decided(MakeTransferRequest request, Invocation call) {
     return Receipts.decided(
-        folder(call),
-        request.getClientId(),
-        receipt -> {
-          Transfer first = ReceiptFolder.transferIn(receipt);
-          return withTerms(first.toBuilder(), request).build().equals(first);
-        });
+            folder(call),
+            request.getClientId(),
+            receipt -> {
+              Transfer first = ReceiptFolder.transferIn(receipt);
+              return withTerms(first.toBuilder(), request).build().equals(first);
+            })
+        .or(() -> call.parts().restrictions().onTransferBy(call.caller()));
   }
 
   @Override
   public Answer execute(MakeTransferRequest request, Invocation call) {
-    Answer verdict = verdict(request, call);
+    Answer verdict =
+        call.parts().restrictions().onAccount(call.user()).orElseGet(() -> verdict(request, call));
     Transfer transfer =
         withTerms(Transfer.newBuilder(), request)
             .setId(call.newId())
@@ -93,15 +95,12 @@ final class MakeTransfer implements CallRule.OfCommand<MakeTransferRequest> {
   }
 
   private static void moveCash(MakeTransferRequest request, Invocation call) {
-    Account account =
-        call.account() == null ? call.parts().accounts().create(call.user()) : call.account();
     long cents = request.getAmountCents();
     if (request.getType().equals(DEPOSIT)) {
-      account.add(cents);
-      call.trail().cashAdded(call.number(), account, cents);
+      call.parts().accounts().deposit(call.user(), cents, call.number(), call.trail());
     } else {
-      account.add(-cents);
-      call.trail().cashRemoved(call.number(), account, cents);
+      call.account().add(-cents);
+      call.trail().cashRemoved(call.number(), call.account(), cents);
     }
   }
 

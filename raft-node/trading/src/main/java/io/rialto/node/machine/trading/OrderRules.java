@@ -8,11 +8,14 @@ import io.rialto.node.machine.rows.RowEncoder;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
 import io.rialto.proto.calls.Order;
+import io.rialto.proto.calls.Rules;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The life of an order (docs/concepts/orders.md). An open one is a trigger in the {@link
@@ -65,23 +68,28 @@ final class OrderRules {
   Answer place(Order asked, Invocation call) {
     receipts.bind(folder(asked), asked.getClientId(), call.position());
     HeldQuote quote = quotes.newest(asked.getSymbol());
+    Rules rules = call.parts().settings().rules();
     long quotedCents =
-        quote != null && quote.isValidAt(call.trail().moment()) ? quote.priceCents() : 0;
-    boolean isMarket = asked.getType().equals(Orders.MARKET);
+        quote != null && (asked.getNextPrice() || quote.isValidAt(call.trail().moment()))
+            ? quote.priceCents()
+            : 0;
+    boolean isMarket = Orders.isMarket(asked);
     long basisCents = isMarket ? quotedCents : asked.getPriceCents();
     Optional<Answer> unfit = unfit(asked, basisCents, call);
     if (unfit.isPresent()) {
       return reject(asked, unfit.get(), call);
     }
     Order order = Orders.withReserve(asked, basisCents);
-    ArmedTrigger trigger = Orders.trigger(order, call.number());
-    boolean fillsNow = isMarket || (quotedCents > 0 && trigger.isReachedBy(quotedCents));
+    ArmedTrigger trigger = Orders.trigger(order, call.number(), rules);
+    boolean fillsNow = !order.getNextPrice() && quotedCents > 0 && trigger.isReachedBy(quotedCents);
     Account account = call.account();
     Optional<Answer> rejection =
         Orders.shortage(account, order)
             .or(
                 () ->
-                    fillsNow ? Orders.obstacle(account, order, quotedCents) : tooMany(call.user()));
+                    fillsNow
+                        ? Orders.obstacle(account, order, quotedCents, rules.getMinimumPriceCents())
+                        : tooMany(order));
     if (rejection.isPresent()) {
       return reject(order, rejection.get(), call);
     }
@@ -91,7 +99,7 @@ final class OrderRules {
     if (!fillsNow) {
       return rest(order, trigger);
     }
-    Order filled = Orders.execute(account, order, quotedCents, call.timeMillis());
+    Order filled = Orders.fill(account, order, quotedCents, call.timeMillis()).build();
     return recordEnd(account, order, filled, call.number(), call.trail());
   }
 
@@ -110,22 +118,48 @@ final class OrderRules {
                   + call.timeMillis()
                   + " (milliseconds since 1970)"));
     }
-    if (basisCents == 0) {
+    Restrictions restrictions = call.parts().restrictions();
+    Optional<Answer> barred =
+        restrictions.onAccount(call.user()).or(() -> restrictions.onSymbol(symbol));
+    if (barred.isPresent()) {
+      return barred;
+    }
+    if (basisCents == 0 || (order.getNextPrice() && isUnpriced(symbol))) {
       return Optional.of(
           missingQuotes.containsKey(symbol)
               ? Rejections.missingQuote(symbol, missingQuotes.get(symbol))
               : Rejections.noValidQuote(symbol, quotes.newest(symbol), call.trail().moment()));
     }
-    return Orders.tooValuable(order, basisCents);
+    return Orders.tooValuable(order, basisCents)
+        .or(() -> Orders.isBuy(order) ? restrictions.onBuyAt(basisCents) : Optional.empty());
   }
 
-  private Optional<Answer> tooMany(String user) {
-    return ReceiptCounts.of(rows, user).openOrders() < MachineLimits.OPEN_ORDERS_MAX
+  /** An old price is enough for an order that waits. */
+  private boolean isUnpriced(String symbol) {
+    return quotes.newest(symbol) == null
+        || missingQuotes.getOrDefault(symbol, Detail.STALE_PRICE) != Detail.STALE_PRICE;
+  }
+
+  private Optional<Answer> tooMany(Order order) {
+    long count = ReceiptCounts.of(rows, order.getUser()).openOrders();
+    if (count >= MachineLimits.OPEN_ORDERS_MAX) {
+      return Optional.of(
+          CallReply.rejected(
+              "TOO_MANY_OPEN_ORDERS",
+              "an account has at most " + MachineLimits.OPEN_ORDERS_MAX + " open orders"));
+    }
+    Set<String> symbols = new TreeSet<>(List.of(order.getSymbol()));
+    if (order.getNextPrice() && count >= MachineLimits.ORDER_SYMBOLS_MAX) {
+      open(rows, order.getUser()).forEach(trigger -> symbols.add(trigger.symbol()));
+    }
+    return symbols.size() <= MachineLimits.ORDER_SYMBOLS_MAX
         ? Optional.empty()
         : Optional.of(
             CallReply.rejected(
-                "TOO_MANY_OPEN_ORDERS",
-                "an account has at most " + MachineLimits.OPEN_ORDERS_MAX + " open orders"));
+                "TOO_MANY_ORDER_SYMBOLS",
+                "an account has open orders in at most "
+                    + MachineLimits.ORDER_SYMBOLS_MAX
+                    + " symbols"));
   }
 
   private Answer reject(Order order, Answer why, Invocation call) {
@@ -148,25 +182,44 @@ final class OrderRules {
     return receipt;
   }
 
-  /** The order must be open. */
+  /** The order must be open. A next-price order stays so, for the prices that are on their way. */
   Order cancel(Order order, Invocation call) {
     byte[] row = rows.get(Table.OPEN_ORDERS, folder(order).key(Orders.position(order)));
-    takeOut(ArmedTrigger.unpack(new RowDecoder(row)));
-    Order canceled = Orders.release(call.account(), order, Orders.CANCELED, call.timeMillis());
-    recordEnd(call.account(), order, canceled, call.number(), call.trail());
-    return canceled;
+    ArmedTrigger trigger = ArmedTrigger.unpack(new RowDecoder(row));
+    if (!order.getNextPrice()) {
+      return release(trigger, Orders.CANCELED, "", call.number(), call.trail());
+    }
+    Order ending =
+        Orders.endingBy(order, call.timeMillis())
+            .setCancelRequestedMillis(call.timeMillis())
+            .build();
+    if (ending.getFillsUntilMillis() == order.getFillsUntilMillis()) {
+      receipts.keepOpen(folder(order), trigger.position(), Orders.answer(Answer.done(), ending));
+    } else {
+      takeOut(trigger);
+      rest(ending, Orders.trigger(ending, trigger.number(), call.parts().settings().rules()));
+    }
+    call.trail().order(call.number(), call.account(), ending);
+    return ending;
+  }
+
+  /** The cluster cancels an order, at once. It must not await a fill. */
+  void cancel(ArmedTrigger trigger, String reason, Trail trail) {
+    release(trigger, Orders.CANCELED, reason, trigger.number(), trail);
   }
 
   /** An order's turn in a round always ends it. */
   void turn(Account account, ArmedTrigger trigger, Round round, Trail trail) {
-    if (trigger.expiresBefore(round.timeMillis())) {
+    Round.Turn turn = round.turnOf(trigger);
+    if (turn == Round.Turn.LAPSE || trigger.expiresBefore(round.timeMillis())) {
       expire(trigger, trail);
-      return;
+    } else if (turn == Round.Turn.FILL) {
+      Order order = takeOut(trigger);
+      recordEnd(account, order, Orders.execute(account, order, round), trigger.number(), trail);
+      trail.deferred(trigger.number(), account, round);
+    } else {
+      cancel(trigger, turn.name(), trail);
     }
-    Order order = takeOut(trigger);
-    Order ended = Orders.execute(account, order, round.priceCents(), round.timeMillis());
-    recordEnd(account, order, ended, trigger.number(), trail);
-    trail.deferred(trigger.number(), account, round);
   }
 
   boolean isExpiryDue(Moment moment) {
@@ -195,10 +248,21 @@ final class OrderRules {
   }
 
   private void expire(ArmedTrigger trigger, Trail trail) {
+    boolean isCanceled =
+        trigger.window() != null && orderOf(rows, trigger).getCancelRequestedMillis() != 0;
+    release(trigger, isCanceled ? Orders.CANCELED : Orders.EXPIRED, "", trigger.number(), trail);
+  }
+
+  private Order release(
+      ArmedTrigger trigger, String status, String reason, long number, Trail trail) {
     Account account = accounts.get(trigger.user());
     Order order = takeOut(trigger);
-    Order expired = Orders.release(account, order, Orders.EXPIRED, trail.moment().logTimeMillis());
-    recordEnd(account, order, expired, trigger.number(), trail);
+    Order ended =
+        Orders.release(account, order, status, trail.moment().logTimeMillis()).toBuilder()
+            .setReason(reason)
+            .build();
+    recordEnd(account, order, ended, number, trail);
+    return ended;
   }
 
   private Order takeOut(ArmedTrigger trigger) {

@@ -3,6 +3,7 @@ package io.rialto.node.machine.trading;
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.OrderReply;
+import io.rialto.proto.calls.Rules;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,6 +31,10 @@ final class Orders {
     return side(order.getSide()) == Side.BUY;
   }
 
+  static boolean isMarket(Order order) {
+    return order.getType().equals(MARKET);
+  }
+
   static LogPosition position(Order order) {
     return LogPosition.ofId(order.getId()).orElseThrow();
   }
@@ -41,24 +46,49 @@ final class Orders {
   /**
    * A stop order waits for the opposite move of the price, so it stands on the book's other side.
    */
-  static ArmedTrigger trigger(Order order, long number) {
+  static ArmedTrigger trigger(Order order, long number, Rules rules) {
     LogPosition position = position(order);
+    long anyPriceCents = isBuy(order) ? Long.MAX_VALUE : 0;
+    long lastMillis = order.getNextPrice() ? order.getFillsUntilMillis() : order.getExpiresMillis();
+    long pendingMillis = order.getNextPrice() ? rules.getSourceDelayMillis() : 0;
     return new ArmedTrigger(
         order.getSymbol(),
         isBuy(order) != order.getType().equals(STOP) ? Side.BUY : Side.SELL,
-        order.getPriceCents(),
+        isMarket(order) ? anyPriceCents : order.getPriceCents(),
         position.index(),
         position.place(),
         order.getUser(),
         number,
-        order.getExpiresMillis() == 0 ? ArmedTrigger.NEVER : order.getExpiresMillis());
+        lastMillis == 0 ? ArmedTrigger.NEVER : lastMillis + pendingMillis,
+        order.getNextPrice()
+            ? new ArmedTrigger.Window(
+                order.getCreatedMillis(), lastMillis == 0 ? ArmedTrigger.NEVER : lastMillis)
+            : null);
+  }
+
+  /** A new order with the terms that the rules add. */
+  static Order under(Rules rules, Order order) {
+    if (!Settings.isNextPrice(rules)) {
+      return order;
+    }
+    Order waiting =
+        order.toBuilder().setNextPrice(true).setFillsUntilMillis(order.getExpiresMillis()).build();
+    return isMarket(order)
+        ? endingBy(waiting, order.getCreatedMillis() + rules.getMarketOrderWaitMillis()).build()
+        : waiting;
+  }
+
+  /** A next-price order that no price after this time fills. */
+  static Order.Builder endingBy(Order order, long millis) {
+    long until = order.getFillsUntilMillis();
+    return order.toBuilder().setFillsUntilMillis(until == 0 ? millis : Math.min(until, millis));
   }
 
   /** The order with its reserve, if it is a buy. Its worth must be within the cap on balances. */
   static Order withReserve(Order order, long priceCents) {
     long worth = order.getShares() * priceCents;
     long margin =
-        order.getType().equals(STOP)
+        order.getType().equals(STOP) || (isMarket(order) && order.getNextPrice())
             ? (worth * MachineLimits.RESERVE_MARGIN_PERCENT + 99) / 100
             : 0;
     return isBuy(order) ? order.toBuilder().setReservedCents(worth + margin).build() : order;
@@ -84,7 +114,8 @@ final class Orders {
   }
 
   /** Why the order cannot fill at a price that reaches it. */
-  static Optional<Answer> obstacle(Account account, Order order, long priceCents) {
+  static Optional<Answer> obstacle(
+      Account account, Order order, long priceCents, long minimumCents) {
     long shares = order.getShares();
     if (!isBuy(order)) {
       return tooValuable(order, priceCents)
@@ -93,6 +124,9 @@ final class Orders {
                   account.hasRoomFor(shares * priceCents)
                       ? Optional.empty()
                       : Optional.of(Rejections.balanceLimit(account, shares * priceCents)));
+    }
+    if (priceCents < minimumCents) {
+      return Optional.of(Restrictions.belowMinimum(priceCents, minimumCents));
     }
     if (priceCents > order.getReservedCents() / shares) {
       return Optional.of(
@@ -109,15 +143,23 @@ final class Orders {
         : Optional.of(Rejections.sharesLimit(holding, shares));
   }
 
-  /** Fills an open order at a price that reaches it, or ends it as rejected. */
-  static Order execute(Account account, Order order, long priceCents, long millis) {
-    Optional<Answer> obstacle = obstacle(account, order, priceCents);
+  /** Fills an open order that a round reaches, or ends it as rejected. */
+  static Order execute(Account account, Order order, Round round) {
+    Optional<Answer> obstacle =
+        obstacle(account, order, round.priceCents(), round.use().minimumCents());
     if (obstacle.isPresent()) {
       account.unreserve(reserve(order));
-      return rejected(order, obstacle.get(), millis);
+      return rejected(order, obstacle.get(), round.timeMillis());
     }
+    return fill(account, order, round.priceCents(), round.timeMillis())
+        .setFillPriceTimeMillis(order.getNextPrice() ? round.use().datedMillis() : 0)
+        .build();
+  }
+
+  /** There must be no obstacle. */
+  static Order.Builder fill(Account account, Order order, long priceCents, long millis) {
     account.spend(reserve(order), order.getShares(), order.getShares() * priceCents);
-    return ended(order, FILLED, millis).setFillPriceCents(priceCents).build();
+    return ended(order, FILLED, millis).setFillPriceCents(priceCents);
   }
 
   /** Ends an open order without a fill. */

@@ -164,7 +164,8 @@ final class PendingRules {
     expire(account, order, trail);
   }
 
-  private void expire(Account account, PendingOrder order, Trail trail) {
+  /** Also for an order that an action ends before its time. */
+  void expire(Account account, PendingOrder order, Trail trail) {
     account.release(order);
     expiries.remove(order.expiry(account.user()));
     trail.system(

@@ -90,7 +90,7 @@ final class PlaceOrder implements CallRule.OfCommand<PlaceOrderRequest> {
             .setStatus(Orders.OPEN)
             .setCreatedMillis(call.timeMillis())
             .build();
-    return call.parts().orders().place(order, call);
+    return call.parts().orders().place(Orders.under(call.parts().settings().rules(), order), call);
   }
 
   private Order.Builder withTerms(Order.Builder order, PlaceOrderRequest request) {

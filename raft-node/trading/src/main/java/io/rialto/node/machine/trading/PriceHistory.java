@@ -52,7 +52,8 @@ public final class PriceHistory {
         });
     // A rewind of log time leaves later prices behind until their rows are overwritten.
     long nowMillis = AppliedMark.read(reader).logTimeMillis();
-    quotes.removeIf(quote -> quote.timeMillis() > nowMillis);
+    Listings listings = new Listings(reader);
+    quotes.removeIf(quote -> quote.timeMillis() > nowMillis || !listings.counts(quote));
     quotes.sort(Comparator.comparingLong(WatchedQuote::timeMillis));
     return quotes;
   }

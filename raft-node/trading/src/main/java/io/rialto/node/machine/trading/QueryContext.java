@@ -2,6 +2,7 @@ package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.rows.StateReader;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -13,7 +14,17 @@ public interface QueryContext {
   /** Whether the state has everything that was acknowledged before the query. */
   boolean isLinearizable();
 
+  /** With "", whether the caller may read every account. */
   boolean mayRead(String user);
+
+  /** Somebody looks at holdings of these symbols: the user's, or with "" everybody's. */
+  default void wantPrices(String user, Collection<String> symbols) {}
+
+  /** The ranking with this id if it is still at hand, or for "" a current one. */
+  default Optional<Ranking> ranking(String id) {
+    return Optional.of(new Ranking(state()))
+        .filter(ranking -> id.isEmpty() || ranking.id().equals(id));
+  }
 
   /** The audit log of a user, or with "" of everyone. Throws if the caller may not read it. */
   AuditSource audit(String user);

@@ -25,12 +25,14 @@ final class QuoteBoard {
   private static final int EVICTIONS_PER_QUOTE_MAX = 2;
 
   private final Rows rows;
+  private final Halts halts;
   private final TreeSet<HeldQuote> oldestFirst =
       new TreeSet<>(
           Comparator.comparingLong(HeldQuote::timeMillis).thenComparing(HeldQuote::symbol));
   private final LinkedHashMap<String, HeldQuote> newest = new LinkedHashMap<>();
 
-  QuoteBoard(Rows rows) {
+  QuoteBoard(Rows rows, Halts halts) {
+    this.halts = halts;
     this.rows = rows;
     read(rows, quote -> newest.put(quote.symbol(), quote));
     oldestFirst.addAll(newest.values());
@@ -48,12 +50,13 @@ final class QuoteBoard {
         });
   }
 
-  /** The symbol's newest quote, valid or not; null if there has been none. */
+  /** The symbol's newest quote, valid or not; null if there has been none since its last split. */
   HeldQuote newest(String symbol) {
-    return newest.get(symbol);
+    HeldQuote quote = newest.get(symbol);
+    return quote != null && halts.counts(quote) ? quote : null;
   }
 
-  /** The same by the rows. */
+  /** The same by the rows, but also one from before a split. */
   static HeldQuote newest(StateReader reader, String symbol) {
     byte[] key = TradingKeys.quote(symbol);
     byte[] row = reader.get(Table.QUOTES, key);
@@ -110,6 +113,16 @@ final class QuoteBoard {
       byte[] proof = Arrays.copyOfRange(row, priceAndTime(held).toBytes().length, row.length);
       rows.put(Table.QUOTES, key, priceAndTime(expired).raw(proof).toBytes());
     }
+  }
+
+  /** Whether the current source has given prices, and none with a time of day. */
+  boolean lacksTimesOfDay() {
+    if (oldestFirst.isEmpty()) {
+      return false;
+    }
+    String source = oldestFirst.last().source();
+    return oldestFirst.stream()
+        .noneMatch(quote -> quote.hasTimeOfDay() && quote.source().equals(source));
   }
 
   String newestCryptokey() {

@@ -10,10 +10,12 @@ import java.util.List;
 /** Takes an entry's quotes in, one by one, each with the firings that it causes. */
 final class QuoteIntake {
   private final QuoteBoard board;
+  private final Halts halts;
   private final Settlement settlement;
   private final Numbering numbering;
 
-  QuoteIntake(QuoteBoard board, Settlement settlement, Numbering numbering) {
+  QuoteIntake(QuoteBoard board, Halts halts, Settlement settlement, Numbering numbering) {
+    this.halts = halts;
     this.board = board;
     this.settlement = settlement;
     this.numbering = numbering;
@@ -24,11 +26,12 @@ final class QuoteIntake {
     List<AcceptedQuote> accepted = new ArrayList<>();
     int place = 1;
     for (Quote quote : Quote.in(entry)) {
+      HeldQuote previous = board.newest(quote.symbol());
       HeldQuote held = board.offer(quote, trail.moment());
       if (held != null) {
         settlement.beforeQuote(held.symbol(), trail);
-        record(quote, held, entry, trail);
-        settlement.afterQuote(held, place, trail);
+        long number = record(quote, held, entry, trail);
+        settlement.afterQuote(held, halts.screen(held, previous, number, trail), place, trail);
         accepted.add(new AcceptedQuote(held.symbol(), held.priceCents(), held.timeMillis()));
       }
       place++;
@@ -39,15 +42,16 @@ final class QuoteIntake {
   /**
    * The event is the command's that needed the quote, if that is in the entry, else the quote's.
    */
-  private void record(Quote quote, HeldQuote held, Entry entry, Trail trail) {
+  private long record(Quote quote, HeldQuote held, Entry entry, Trail trail) {
     if (quote.forOperation() == 0) {
       long number = quote.number() == 0 ? numbering.next() : quote.number();
       trail.quote(number, quote.user(), quote, held);
-      return;
+      return number;
     }
     MachineCommand command = commandAt(entry, quote.forOperation());
     long number = numbering.forCommand(command, quote.forOperation());
     trail.quote(number, command.user(), quote, held);
+    return number;
   }
 
   private static MachineCommand commandAt(Entry entry, int place) {

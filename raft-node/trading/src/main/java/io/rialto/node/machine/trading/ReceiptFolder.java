@@ -7,6 +7,8 @@ import io.rialto.node.machine.rows.RowDecoder;
 import io.rialto.node.machine.rows.RowEncoder;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
+import io.rialto.proto.calls.Action;
+import io.rialto.proto.calls.ActionReply;
 import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.OrderReply;
 import io.rialto.proto.calls.Transfer;
@@ -18,11 +20,12 @@ import java.util.function.Predicate;
  * Reads one user's orders or transfers. Each is stored as its receipt: the answer to the call that
  * made it, with the order or transfer as it is now. Any thread.
  *
- * @param kind tells orders from transfers in keys
+ * @param kind tells orders, transfers and actions apart in keys
  */
 record ReceiptFolder(StateReader state, String user, int kind) {
   private static final int ORDERS = 1;
   private static final int TRANSFERS = 2;
+  private static final int ACTIONS = 3;
 
   static ReceiptFolder ofOrders(StateReader state, String user) {
     return new ReceiptFolder(state, user, ORDERS);
@@ -30,6 +33,11 @@ record ReceiptFolder(StateReader state, String user, int kind) {
 
   static ReceiptFolder ofTransfers(StateReader state, String user) {
     return new ReceiptFolder(state, user, TRANSFERS);
+  }
+
+  /** Actions are the cluster's, under a name that no user can have. */
+  static ReceiptFolder ofActions(StateReader state) {
+    return new ReceiptFolder(state, "", ACTIONS);
   }
 
   /** Anybody's order with this id, as it is stored. */
@@ -49,6 +57,27 @@ record ReceiptFolder(StateReader state, String user, int kind) {
 
   static Transfer transferIn(Answer receipt) {
     return Messages.parse(TransferReply.parser(), CallReply.in(receipt).bytes()).getTransfer();
+  }
+
+  static Action actionIn(Answer receipt) {
+    return Messages.parse(ActionReply.parser(), CallReply.in(receipt).bytes()).getAction();
+  }
+
+  String clientIdIn(Answer receipt) {
+    return switch (kind) {
+      case ORDERS -> orderIn(receipt).getClientId();
+      case TRANSFERS -> transferIn(receipt).getClientId();
+      default -> actionIn(receipt).getClientId();
+    };
+  }
+
+  /** What it holds, for messages. */
+  String noun() {
+    return switch (kind) {
+      case ORDERS -> "order";
+      case TRANSFERS -> "transfer";
+      default -> "action";
+    };
   }
 
   boolean holdsOrders() {

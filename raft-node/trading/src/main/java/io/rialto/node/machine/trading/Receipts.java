@@ -101,10 +101,7 @@ final class Receipts {
   private static Answer reused(ReceiptFolder folder, String clientId) {
     return Answer.rejected(
         Outcome.SEQUENCE_REUSED,
-        "client id "
-            + clientId
-            + " belongs to a different "
-            + (folder.holdsOrders() ? "order" : "transfer"),
+        "client id " + clientId + " belongs to a different " + folder.noun(),
         new CallReply(ByteString.EMPTY, "CLIENT_ID_REUSED"));
   }
 
@@ -137,11 +134,7 @@ final class Receipts {
     LogPosition position = LogPosition.decode(new RowDecoder(endKey, Long.BYTES));
     RowDecoder row = new RowDecoder(rows.get(Table.RECEIPT_ENDS, endKey));
     ReceiptFolder folder = new ReceiptFolder(rows, row.text(), row.byte1());
-    Answer receipt = folder.at(position);
-    String clientId =
-        folder.holdsOrders()
-            ? ReceiptFolder.orderIn(receipt).getClientId()
-            : ReceiptFolder.transferIn(receipt).getClientId();
+    String clientId = folder.clientIdIn(folder.at(position));
     rows.delete(Table.RECEIPT_ENDS, endKey);
     rows.delete(Table.RECEIPTS, folder.key(position));
     rows.delete(Table.CLIENT_IDS, folder.key(clientId));

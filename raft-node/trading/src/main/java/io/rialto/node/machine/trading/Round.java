@@ -12,33 +12,71 @@ import io.rialto.node.machine.rows.RowEncoder;
  * @param latest the trigger that had its turn last; null if none had
  */
 record Round(
-    String symbol, long priceCents, long index, int place, long timeMillis, ArmedTrigger latest) {
+    String symbol,
+    long priceCents,
+    long index,
+    int place,
+    long timeMillis,
+    QuoteUse use,
+    ArmedTrigger latest) {
+  /** What the quote does to a trigger or an order. */
+  enum Turn {
+    NONE,
+    FILL,
+    /** The price is from after its cancel or expiry. */
+    LAPSE,
+    /** It is from before next-price fills, and is canceled with this reason. */
+    RULES_CHANGED,
+    /** It is from a future that was undone, and is canceled with this reason. */
+    TIME_REWOUND
+  }
 
   /** A round in which no trigger has had its turn. */
-  static Round of(HeldQuote quote, Trail trail, int place) {
+  static Round of(HeldQuote quote, QuoteUse use, Trail trail, int place) {
     return new Round(
         quote.symbol(),
         quote.priceCents(),
         trail.moment().index(),
         place,
         trail.hasFeed() ? trail.moment().logTimeMillis() : 0,
+        use,
         null);
   }
 
   Round after(ArmedTrigger trigger) {
-    return new Round(symbol, priceCents, index, place, timeMillis, trigger);
+    return new Round(symbol, priceCents, index, place, timeMillis, use, trigger);
   }
 
   /** Whether a trigger of the symbol is still to have its turn. */
   boolean awaits(ArmedTrigger trigger) {
     return trigger.index() < index
-        && trigger.isReachedBy(priceCents)
+        && turnOf(trigger) != Turn.NONE
         && (latest == null || trigger.compareTo(latest) > 0);
+  }
+
+  Turn turnOf(ArmedTrigger trigger) {
+    boolean isReached = use.trades() && trigger.isReachedBy(priceCents);
+    ArmedTrigger.Window window = trigger.window();
+    if (window == null) {
+      if (use.isNextPrice()) {
+        return Turn.RULES_CHANGED;
+      }
+      boolean staysArmed =
+          !trigger.isOrder() && trigger.side() == Side.BUY && priceCents < use.minimumCents();
+      return isReached && !staysArmed ? Turn.FILL : Turn.NONE;
+    }
+    if (window.afterMillis() > timeMillis) {
+      return Turn.TIME_REWOUND;
+    }
+    if (use.datedMillis() > window.untilMillis()) {
+      return Turn.LAPSE;
+    }
+    return isReached && use.datedMillis() > window.afterMillis() ? Turn.FILL : Turn.NONE;
   }
 
   byte[] key() {
     RowEncoder key = new RowEncoder().fixed8(index).fixed4(place);
-    return (timeMillis == 0 ? key : key.fixed8(timeMillis)).toBytes();
+    return (timeMillis == 0 ? key : use.encodeInto(key.fixed8(timeMillis))).toBytes();
   }
 
   byte[] encode() {
@@ -58,6 +96,7 @@ record Round(
         keyDecoder.fixed8(),
         keyDecoder.fixed4(),
         keyDecoder.isAtEnd() ? 0 : keyDecoder.fixed8(),
+        keyDecoder.isAtEnd() ? QuoteUse.COURSE : QuoteUse.decode(keyDecoder),
         value.isAtEnd() ? null : ArmedTrigger.unpack(value));
   }
 }

@@ -1,12 +1,15 @@
 package io.rialto.node.machine.trading;
 
+import io.rialto.machine.Messages;
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.proto.calls.Rules;
 import io.rialto.proto.calls.SetRulesRequest;
+import java.util.List;
 import java.util.Optional;
 
 /** Changes the cluster's settings. */
 final class SetRules implements CallRule.OfCommand<SetRulesRequest> {
+  private static final int MOVE_PERCENT_MAX = 1_000;
 
   @Override
   public Class<SetRulesRequest> requestType() {
@@ -15,12 +18,62 @@ final class SetRules implements CallRule.OfCommand<SetRulesRequest> {
 
   @Override
   public Optional<String> fault(SetRulesRequest request) {
-    long millis = request.getClientIdRetentionMillis();
-    return FieldChecks.unless(
-        !request.hasClientIdRetentionMillis()
-            || (millis >= MachineLimits.RETENTION_MILLIS_MIN
-                && millis <= MachineLimits.RETENTION_MILLIS_MAX),
-        "the retention of client ids must be 10 minutes to 3650 days");
+    Rules rules = merged(Settings.DEFAULTS, request);
+    return range(
+            rules.getClientIdRetentionMillis(),
+            MachineLimits.RETENTION_MILLIS_MIN,
+            MachineLimits.RETENTION_MILLIS_MAX,
+            "the retention of client ids must be 10 minutes to 3650 days")
+        .or(
+            () ->
+                FieldChecks.oneOf(
+                    "deposits",
+                    rules.getDeposits(),
+                    List.of(Settings.ANYONE, Settings.ADMINISTRATORS)))
+        .or(
+            () ->
+                FieldChecks.oneOf(
+                    "fills", rules.getFills(), List.of(Settings.LATEST_PRICE, Settings.NEXT_PRICE)))
+        .or(
+            () ->
+                FieldChecks.oneOf(
+                    "ranking", rules.getRanking(), List.of(Settings.STAFF, Settings.EVERYONE)))
+        .or(() -> FieldChecks.moneyOrZero("the starting cash", rules.getStartingCashCents()))
+        .or(() -> FieldChecks.moneyOrZero("the minimum price", rules.getMinimumPriceCents()))
+        .or(
+            () ->
+                FieldChecks.within(
+                    "the percentage that halts a symbol",
+                    rules.getHaltOnMovePercent(),
+                    0,
+                    MOVE_PERCENT_MAX))
+        .or(() -> timingFault(rules));
+  }
+
+  private static Optional<String> timingFault(Rules rules) {
+    return range(
+            rules.getMarketOrderWaitMillis(),
+            Settings.MINUTE_MILLIS,
+            30 * Settings.DAY_MILLIS,
+            "the market order wait must be 1 minute to 30 days")
+        .or(
+            () ->
+                range(
+                    rules.getSourceDelayMillis(),
+                    Settings.SECOND_MILLIS,
+                    7 * Settings.DAY_MILLIS,
+                    "the source delay must be 1 second to 7 days"))
+        .or(
+            () ->
+                range(
+                    rules.getPriceIntervalMillis(),
+                    Settings.SECOND_MILLIS,
+                    Settings.DAY_MILLIS,
+                    "the price interval must be 1 second to 1 day"));
+  }
+
+  private static Optional<String> range(long value, long min, long max, String fault) {
+    return FieldChecks.unless(value >= min && value <= max, fault);
   }
 
   @Override
@@ -36,11 +89,28 @@ final class SetRules implements CallRule.OfCommand<SetRulesRequest> {
   @Override
   public Answer execute(SetRulesRequest request, Invocation call) {
     Settings settings = call.parts().settings();
-    Rules.Builder next = settings.rules().toBuilder();
-    if (request.hasClientIdRetentionMillis()) {
-      next.setClientIdRetentionMillis(request.getClientIdRetentionMillis());
+    Rules next = merged(settings.rules(), request);
+    if (next.getSourceDelayMillis() < next.getPriceIntervalMillis()) {
+      return CallReply.rejected(
+          "DELAY_BELOW_INTERVAL",
+          "the source delay must be at least the price interval, or a cancel could overtake a price");
     }
-    settings.set(next.build());
-    return CallReply.done(settings.rules());
+    if (Settings.isNextPrice(next)
+        && !settings.isNextPrice()
+        && call.parts().quotes().lacksTimesOfDay()) {
+      return CallReply.rejected(
+          HeldQuote.NO_SOURCE_TIME,
+          "next-price fills need a price source that gives the time of day of its prices");
+    }
+    settings.set(next);
+    return CallReply.done(next);
+  }
+
+  /**
+   * The request has the fields of the rules under the same numbers, and also writes a 0 that is
+   * set.
+   */
+  private static Rules merged(Rules rules, SetRulesRequest request) {
+    return Messages.parse(Rules.parser(), rules.toByteString().concat(request.toByteString()));
   }
 }

@@ -10,8 +10,27 @@ import io.rialto.proto.calls.Rules;
 
 /** The replicated settings that administrators choose; since storage format 7. */
 final class Settings {
-  private static final Rules DEFAULTS =
-      Rules.newBuilder().setClientIdRetentionMillis(MachineLimits.RETENTION_MILLIS_DEFAULT).build();
+  static final String ANYONE = "anyone";
+  static final String ADMINISTRATORS = "administrators";
+  static final String LATEST_PRICE = "latest-price";
+  static final String NEXT_PRICE = "next-price";
+  static final String STAFF = "staff";
+  static final String EVERYONE = "everyone";
+
+  static final long SECOND_MILLIS = 1_000;
+  static final long MINUTE_MILLIS = 60_000;
+  static final long DAY_MILLIS = 86_400_000;
+
+  static final Rules DEFAULTS =
+      Rules.newBuilder()
+          .setClientIdRetentionMillis(MachineLimits.RETENTION_MILLIS_DEFAULT)
+          .setDeposits(ANYONE)
+          .setFills(LATEST_PRICE)
+          .setRanking(STAFF)
+          .setMarketOrderWaitMillis(5 * DAY_MILLIS)
+          .setSourceDelayMillis(30 * MINUTE_MILLIS)
+          .setPriceIntervalMillis(MINUTE_MILLIS)
+          .build();
 
   private final Rows rows;
   private Rules rules;
@@ -28,6 +47,14 @@ final class Settings {
 
   Rules rules() {
     return rules;
+  }
+
+  static boolean isNextPrice(Rules rules) {
+    return rules.getFills().equals(NEXT_PRICE);
+  }
+
+  boolean isNextPrice() {
+    return isNextPrice(rules);
   }
 
   void set(Rules next) {

@@ -53,14 +53,17 @@ final class Settlement {
     this.perEntryMax = perEntryMax;
   }
 
-  /** Ends orders whose time is over, then goes on with earlier quotes' firings. */
-  void beginEntry(Trail trail) {
+  /**
+   * Ends orders whose time is over, then goes on with earlier quotes' firings, and with actions.
+   */
+  void beginEntry(Trail trail, Actions actions) {
     left = perEntryMax - pending.expire(perEntryMax, trail);
     for (Round round : rounds.oldestFirst()) {
       goOn(round, trail);
     }
     // With any left, all rounds have ended: no order expires that was due to fill.
     left -= orders.expire(left, trail);
+    left = actions.goOn(left, trail);
     ordersSettled.clear();
   }
 
@@ -81,8 +84,8 @@ final class Settlement {
    *
    * @param place its place (from 1) among the entry's quotes
    */
-  void afterQuote(HeldQuote quote, int place, Trail trail) {
-    goOn(Round.of(quote, trail, place), trail);
+  void afterQuote(HeldQuote quote, QuoteUse use, int place, Trail trail) {
+    goOn(Round.of(quote, use, trail, place), trail);
   }
 
   private void goOn(Round round, Trail trail) {
@@ -205,7 +208,12 @@ final class Settlement {
   }
 
   private static Map<String, Order> anticipateTurns(Account account, StateReader reader) {
-    Collection<Round> rounds = Rounds.read(reader);
+    return anticipateTurns(account, reader, Rounds.read(reader));
+  }
+
+  /** The same with rounds that were read once for many accounts. */
+  static Map<String, Order> anticipateTurns(
+      Account account, StateReader reader, Collection<Round> rounds) {
     return anticipateTurns(
         account,
         reader,
@@ -213,20 +221,21 @@ final class Settlement {
         rounds.isEmpty() ? List.of() : OrderRules.open(reader, account.user()));
   }
 
-  /** An order's expiry is not anticipated: it happens when it is recorded. */
+  /** Only fills are anticipated: an expiry or a cancel happens when it is recorded. */
   private static Map<String, Order> anticipateTurns(
       Account account, StateReader reader, Collection<Round> rounds, List<ArmedTrigger> open) {
     Map<String, Order> ended = new TreeMap<>();
     for (Round round : rounds) {
       for (ArmedTrigger trigger : awaitedBy(round, account, open)) {
+        if (round.turnOf(trigger) != Round.Turn.FILL) {
+          continue;
+        }
         if (!trigger.isOrder()) {
           StandingRules.fireIfPossible(
               account, account.standing(trigger.side(), trigger.symbol()), round.priceCents());
         } else if (!trigger.expiresBefore(round.timeMillis())) {
           Order order = OrderRules.orderOf(reader, trigger);
-          ended.put(
-              order.getId(),
-              Orders.execute(account, order, round.priceCents(), round.timeMillis()));
+          ended.put(order.getId(), Orders.execute(account, order, round));
         }
       }
     }

@@ -11,8 +11,10 @@ final class StandingRules {
   private final QuoteBoard quotes;
   private final TriggerBook triggers;
   private final SymbolSetting symbols;
+  private final Settings settings;
 
-  StandingRules(QuoteBoard quotes, TriggerBook triggers, SymbolSetting symbols) {
+  StandingRules(QuoteBoard quotes, TriggerBook triggers, SymbolSetting symbols, Settings settings) {
+    this.settings = settings;
 
     this.quotes = quotes;
     this.triggers = triggers;
@@ -126,13 +128,27 @@ final class StandingRules {
     return Figures.amount(execution.symbol(), order.amountCents());
   }
 
+  /** The cluster cancels an amount and its trigger. */
+  void cancel(Account account, StandingOrder order, long number, Trail trail) {
+    takeAway(account, order);
+    trail.system(
+        number,
+        order.side() == Side.BUY ? CommandKind.CANCEL_SET_BUY : CommandKind.CANCEL_SET_SELL,
+        account,
+        order.symbol(),
+        0);
+    trail.unreserved(number, account, order.reserve());
+  }
+
   /** A trigger's turn in a round: it fires if it can. */
   void turn(Account account, ArmedTrigger trigger, Round round, Trail trail) {
     StandingOrder order = account.standing(trigger.side(), trigger.symbol());
     if (order == null || !order.trigger(trigger.user()).equals(trigger)) {
       throw new IllegalStateException("armed is " + trigger + ", but there stands " + order);
     }
-    if (fireIfPossible(account, order, round.priceCents(), trail)) {
+    if (round.turnOf(trigger) != Round.Turn.FILL) {
+      cancel(account, order, order.number(), trail);
+    } else if (fireIfPossible(account, order, round.priceCents(), trail)) {
       trail.deferred(order.number(), account, round);
     }
   }
@@ -169,7 +185,11 @@ final class StandingRules {
     ArmedTrigger trigger = armed.trigger(account.user());
     triggers.arm(trigger);
     HeldQuote quote = quotes.newest(amount.symbol());
-    if (quote != null && quote.isValidAt(moment) && trigger.isReachedBy(quote.priceCents())) {
+    if (quote != null
+        && quote.isValidAt(moment)
+        && trigger.isReachedBy(quote.priceCents())
+        && (armed.side() == Side.SELL
+            || quote.priceCents() >= settings.rules().getMinimumPriceCents())) {
       fireIfPossible(account, armed, quote.priceCents(), execution.trail());
     }
   }

@@ -42,14 +42,16 @@ final class TradingKeys {
     return symbol.getBytes(StandardCharsets.UTF_8);
   }
 
+  /** A key of this table is written once, so the cancel that shortens a window changes it. */
   static byte[] trigger(ArmedTrigger trigger) {
-    return new RowEncoder()
-        .rawText(trigger.symbol())
-        .byte1(0)
-        .byte1(trigger.side().number())
-        .fixed8(trigger.priceOrder())
-        .fixed8(trigger.index())
-        .fixed4(trigger.place())
-        .toBytes();
+    RowEncoder key =
+        new RowEncoder()
+            .rawText(trigger.symbol())
+            .byte1(0)
+            .byte1(trigger.side().number())
+            .fixed8(trigger.priceOrder())
+            .fixed8(trigger.index())
+            .fixed4(trigger.place());
+    return (trigger.window() == null ? key : key.fixed8(trigger.window().untilMillis())).toBytes();
   }
 }

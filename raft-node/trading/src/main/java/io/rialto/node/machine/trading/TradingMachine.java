@@ -20,6 +20,7 @@ import java.util.TreeMap;
  */
 public final class TradingMachine implements Machine {
   private final Rows rows;
+  private final Numbering numbering;
   private final UserSlots slots;
   private final Accounts accounts;
   private final TriggerBook triggers;
@@ -37,25 +38,40 @@ public final class TradingMachine implements Machine {
   TradingMachine(Rows rows, Numbering numbering, MachineLimits limits, CallRules calls) {
     this.calls = calls;
     this.rows = rows;
+    this.numbering = numbering;
+    Settings settings = new Settings(rows);
+    Halts halts = new Halts(rows, settings);
     slots = new UserSlots(rows);
     accounts =
-        new Accounts(rows, slots, limits.cachedAccountsMax(), limits.packedAccountsBytesMax());
+        new Accounts(
+            rows, slots, settings, limits.cachedAccountsMax(), limits.packedAccountsBytesMax());
     triggers = new TriggerBook(rows);
-    quotes = new QuoteBoard(rows);
+    quotes = new QuoteBoard(rows, halts);
     symbols = new SymbolSetting(rows);
     expiries = new ExpiryQueue(rows);
     PendingRules pending = new PendingRules(accounts, quotes, expiries);
-    StandingRules standing = new StandingRules(quotes, triggers, symbols);
-    Settings settings = new Settings(rows);
+    StandingRules standing = new StandingRules(quotes, triggers, symbols, settings);
+
     Receipts receipts = new Receipts(rows, settings);
     OrderRules orders = new OrderRules(rows, accounts, quotes, triggers, receipts);
-    parts = new Invocation.Parts(rows, accounts, orders, receipts, settings);
+    Actions actions =
+        new Actions(
+            rows,
+            accounts,
+            new Cancellations(rows, orders, pending, standing),
+            halts,
+            receipts,
+            settings);
+    Restrictions restrictions = new Restrictions(settings, halts, actions, quotes);
+    parts =
+        new Invocation.Parts(
+            rows, accounts, orders, receipts, settings, quotes, halts, actions, restrictions);
     lineage = Lineage.in(rows);
     settlement =
         new Settlement(
             rows, accounts, pending, standing, orders, triggers, limits.settledPerEntryMax());
-    quoteIntake = new QuoteIntake(quotes, settlement, numbering);
-    rules = new TradingRules(accounts, quotes, pending, standing);
+    quoteIntake = new QuoteIntake(quotes, halts, settlement, numbering);
+    rules = new TradingRules(accounts, quotes, pending, standing, restrictions);
   }
 
   /** Users from before the fifth form have no slots. */
@@ -71,6 +87,7 @@ public final class TradingMachine implements Machine {
       return false;
     }
     quotes.rewind(step.moment());
+    parts.halts().rewind(step.moment());
     return true;
   }
 
@@ -82,7 +99,7 @@ public final class TradingMachine implements Machine {
       parts.receipts().beginEntry(step.moment(), lineage.current().id());
     }
     slots.goOn();
-    settlement.beginEntry(trail);
+    settlement.beginEntry(trail, parts.actions());
   }
 
   @Override
@@ -107,7 +124,11 @@ public final class TradingMachine implements Machine {
 
   @Override
   public TradingStatus status() {
-    return new TradingStatus(symbols.isExchange(), quotes.newestCryptokey());
+    return new TradingStatus(
+        symbols.isExchange(),
+        quotes.newestCryptokey(),
+        parts.settings().rules(),
+        parts.halts().byMove());
   }
 
   @Override
@@ -123,8 +144,9 @@ public final class TradingMachine implements Machine {
       }
       LogPosition position = new LogPosition(trail.moment().index(), place);
       Invocation invocation =
-          new Invocation(call.user(), accounts.find(call.user()), number, position, trail, parts);
-      return calls.command(call.type()).execute(call, caller, invocation);
+          new Invocation(
+              call.user(), caller, accounts.find(call.user()), number, position, trail, parts);
+      return calls.command(call.type()).execute(call, invocation);
     }
     return rules.execute(new Execution((Command) command, number, place, trail), caller);
   }
@@ -140,6 +162,13 @@ public final class TradingMachine implements Machine {
   }
 
   @Override
+  public void traderAdded(String user) {
+    if (parts.settings().rules().getStartingCashCents() > 0 && accounts.find(user) == null) {
+      accounts.deposit(user, 0, numbering.next(), trail);
+    }
+  }
+
+  @Override
   public void endEntry() {
     settlement.endEntry();
     accounts.endEntry(trail);
@@ -147,7 +176,9 @@ public final class TradingMachine implements Machine {
 
   @Override
   public boolean isMoreDue() {
-    return settlement.isMoreDue(trail.moment()) || parts.receipts().isDue();
+    return settlement.isMoreDue(trail.moment())
+        || parts.receipts().isDue()
+        || parts.actions().isDue();
   }
 
   Map<String, Long> quoteTimes() {

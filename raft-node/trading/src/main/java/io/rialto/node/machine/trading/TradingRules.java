@@ -4,6 +4,7 @@ import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.Outcome;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What every command does (trading rules, "Commands"). Each rule asks in their order: who may, the
@@ -15,10 +16,17 @@ final class TradingRules {
   private final QuoteBoard quotes;
   private final PendingRules pending;
   private final StandingRules standing;
+  private final Restrictions restrictions;
   private Map<String, Detail> missingQuotes = Collections.emptySortedMap();
   private boolean tellsSourceTime;
 
-  TradingRules(Accounts accounts, QuoteBoard quotes, PendingRules pending, StandingRules standing) {
+  TradingRules(
+      Accounts accounts,
+      QuoteBoard quotes,
+      PendingRules pending,
+      StandingRules standing,
+      Restrictions restrictions) {
+    this.restrictions = restrictions;
     this.accounts = accounts;
     this.quotes = quotes;
     this.pending = pending;
@@ -47,7 +55,7 @@ final class TradingRules {
     execution.trail().command(execution.number(), command, account);
     Answer answer =
         mayAct(caller, command)
-            ? decide(account, execution)
+            ? decide(account, execution, caller)
             : Rejections.permissionDenied(caller, command.user());
     if (answer.isRejected()) {
       execution.trail().rejected(execution.number(), command, account, answer.message());
@@ -61,17 +69,17 @@ final class TradingRules {
     return caller.isEmpty() || caller.equals(command.user());
   }
 
-  private Answer decide(Account account, Execution execution) {
+  private Answer decide(Account account, Execution execution, String caller) {
     Command command = execution.command();
-    if (command.kind() == CommandKind.ADD) {
-      return add(account, execution);
-    }
+
     if (command.kind() == CommandKind.DUMPLOG && command.user().isEmpty()) {
       return Answer.done();
     }
-    return account == null
-        ? Rejections.unknownUser(command.user())
-        : decideForUser(account, execution);
+    if (account == null && command.kind() != CommandKind.ADD) {
+      return Rejections.unknownUser(command.user());
+    }
+    Optional<Answer> restricted = restrictions.on(execution, account, caller);
+    return restricted.isPresent() ? restricted.get() : decideForUser(account, execution);
   }
 
   private Answer decideForUser(Account account, Execution execution) {
@@ -106,9 +114,8 @@ final class TradingRules {
     if (account != null && !account.hasRoomFor(execution.amountCents())) {
       return Rejections.balanceLimit(account, execution.amountCents());
     }
-    Account credited = account == null ? accounts.create(execution.command().user()) : account;
-    credited.add(execution.amountCents());
-    execution.trail().cashAdded(execution.number(), credited, execution.amountCents());
+    accounts.deposit(
+        execution.command().user(), execution.amountCents(), execution.number(), execution.trail());
     return Figures.amount("", execution.amountCents());
   }
 
@@ -125,7 +132,8 @@ final class TradingRules {
 
   private Answer quote(Execution execution) {
     HeldQuote quote = quotes.newest(execution.symbol());
-    if (quote == null || !quote.isValidAt(execution.moment())) {
+    if (quote == null
+        || !(quote.isValidAt(execution.moment()) || restrictions.settings().isNextPrice())) {
       return Rejections.noValidQuote(execution.symbol(), quote, execution.moment());
     }
     return Figures.price(quote);

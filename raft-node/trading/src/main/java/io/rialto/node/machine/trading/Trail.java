@@ -3,6 +3,8 @@ package io.rialto.node.machine.trading;
 import io.rialto.node.machine.chassis.Moment;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.Step;
+import io.rialto.proto.calls.Action;
+import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.Transfer;
 
@@ -115,6 +117,23 @@ final class Trail {
   /** The same for a transfer. */
   void transfer(long number, Account account, Transfer transfer) {
     block.transfer(number, user(transfer.getUser(), account), transfer);
+  }
+
+  /** This can be the first event of its user. */
+  void startingCash(long number, Account account, long cents) {
+    block.system(number, block.stranger(account.user()), CommandKind.ADD, "", cents);
+    cashAdded(number, account, cents);
+  }
+
+  /** An action has added so many shares and cents; either can be negative. */
+  void adjusted(
+      long number, Account account, Action action, String symbol, long shares, long cents) {
+    block.adjustment(number, user(account), action, symbol, shares);
+    cash(number, cents > 0, account, Math.abs(cents));
+  }
+
+  void halt(long number, Halt halt, boolean isResume) {
+    block.halt(number, halt, isResume);
   }
 
   private void cash(long number, boolean added, Account account, long cents) {

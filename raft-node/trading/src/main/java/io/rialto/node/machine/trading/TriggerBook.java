@@ -24,7 +24,10 @@ final class TriggerBook {
     private final TreeSet<ArmedTrigger> sorted = new TreeSet<>();
     private final LinkedHashSet<ArmedTrigger> unsorted = new LinkedHashSet<>();
 
+    private int withWindow;
+
     void add(ArmedTrigger trigger) {
+      withWindow += trigger.window() == null ? 0 : 1;
       unsorted.add(trigger);
       if (unsorted.size() > UNSORTED_MAX) {
         sorted();
@@ -32,6 +35,7 @@ final class TriggerBook {
     }
 
     boolean remove(ArmedTrigger trigger) {
+      withWindow -= trigger.window() == null ? 0 : 1;
       return unsorted.remove(trigger) || sorted.remove(trigger);
     }
 
@@ -112,7 +116,7 @@ final class TriggerBook {
     List<ArmedTrigger> next = new ArrayList<>();
     if (triggers != null) {
       for (Side side : Side.values()) {
-        gather(triggers.sorted(), side, round, most, next);
+        gather(triggers, side, round, most, next);
       }
     }
     return next;
@@ -133,20 +137,20 @@ final class TriggerBook {
     }
   }
 
-  /** Those of one side that are reached stand together, before those that are not. */
+  /**
+   * Those of one side that are reached stand together, before those that are not. With next-price
+   * fills, a quote can end the others too.
+   */
   private static void gather(
-      TreeSet<ArmedTrigger> triggers,
-      Side side,
-      Round round,
-      int most,
-      List<ArmedTrigger> gathered) {
+      Triggers triggers, Side side, Round round, int most, List<ArmedTrigger> gathered) {
     ArmedTrigger from = firstOf(round.symbol(), side);
     if (round.latest() != null && round.latest().compareTo(from) > 0) {
       from = round.latest();
     }
-    for (ArmedTrigger trigger : triggers.tailSet(from, false)) {
+    boolean isOnlyForReached = triggers.withWindow == 0 && !round.use().isNextPrice();
+    for (ArmedTrigger trigger : triggers.sorted().tailSet(from, false)) {
       if (trigger.side() != side
-          || !trigger.isReachedBy(round.priceCents())
+          || (isOnlyForReached && !trigger.isReachedBy(round.priceCents()))
           || gathered.size() == most) {
         return;
       }

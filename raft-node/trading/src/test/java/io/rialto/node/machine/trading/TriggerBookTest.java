@@ -56,7 +56,7 @@ class TriggerBookTest {
   private void check(TriggerBook book, List<ArmedTrigger> armed, long index) {
     TreeSet<ArmedTrigger> sorted = new TreeSet<>(armed);
     assertThat(book.firsts()).containsExactly(sorted.first());
-    Round round = new Round("ABC", 1 + random.nextInt(PRICES), index, 1, 0, null);
+    Round round = new Round("ABC", 1 + random.nextInt(PRICES), index, 1, 0, QuoteUse.COURSE, null);
     List<ArmedTrigger> expected =
         sorted.stream().filter(trigger -> trigger.isReachedBy(round.priceCents())).toList();
     List<ArmedTrigger> turns = new ArrayList<>();

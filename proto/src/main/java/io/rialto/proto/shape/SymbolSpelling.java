@@ -1,0 +1,32 @@
+package io.rialto.proto.shape;
+
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/**
+ * Tells which symbols name the same stock. Halts and splits are keyed by this, so a change needs a
+ * new storage format.
+ */
+public final class SymbolSpelling {
+  private static final String EXCHANGES =
+      "(?:US|NASDAQ|NYSE|AMEX|ARCA|NYSEARCA|BATS|CBOE|IEX|OTC"
+          + "|XNAS|XNGS|XNMS|XNCM|XNYS|XASE|ARCX|IEXG)";
+  private static final Pattern SEPARATORS = Pattern.compile("[.:/-]+");
+  private static final Pattern PREFIX = Pattern.compile("^" + EXCHANGES + "\\.");
+  private static final Pattern SUFFIX = Pattern.compile("(?:\\." + EXCHANGES + ")*\\.?$");
+
+  private SymbolSpelling() {}
+
+  /**
+   * {@code BRK.B} for {@code brk-b}, {@code BRK/B}, {@code BRK.B:NYSE} and {@code NYSE:BRK.B}. A
+   * separator is never dropped between two names, because {@code BAC-K} is not {@code BACK}.
+   */
+  public static String canonical(String symbol) {
+    String dotted = SEPARATORS.matcher(symbol.toUpperCase(Locale.ROOT)).replaceAll(".");
+    if (dotted.indexOf('.') < 0) {
+      return dotted;
+    }
+    String bare = PREFIX.matcher(SUFFIX.matcher(dotted).replaceFirst("")).replaceFirst("");
+    return bare.equals(dotted) ? bare : canonical(bare);
+  }
+}

@@ -1,0 +1,66 @@
+package io.rialto.node.machine.trading;
+
+import io.rialto.node.machine.chassis.Answer;
+import io.rialto.proto.calls.Action;
+import io.rialto.proto.calls.SettleSymbolRequest;
+import io.rialto.proto.shape.SymbolRules;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Begins to pay out a delisted stock, once for each client id. */
+final class SettleSymbol implements CallRule.OfCommand<SettleSymbolRequest> {
+
+  @Override
+  public Class<SettleSymbolRequest> requestType() {
+    return SettleSymbolRequest.class;
+  }
+
+  @Override
+  public Optional<String> fault(SettleSymbolRequest request) {
+    return FieldChecks.clientId(request.getClientId())
+        .or(() -> SymbolRules.EXCHANGE.check(request.getSymbol()))
+        .or(() -> FieldChecks.moneyOrZero("the price", request.getPriceCents()))
+        .or(
+            () ->
+                FieldChecks.unless(
+                    request.hasPriceCents(), "a settlement needs a price, which may be 0"));
+  }
+
+  @Override
+  public CommandKind auditedAs(SettleSymbolRequest request) {
+    return CommandKind.DISPLAY_SUMMARY;
+  }
+
+  @Override
+  public boolean needsAccount() {
+    return false;
+  }
+
+  @Override
+  public String symbol(SettleSymbolRequest request) {
+    return request.getSymbol().toUpperCase(Locale.ROOT);
+  }
+
+  @Override
+  public Optional<Answer> decided(SettleSymbolRequest request, Invocation call) {
+    return call.parts().actions().decided(terms(request).build());
+  }
+
+  @Override
+  public Answer execute(SettleSymbolRequest request, Invocation call) {
+    Answer answer = call.parts().actions().begin(terms(request).build(), Answer.done(), call);
+    if (!answer.isRejected()) {
+      call.parts().halts().beginAction(ReceiptFolder.actionIn(answer), "", 0, call);
+    }
+    return answer;
+  }
+
+  private Action.Builder terms(SettleSymbolRequest request) {
+    return Action.newBuilder()
+        .setClientId(request.getClientId())
+        .setType(Actions.SETTLEMENT)
+        .setSymbol(symbol(request))
+        .setPriceCents(request.getPriceCents())
+        .setCashPriceCents(request.getPriceCents());
+  }
+}

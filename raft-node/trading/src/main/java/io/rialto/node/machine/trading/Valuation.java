@@ -1,0 +1,142 @@
+package io.rialto.node.machine.trading;
+
+import io.rialto.node.machine.rows.RowSink;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.proto.calls.Portfolio;
+import io.rialto.proto.calls.Position;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+
+/**
+ * Values accounts out of one consistent view (docs/concepts/group-rules.md, "Value and return").
+ * One thread.
+ */
+final class Valuation {
+  private static final int PPM_DIGITS = 6;
+
+  private final StateReader state;
+  private final Listings listings;
+  private final Collection<Round> rounds;
+
+  /** What the positions in a symbol have in common. */
+  private final Map<String, Position> prices = new LinkedHashMap<>();
+
+  Valuation(StateReader state) {
+    this.state = state;
+    listings = new Listings(state);
+    rounds = Rounds.read(state);
+  }
+
+  /** The symbols of the accounts so far. */
+  List<String> symbols() {
+    return List.copyOf(prices.keySet());
+  }
+
+  /** Empty if the user has no account. */
+  Optional<Portfolio> of(String user, int positionsMax) {
+    Account account = Account.load(new UserRows(user, state, RowSink.NOWHERE));
+    if (account == null) {
+      return Optional.empty();
+    }
+    Settlement.anticipateTurns(account, state, rounds);
+    List<Position> positions = new ArrayList<>();
+    account.forEachHolding((symbol, holding) -> positions.add(position(symbol, holding)));
+    long cash = account.cashCents() + account.reservedCents();
+    Portfolio.Builder portfolio =
+        Portfolio.newBuilder()
+            .setUser(user)
+            .setCashCents(cash)
+            .addAllPositions(positions.subList(0, Math.min(positions.size(), positionsMax)))
+            .setPriceTimeMillis(
+                positions.stream()
+                    .filter(Position::hasPriceCents)
+                    .mapToLong(Position::getPriceTimeMillis)
+                    .min()
+                    .orElse(0));
+    OptionalLong value = sum(cash, positions, Position::hasValueCents, Position::getValueCents);
+    OptionalLong atCost = sum(cash, positions, Position::hasCostCents, Position::getCostCents);
+    value.ifPresent(portfolio::setValueCents);
+    atCost.ifPresent(cost -> minus(value, cost).ifPresent(portfolio::setUnrealizedCents));
+    account.funding().ifPresent(funding -> addProfit(portfolio, funding, value, atCost));
+    return Optional.of(portfolio.build());
+  }
+
+  private static void addProfit(
+      Portfolio.Builder portfolio, Funding funding, OptionalLong value, OptionalLong atCost) {
+    portfolio
+        .setGrossDepositsCents(funding.depositedCents())
+        .setNetDepositsCents(funding.netCents());
+    minus(atCost, funding.netCents()).ifPresent(portfolio::setRealizedCents);
+    minus(value, funding.netCents()).ifPresent(portfolio::setProfitCents);
+    if (portfolio.hasProfitCents() && funding.depositedCents() > 0) {
+      exactly(
+              () ->
+                  BigDecimal.valueOf(portfolio.getProfitCents())
+                      .divide(
+                          BigDecimal.valueOf(funding.depositedCents()),
+                          PPM_DIGITS,
+                          RoundingMode.HALF_UP)
+                      .unscaledValue()
+                      .longValueExact())
+          .ifPresent(portfolio::setReturnPpm);
+    }
+  }
+
+  private Position position(String symbol, Holding holding) {
+    Position.Builder position =
+        prices.computeIfAbsent(symbol, this::priced).toBuilder().setShares(holding.total());
+    OptionalLong value =
+        position.hasPriceCents()
+            ? exactly(() -> Math.multiplyExact(holding.total(), position.getPriceCents()))
+            : OptionalLong.empty();
+    value.ifPresent(position::setValueCents);
+    if (holding.costCents() != Holding.COST_UNKNOWN) {
+      position.setCostCents(holding.costCents());
+      minus(value, holding.costCents()).ifPresent(position::setUnrealizedCents);
+    }
+    return position.build();
+  }
+
+  private Position priced(String symbol) {
+    Position.Builder position =
+        Position.newBuilder().setSymbol(symbol).setHalted(listings.halt(symbol).isPresent());
+    listings
+        .valuationPrice(symbol)
+        .ifPresent(
+            price -> position.setPriceCents(price.cents()).setPriceTimeMillis(price.timeMillis()));
+    return position.build();
+  }
+
+  private static OptionalLong sum(
+      long cash,
+      List<Position> positions,
+      Predicate<Position> isKnown,
+      ToLongFunction<Position> cents) {
+    return positions.stream().allMatch(isKnown)
+        ? exactly(() -> positions.stream().mapToLong(cents).reduce(cash, Math::addExact))
+        : OptionalLong.empty();
+  }
+
+  private static OptionalLong minus(OptionalLong from, long cents) {
+    return from.isEmpty() ? from : exactly(() -> Math.subtractExact(from.getAsLong(), cents));
+  }
+
+  /** A figure that overflows is unknown. */
+  private static OptionalLong exactly(LongSupplier figure) {
+    try {
+      return OptionalLong.of(figure.getAsLong());
+    } catch (ArithmeticException overflow) {
+      return OptionalLong.empty();
+    }
+  }
+}
