@@ -60,12 +60,12 @@ final class LogSearch {
             lost + other == 0,
             "none that was answered is lost",
             lost + other == 0
-                ? count(logged) + " stand in the audit log as they were answered"
-                : count(lost) + " are missing, " + count(other) + " stand there otherwise"),
+                ? count(logged) + " are in the audit log with the same result"
+                : count(lost) + " are missing, " + count(other) + " have another result"),
         new Claim(
             doubled == 0,
             "none was done twice",
-            doubled == 0 ? "each stands there once" : count(doubled) + " stand there again"));
+            doubled == 0 ? "each is in the audit log once" : count(doubled) + " are duplicated"));
   }
 
   /** What broke a rule of values was never in the log. */

@@ -9,12 +9,10 @@ import io.rialto.proto.trading.Consistency;
 import io.rialto.workloads.FinishedCommand;
 import io.rialto.workloads.ReplayOptions;
 import io.rialto.workloads.Replayer;
-import io.rialto.workloads.WorkloadReader;
 import io.rialto.workloads.WorkloadSource;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -24,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /** One run of commands, and what became of them. Use once. */
 final class Proof {
@@ -47,16 +46,16 @@ final class Proof {
   }
 
   /**
-   * Sends the first commands of a workload; blocks until all are answered or given up, and have
-   * been looked for.
+   * Sends so many commands, or fewer if it is stopped; blocks until all are answered or given up,
+   * and have been looked for.
    *
    * @param rate commands a second
    */
-  List<Claim> run(Path workload, long count, double rate) throws IOException, InterruptedException {
+  List<Claim> run(int count, double rate, BooleanSupplier isStopped)
+      throws IOException, InterruptedException {
     long firstNumber = 1 + (System.currentTimeMillis() / 1_000 % RUNS) * NUMBERS_A_RUN;
     long before = logIndex();
-    try (WorkloadSource source =
-        new NumberedWorkload(WorkloadReader.open(workload), firstNumber, count)) {
+    try (WorkloadSource source = new CashWorkload(firstNumber, count, isStopped)) {
       new Replayer(client, source, ReplayOptions.standard().withRate(rate), silence).run();
     }
     List<FinishedCommand> finished = silence.finished();
@@ -98,7 +97,7 @@ final class Proof {
     return new Claim(
         hashes.size() == 1 && known == running,
         "all replicas hold the same",
-        known + " of " + running + " nodes that run, at log index " + logIndex);
+        known + " of " + running + " running nodes, at log index " + logIndex);
   }
 
   private List<NodeStatus> statuses(long logIndex) throws InterruptedException {

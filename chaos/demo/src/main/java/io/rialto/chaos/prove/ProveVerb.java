@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.admin.ExitCodes;
 import io.rialto.chaos.audit.Claim;
 import io.rialto.chaos.terminal.ProgressView;
-import io.rialto.client.cli.Checkout;
 import io.rialto.client.cli.ClusterPlace;
 import io.rialto.client.cli.Reason;
 import io.rialto.client.cli.Terminal;
@@ -14,7 +13,6 @@ import io.rialto.client.sdk.RialtoClient;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
@@ -33,6 +31,8 @@ import picocli.CommandLine.Spec;
       "Checks a running cluster for lost or duplicated commands while you inject"
           + " faults. Sends commands for many users while you kill or pause nodes or transfer"
           + " leadership, then looks up each command in the audit log.",
+      "The commands move cash in the accounts prove-001 to prove-100. They need no prices and arm"
+          + " no trigger. Ctrl-C stops the run and checks what was sent.",
       "Requires an administrator login if authentication is enabled."
     },
     exitCodeListHeading = "%nExit codes:%n",
@@ -40,13 +40,11 @@ import picocli.CommandLine.Spec;
       "0:no command was lost or duplicated",
       "1:a command was lost, duplicated or not answered",
       "2:invalid options, or no cluster",
-      "3:the run could not be completed; there is no verdict"
+      "3:the run could not be completed; there is no verdict",
+      "130:stopped by Ctrl-C"
     })
 public final class ProveVerb implements Callable<Integer> {
 
-  private static final Path WORKLOAD = Path.of("workloads", "files", "demo.txt");
-
-  /** As many as that file has. */
   private static final int COMMANDS_MAX = 9_999;
 
   @Spec private CommandSpec spec;
@@ -79,6 +77,12 @@ public final class ProveVerb implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "--commands must be 1 to " + COMMANDS_MAX + ", and --rate above 0");
     }
+    try (StopSignal stop = new StopSignal()) {
+      return run(stop);
+    }
+  }
+
+  private int run(StopSignal stop) throws InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     ProgressView view =
         ProgressView.ofCommands(
@@ -87,10 +91,11 @@ public final class ProveVerb implements Callable<Integer> {
             Charset.defaultCharset().name().startsWith("UTF"));
     Silence silence = new Silence(state -> show(state, view, out));
     try (RialtoClient client = RialtoClient.connect(place.options(null))) {
-      view.workloadStarts("sending " + commands + " commands: break what you like", commands);
-      Path workload = Checkout.root().resolve(WORKLOAD);
+      view.workloadStarts("sending " + commands + " commands: inject faults now", commands);
       List<Claim> claims =
-          new Proof(client, place.endpoints(), silence).run(workload, commands, rate);
+          new Proof(client, place.endpoints(), silence).run(commands, rate, stop::isReceived);
+      // Fewer, after a stop.
+      commands = silence.finished().size();
       view.workloadEnds();
       conclude(silence.state(), claims, out);
       return claims.stream().allMatch(Claim::holds) ? ExitCodes.DONE : ExitCodes.FAILED;
@@ -144,11 +149,11 @@ public final class ProveVerb implements Callable<Integer> {
       return;
     }
     out.println(
-        "For at most "
+        "Longest time without a reply: "
             + state.silenceMillis()
-            + " ms nobody was answered; "
+            + " ms, with "
             + state.underWayThen()
-            + " commands were under way then.");
+            + " commands in flight.");
     for (Claim claim : claims) {
       out.println(
           (claim.holds() ? "yes  " : "NO   ") + claim.claim() + " (" + claim.detail() + ")");

@@ -46,29 +46,33 @@ final class ClusterHelper implements HelperPort.Orders, AutoCloseable {
       case "kill" -> {
         String killed = kill(cluster(), member);
         proof.noteKilled(killed);
-        yield said(killed + " killed, with SIGKILL");
+        yield said(killed + " killed with SIGKILL.");
       }
       case "pause" -> {
         cluster().pause(member);
-        yield said(member + " paused: it neither runs nor ends");
+        yield said(member + " paused with SIGSTOP.");
       }
       case "resume" -> {
         cluster().resume(member);
-        yield said(member + " goes on");
+        yield said(member + " resumed.");
       }
       case "start" -> start(member);
       case "prove" -> {
         proof.start(order.path("token").asText());
-        yield said("commands are being sent");
+        yield said("The test has started.");
       }
-      default -> throw new ClusterException("no such order: " + order.path("do"));
+      case "stop-proof" -> {
+        proof.stop();
+        yield said("The test sends no new commands.");
+      }
+      default -> throw new ClusterException("unknown operation: " + order.path("do"));
     };
   }
 
   /** One at a time: each writes down what runs. */
   private synchronized ObjectNode start(String member) throws IOException {
     cluster().launch(member);
-    return said(member + " started, on its data");
+    return said(member + " started.");
   }
 
   private static ObjectNode said(String what) {
@@ -88,9 +92,7 @@ final class ClusterHelper implements HelperPort.Orders, AutoCloseable {
         leader = statuses.awaitReadyLeader(LEADER_PATIENCE);
       }
       killed.add(
-          leader.orElseThrow(
-              () ->
-                  new ClusterException("nothing was killed: no node said in time that it leads")));
+          leader.orElseThrow(() -> new ClusterException("nothing was killed: there is no leader")));
     } else {
       killed.add(choice);
     }

@@ -25,7 +25,8 @@ final class ProofRun implements AutoCloseable {
   private final Programs programs;
   private final List<String> killed = new ArrayList<>();
   private Process process;
-  private volatile JsonNode state = JsonNodeFactory.instance.nullNode();
+  private boolean isStopped;
+  private JsonNode state = JsonNodeFactory.instance.nullNode();
 
   ProofRun(Path directory, Programs programs) {
     this.directory = directory;
@@ -36,8 +37,8 @@ final class ProofRun implements AutoCloseable {
    * @param token of the log-in that sends the commands; empty on an open cluster
    */
   synchronized void start(String token) throws IOException {
-    if (process != null && process.isAlive()) {
-      throw new ClusterException("commands are being sent already");
+    if (isRunning()) {
+      throw new ClusterException("a test is already running");
     }
     List<String> command =
         programs.verb(List.of("prove", "--json", "--cluster", directory.toString()));
@@ -49,31 +50,61 @@ final class ProofRun implements AutoCloseable {
     Process started = WorkerJvm.start(builder);
     process = started;
     killed.clear();
-    state = JsonNodeFactory.instance.nullNode();
+    isStopped = false;
+    ObjectNode starting = JSON.createObjectNode().put("isOver", false);
+    List.of("sent", "answered", "underWay", "silenceMillis", "underWayThen")
+        .forEach(figure -> starting.put(figure, 0));
+    starting.putArray("claims");
+    state = starting;
     Thread reader = new Thread(() -> read(started), "rialto-proof");
     reader.setDaemon(true);
     reader.start();
   }
 
+  /** Sends SIGTERM, after which the run checks what it has sent. */
+  synchronized void stop() throws ClusterException {
+    if (!isRunning()) {
+      throw new ClusterException("no test is running");
+    }
+    isStopped = true;
+    // Process.destroy would close the pipe through which the verdict comes.
+    process.toHandle().destroy();
+  }
+
+  private boolean isRunning() {
+    return process != null && !state.path("isOver").asBoolean();
+  }
+
   private void read(Process started) {
     try (BufferedReader lines = started.inputReader()) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        state = JSON.readTree(line);
+        JsonNode latest = JSON.readTree(line);
+        synchronized (this) {
+          state = latest;
+          if (!isRunning()) {
+            return;
+          }
+        }
       }
     } catch (IOException ended) {
       System.err.println("helper: the proof broke off: " + ended.getMessage());
+      started.destroy();
     }
-    if (!state.path("isOver").asBoolean()) {
+    synchronized (this) {
       ObjectNode broken =
           state.isObject() ? state.deepCopy() : JsonNodeFactory.instance.objectNode();
       broken.withArray("/claims");
-      state = broken.put("isOver", true).put("fault", "It broke off; prove.log says why.");
+      String fault =
+          isStopped
+              ? "The test was stopped before it had a verdict."
+              : "The test ended without a verdict; see prove.log.";
+      state = broken.put("isOver", true).put("fault", fault);
     }
   }
 
   /** Without this, a proof during which nobody was killed would read like a failover. */
   synchronized void noteKilled(String members) {
-    if (process != null && process.isAlive()) {
+    if (isRunning()) {
       killed.add(members);
     }
   }
@@ -81,7 +112,7 @@ final class ProofRun implements AutoCloseable {
   /** Its latest line, and who was killed meanwhile; a null node before the first. */
   synchronized JsonNode state() {
     return state instanceof ObjectNode line
-        ? line.deepCopy().put("killed", String.join(", ", killed))
+        ? line.deepCopy().put("killed", String.join(", ", killed)).put("isStopped", isStopped)
         : state;
   }
 

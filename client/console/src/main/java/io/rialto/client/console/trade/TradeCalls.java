@@ -101,7 +101,10 @@ public final class TradeCalls {
     return Long.parseLong(value.asText());
   }
 
-  /** The first accounts whose names contain a text, and how many there are. */
+  /**
+   * The first accounts whose names contain a text, and how many there are. Those of {@code prove}
+   * are found only by their prefix.
+   */
   private CompletableFuture<Answer> search(Question question) {
     String search = question.text("search").toLowerCase(Locale.ROOT);
     return visitors.sendForLong(
@@ -113,7 +116,10 @@ public final class TradeCalls {
               Consistency.STALE,
               reply -> {
                 String user = reply.getSummary().getUser();
-                if (reply.hasSummary() && user.toLowerCase(Locale.ROOT).contains(search)) {
+                boolean isHidden = user.startsWith("prove-") && !search.startsWith("prove-");
+                if (reply.hasSummary()
+                    && !isHidden
+                    && user.toLowerCase(Locale.ROOT).contains(search)) {
                   json.put("count", json.get("count").asInt() + 1);
                   if (users.size() < FOUND_MAX) {
                     users.add(user);
