@@ -19,10 +19,10 @@ async function picture(name, part, act) {
 }
 
 await picture("console-break", "#break", async (page) => {
-  await page.click("text=Send commands");
+  await page.click("button:text-is('Send commands')");
   await page.waitForFunction(() => Number.parseInt(document.querySelector("#answered")?.textContent ?? "0", 10) >= 1);
   await page.click("text=Kill the leader");
-  await page.click("tr.missing button");
+  await page.click("button[aria-label^=Start]");
   await page.waitForSelector(".claims .holds", { timeout: 120_000 });
 });
 await picture("console-trade", "#trade/alice", async (page) => {

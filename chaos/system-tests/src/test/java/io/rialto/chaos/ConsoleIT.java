@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -198,19 +199,36 @@ class ConsoleIT {
   void aKilledLeaderIsSucceededAndNothingIsLost() {
     page.navigate(address + "#break");
     press("Send commands");
-    assertThat(page.locator("#killed")).hasText("nobody");
+    assertThat(page.locator("#answered")).hasText(Pattern.compile("^[1-9]"));
+    assertThat(page.locator("#killed")).hasText("none");
     String leader = page.locator("tr:has(.badge) th").textContent();
     press("Kill the leader");
-    shows(page.locator("#said"), "killed, with SIGKILL");
-    Locator gone = page.locator("tr.missing");
+    shows(page.locator("#said"), "killed with SIGKILL");
+    Locator gone = page.locator("tr:has(.down)");
     assertThat(gone.locator("th")).hasText(leader);
     assertThat(page.locator("#killed")).hasText(leader);
     gone.getByText("Start").click();
-    shows(page.locator(".claims"), "all replicas hold the same");
+    shows(page.locator(".claims"), "state hashes match");
     assertThat(page.locator(".claims .holds")).hasCount(4);
     page.navigate(address);
     shows(page.locator(".verdict"), "3 of 3 nodes");
-    shows(page.locator(".events"), "after the leader before was lost");
+    shows(page.locator(".events"), "after the previous one was lost");
+  }
+
+  @Test
+  void aStoppedTestChecksWhatItSentAndTheSearchLeavesOutItsAccounts() {
+    page.navigate(address + "#break");
+    press("Send commands");
+    assertThat(page.locator("progress")).hasAttribute("value", Pattern.compile("^[1-9]"));
+
+    press("Stop");
+
+    assertThat(page.locator(".claims .holds")).hasCount(4);
+    assertThat(page.locator("#answered")).not().containsText("6,000");
+    String search =
+        "async (search) => (await (await import('/link.js')).ask('accounts', { search })).users";
+    assertThat(page.evaluate(search, "001")).isEqualTo(List.of());
+    assertThat(page.evaluate(search, "prove-001")).isEqualTo(List.of("prove-001"));
   }
 
   @Test
@@ -219,9 +237,9 @@ class ConsoleIT {
     done("ADD", "amount", "70");
     page.navigate(address + "#break");
     press("Kill 2 of 3");
-    shows(page.locator("#said"), "killed, with SIGKILL");
+    shows(page.locator("#said"), "killed with SIGKILL");
     page.navigate(address + "#");
-    shows(page.locator(".verdict"), "1 of 3 nodes. It takes 2, so nobody is answered.");
+    shows(page.locator(".verdict"), "1 of 3 nodes are up. No quorum: it needs 2.");
     shows(page.locator(".verdict"), " first: ./rialto cluster restart n");
     page.navigate(address + "#trade/dora");
     shows(page.locator("#available"), "70.00");
@@ -265,12 +283,12 @@ class ConsoleIT {
     long console =
         new ObjectMapper().readTree(checkout.read("cluster/helper.json")).get("console").asLong();
     ProcessHandle.of(console).orElseThrow().destroyForcibly();
-    shows(page.locator("#link"), "this is how things were");
+    shows(page.locator("#link"), "offline");
     shows(page.locator("#link"), "live");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"#", "#trade/alice", "#break"})
+  @ValueSource(strings = {"#", "#trade/alice", "#break", "#rules"})
   void nobodyIsKeptOutByHowTheySeeHearOrMove(String part) throws IOException {
     page.navigate(address + part);
     shows(page.locator("#link"), "live");

@@ -7,6 +7,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.Cookie;
@@ -111,9 +112,10 @@ class SecureConsoleIT {
   @Test
   void whoLogsInIsKnownUntilTheyLogOut() {
     try (BrowserContext context = visitor()) {
-      Page page = open(context);
+      Page page = context.newPage();
+      page.navigate(server.address());
       logIn(page, "root", "not this one");
-      assertThat(page.getByRole(AriaRole.ALERT)).containsText("do not belong together");
+      assertThat(page.getByRole(AriaRole.ALERT)).containsText("Wrong name or password");
       logIn(page, "root", rootPassword);
       assertThat(page.locator("header")).containsText("Log out");
       Cookie cookie = context.cookies().get(0);
@@ -140,7 +142,7 @@ class SecureConsoleIT {
       page.locator("form[name=add] input[name=amount]").fill("12.50");
       press(page, "Deposit");
       assertThat(page.locator("#available")).hasText("12.50");
-      assertThat(page.locator("nav")).not().containsText("Orders");
+      assertThat(page.locator("nav")).not().containsText("Operations");
       assertThat(page.locator("input[name=person]")).hasCount(0);
       Object others =
           page.evaluate(
@@ -199,19 +201,19 @@ class SecureConsoleIT {
       Page page = open(context);
       logIn(page, "root", rootPassword);
       page.locator("nav").getByText("Users").click();
-      page.getByPlaceholder("New user").fill("joe");
       press(page, "Add user");
-      press(page, "Make premium joe");
-      page.getByLabel("Change the role of joe").click();
-      page.getByLabel("Role of joe", new Page.GetByLabelOptions().setExact(true))
-          .selectOption("viewer");
-      press(page, "Save");
+      page.fill("dialog [name=user]", "joe");
+      confirm(page, "Add a user");
+      press(page, "Edit joe");
+      page.selectOption("dialog [name=role]", "viewer");
+      page.selectOption("dialog [name=tier]", "premium");
+      confirm(page, "Edit joe");
       Locator row =
           page.locator(".users tbody tr").filter(new Locator.FilterOptions().setHasText("joe"));
       assertThat(row.locator("td"))
           .containsText(new Pattern[] {Pattern.compile("^\\s*viewer"), Pattern.compile("premium")});
       press(page, "Reset code for joe");
-      assertThat(page.locator(".users .outcome")).containsText("valid for one hour");
+      assertThat(page.locator("#said")).containsText("valid for one hour");
       assertThat(page.locator(".access-log")).containsText("Reset code issued");
       assertThat(page.locator(".access-log")).containsText("role viewer");
       assertThat(Chromium.faults(page)).isEmpty();
@@ -225,23 +227,139 @@ class SecureConsoleIT {
       form.locator("button").click();
       assertThat(joe.getByRole(AriaRole.ALERT)).containsText("That code is wrong");
       form.locator("[name=code]")
-          .fill(page.locator(".users .outcome").textContent().replaceFirst(".*: ", ""));
+          .fill(page.locator("#said").textContent().strip().replaceFirst(".*: ", ""));
       form.locator("button").click();
       assertThat(joe.locator(".menu")).containsText("joe");
       assertThat(joe.locator("nav")).not().containsText("Users");
 
-      press(page, "Disable joe");
+      press(page, "Edit joe");
+      page.selectOption("dialog [name=login]", "disabled");
+      confirm(page, "Edit joe");
       assertThat(row).containsText("disabled");
       assertThat(joe.locator(".log-in")).isVisible();
 
       page.locator("form[name=premium] [name=history]").fill("soon");
-      press(page, "Set premium tier");
-      assertThat(page.locator(".users .outcome")).containsText("History is a time such as");
+      page.click("form[name=premium] button");
+      assertThat(page.locator("#said")).containsText("History is a time such as");
       page.locator("form[name=premium] [name=history]").fill("90d");
-      press(page, "Set premium tier");
-      assertThat(page.locator(".users .outcome")).hasText("The premium tier is saved.");
+      page.click("form[name=premium] button");
+      assertThat(page.locator("#said")).hasText("The premium tier is saved.");
       page.reload();
       assertThat(page.locator("form[name=premium] [name=history]")).hasValue("90d");
+    }
+  }
+
+  private static void confirm(Page page, String question) {
+    assertThat(page.locator("dialog")).containsText(question);
+    page.click("dialog .main");
+  }
+
+  private static Page asRoot(BrowserContext context, String tab) {
+    Page page = context.newPage();
+    page.navigate(server.address() + tab);
+    logIn(page, "root", rootPassword);
+    return page;
+  }
+
+  /** As another administrator would, while this page is open. */
+  private static void addUser(Page page, String user) {
+    page.evaluate(
+        """
+        async (user) => (await import("/admin.js")).apply("put-user", { user, role: "trader", isNew: true }, () => "")
+        """,
+        user);
+    assertThat(page.locator(".users")).containsText(user);
+  }
+
+  @Test
+  void focusAndAnOpenFormStayWithTheirUserWhenRowsMove() {
+    try (BrowserContext context = visitor()) {
+      Page page = asRoot(context, "#users");
+      assertThat(page.locator(".users")).isVisible();
+      addUser(page, "bob");
+      addUser(page, "carol");
+
+      page.getByLabel("Edit carol").focus();
+      addUser(page, "abby");
+      page.keyboard().press("Enter");
+      page.selectOption("dialog [name=role]", "administrator");
+      addUser(page, "aaron");
+      confirm(page, "Edit carol");
+
+      Locator administrators = page.locator(".users tr:has-text('administrator') a");
+      assertThat(administrators).hasText(new String[] {"carol", "root"});
+      assertThat(administrators.first()).hasAttribute("href", "#trade/carol");
+    }
+  }
+
+  @Test
+  void anInvitedTraderLandsOnTradeAndARevokedLinkAdmitsNobody() {
+    try (BrowserContext context = visitor();
+        BrowserContext guests = visitor()) {
+      Page page = asRoot(context, "#users");
+      press(page, "Create link");
+      String link = page.locator("#join-link").textContent();
+      Page guest = guests.newPage();
+      guest.route(
+          "**/call/join",
+          busy -> busy.fulfill(new Route.FulfillOptions().setStatus(503)),
+          new Page.RouteOptions().setTimes(1));
+      guest.navigate(link);
+      logIn(guest, "kim", PASSWORD);
+      assertThat(guest.locator(".menu")).containsText("kim");
+      assertThat(guest.url()).endsWith("#trade");
+      guest.navigate(server.address());
+      assertThat(guest.locator("header [aria-current=page]")).hasText("Trade");
+
+      press(page, "Revoke invitation");
+      confirm(page, "Its link stops working.");
+      assertThat(page.locator(".invitations tbody")).containsText("1 of 30 seats");
+      assertThat(page.locator(".invitations tbody")).containsText("revoked");
+      guests.clearCookies();
+      guest.navigate(link);
+      guest.reload();
+      logIn(guest, "lou", PASSWORD);
+      assertThat(guest.locator(".log-in .fault")).containsText("revoked");
+    }
+  }
+
+  @Test
+  void anAdministratorSetsRulesHaltsSplitsSettlesAndResets() {
+    cli.ok("add", "max", "5");
+    try (BrowserContext context = visitor()) {
+      Page page = asRoot(context, "#rules");
+      page.fill("[name=sourceDelayMillis]", "soon");
+      press(page, "Save rules");
+      assertThat(page.locator("#said")).containsText("Source delay: Enter a time");
+      page.fill("[name=sourceDelayMillis]", "120m");
+      press(page, "Save rules");
+      confirm(page, "30m → 2h");
+      assertThat(page.locator("[name=sourceDelayMillis]")).hasValue("2h");
+
+      page.fill("[name=halt] input", "xyz");
+      page.click("[name=halt] button");
+      confirm(page, "Halt XYZ?");
+      press(page, "Split XYZ");
+      page.fill("[name=ratio]", "10:1");
+      page.click("[name=split] button");
+      confirm(page, "10 new shares for 1 old share");
+      assertThat(page.locator(".latest-actions")).containsText("completed");
+      press(page, "Resume XYZ");
+      confirm(page, "Resume XYZ?");
+      assertThat(page.locator(".halts")).containsText("No symbol is halted.");
+
+      page.fill("[name=settle] [name=symbol]", "OLD");
+      page.fill("[name=settle] [name=price]", "0");
+      page.click("[name=settle] button");
+      confirm(page, "Settle OLD at 0.00?");
+      page.fill("[name=reset] input", "max");
+      page.click("[name=reset] button");
+      press(page, "Cancel");
+      page.click("[name=reset] button");
+      confirm(page, "Reset the account of max?");
+      assertThat(page.locator(".latest-actions tbody th"))
+          .hasText(
+              new String[] {"Reset of max", "Settlement of OLD at 0.00", "Split of XYZ, 10:1"});
     }
   }
 
@@ -260,7 +378,7 @@ class SecureConsoleIT {
     try (BrowserContext context = visitor()) {
       Page page = open(context);
       logIn(page, "ida", "blue horse 77");
-      assertThat(page.getByRole(AriaRole.ALERT)).containsText("do not belong together");
+      assertThat(page.getByRole(AriaRole.ALERT)).containsText("Wrong name or password");
       logIn(page, "ida", "blue horse 77 ");
       assertThat(page.locator(".menu")).containsText("ida");
     }
@@ -286,7 +404,7 @@ class SecureConsoleIT {
       try (BrowserContext stranger = visitor()) {
         Page form = open(stranger);
         logIn(form, "root", rootPassword);
-        assertThat(form.locator(".log-in")).containsText("The cluster does not answer now.");
+        assertThat(form.locator(".log-in")).containsText("The cluster is unavailable.");
       }
     } finally {
       cli.ok("cluster", "restart", "n1");
@@ -334,13 +452,13 @@ class SecureConsoleIT {
       assertThat(context.cookies()).singleElement().matches(cookie -> cookie.secure);
 
       page.navigate(url + "/#");
-      press(page, "Add a machine");
+      press(page, "Add a host");
       ProcessBuilder agent =
           new ProcessBuilder("sh", "-c", page.locator("#invitation").textContent());
       agent.environment().put("CURL_CA_BUNDLE", folder.resolve("console.crt").toString());
       Process shell = agent.inheritIO().start();
       try {
-        assertThat(page.locator("caption").nth(1)).hasText("Other machines");
+        assertThat(page.locator(".other-hosts")).isVisible();
       } finally {
         shell.descendants().forEach(ProcessHandle::destroyForcibly);
         shell.destroyForcibly().waitFor();
@@ -352,15 +470,13 @@ class SecureConsoleIT {
   @Test
   void anOrderWantsTheEnvironmentsName() {
     try (BrowserContext context = visitor()) {
-      Page page = open(context);
-      logIn(page, "root", rootPassword);
-      page.getByText("Orders", new Page.GetByTextOptions().setExact(true)).click();
+      Page page = asRoot(context, "#break");
       page.locator("input[name=confirmed]").fill("staging");
       press(page, "Take a snapshot");
       assertThat(page.locator("#said")).hasText("Type production to confirm.");
       page.locator("input[name=confirmed]").fill("production");
       press(page, "Take a snapshot");
-      assertThat(page.locator("#said")).containsText("has a snapshot of log index");
+      assertThat(page.locator("#said")).containsText("took a snapshot at log index");
     }
   }
 
@@ -369,15 +485,16 @@ class SecureConsoleIT {
     try (BrowserContext context = visitor()) {
       Page page = open(context);
       logIn(page, "root", rootPassword);
+      assertThat(page.locator(".menu")).isVisible();
       page.getByText("Cluster", new Page.GetByTextOptions().setExact(true)).click();
-      press(page, "Add a machine");
+      press(page, "Add a host");
       String line = page.locator("#invitation").textContent();
       assertThat(line).contains("--pinnedpubkey 'sha256//");
       press(page, "Copy");
       assertThat(page.evaluate("getSelection().toString()")).isEqualTo(line);
       Process shell = new ProcessBuilder("sh", "-c", line).inheritIO().start();
       try {
-        assertThat(page.locator("caption").nth(1)).hasText("Other machines");
+        assertThat(page.locator(".other-hosts")).isVisible();
       } finally {
         shell.descendants().forEach(ProcessHandle::destroyForcibly);
         shell.destroyForcibly().waitFor();

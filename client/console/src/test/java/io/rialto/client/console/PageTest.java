@@ -108,8 +108,8 @@ class PageTest {
 
   @Test
   void itSaysHowTheClusterIsAndComplainsOfNothing() {
-    assertThat(page.locator(".verdict")).containsText("1 of 1 nodes. None may fail.");
-    assertThat(page.locator("tbody tr")).containsText("leads");
+    assertThat(page.locator(".verdict")).containsText("1 of 1 nodes are up. Failure tolerance: 0.");
+    assertThat(page.locator("tbody tr")).containsText("leader");
     assertThat(page.locator("tbody tr")).containsText("1,204,511");
     assertThat(complaints).isEmpty();
   }
@@ -142,6 +142,7 @@ class PageTest {
       page.navigate(server.address());
 
       assertThat(page.locator(".verdict")).containsText("Start n2 first");
+      assertThat(page.locator("#link")).hasText("no quorum");
     }
   }
 
@@ -157,11 +158,11 @@ class PageTest {
             .setQuotes(QuoteFigures.newBuilder().setFetched(949))
             .build();
     assertThat(page.locator("#backup")).containsText("3 hours ago");
-    assertThat(page.locator(".service")).containsText("949 47.45");
+    assertThat(page.locator("#fetched")).hasText("949");
 
     node.status = leading("n1").setQuotes(QuoteFigures.newBuilder().setFetched(1)).build();
 
-    assertThat(page.locator(".service")).containsText("950 47.50");
+    assertThat(page.locator("#fetched")).hasText("950");
   }
 
   @Test
@@ -205,18 +206,18 @@ class PageTest {
 
   @Test
   void aNodeThatHasNotReplayedItsLogMakesNoVisitorAnAdministrator() throws IOException {
-    assertThat(page.locator("nav")).containsText("Orders");
+    assertThat(page.locator("nav")).containsText("Operations");
     node.refusal = () -> ScriptedLog.refusal(ResultCode.INVALID_ARGUMENT);
     node.guard.who =
         WhoAmIReply.newBuilder().setCode(ResultCode.INVALID_ARGUMENT).setIsReplaying(true).build();
     server.close();
     server = serve(0);
 
-    page.waitForResponse("**/call/who", () -> page.navigate(server.address()));
+    page.waitForResponse("**/call/who", () -> page.navigate(server.address() + "#cluster"));
 
     assertThat(page.locator("#link")).hasText("live");
-    assertThat(page.locator("nav")).not().containsText("Orders");
-    assertThat(page.getByText("Add a machine")).hasCount(0);
+    assertThat(page.locator("nav")).not().containsText("Operations");
+    assertThat(page.getByText("Add a host")).hasCount(0);
   }
 
   @Test
@@ -421,11 +422,11 @@ class PageTest {
 
   @Test
   void itShowsHowThingsWereUntilTheConsoleIsBack() throws IOException {
-    assertThat(page.locator("tbody tr")).containsText("leads");
+    assertThat(page.locator("tbody tr")).containsText("leader");
     int port = URI.create(server.address()).getPort();
     server.close();
-    assertThat(page.locator("#link")).containsText("this is how things were");
-    assertThat(page.locator("tbody tr")).containsText("leads");
+    assertThat(page.locator("#link")).hasText("offline");
+    assertThat(page.locator("tbody tr")).containsText("leader");
     server = serve(port);
     assertThat(page.locator("#link")).hasText("live");
   }
@@ -442,7 +443,7 @@ class PageTest {
       page.navigate(own.address());
       assertThat(page.locator("#link")).hasText("live");
       own.close();
-      assertThat(page.locator("#link")).hasText("live by another console");
+      assertThat(page.locator("#link")).hasText("live via another console");
       assertThat(page.locator("#link a")).hasAttribute("href", trimmed(other.address()));
     }
   }
@@ -460,7 +461,7 @@ class PageTest {
             .newPage(
                 new Browser.NewPageOptions().setViewportSize(width, 800).setColorScheme(scheme))) {
       other.navigate(server.address());
-      assertThat(other.locator("tbody tr")).containsText("leads");
+      assertThat(other.locator("tbody tr")).containsText("leader");
       Object wide = other.evaluate("document.documentElement.scrollWidth");
       assertThat(((Number) wide).intValue()).isLessThanOrEqualTo(width);
     }

@@ -32,17 +32,17 @@ public final class OrderCalls {
   private CompletableFuture<Answer> lead(Question question) throws IOException {
     String to = node(question).id();
     NodeView leader =
-        cluster.get().leader().orElseThrow(() -> new IOException("no node leads now"));
+        cluster.get().leader().orElseThrow(() -> new IOException("there is no leader"));
     return visitors
         .begin(question.token(), client -> client.transferLeadership(leader.endpoint(), to))
-        .thenApply(done -> said(leader.id() + " has handed leadership over to " + to));
+        .thenApply(done -> said(leader.id() + " transferred leadership to " + to + "."));
   }
 
   private CompletableFuture<Answer> snapshot(Question question) throws IOException {
     NodeView node = node(question);
     return visitors
         .begin(question.token(), client -> client.takeSnapshot(node.endpoint()))
-        .thenApply(logIndex -> said(node.id() + " has a snapshot of log index " + logIndex));
+        .thenApply(logIndex -> said(node.id() + " took a snapshot at log index " + logIndex + "."));
   }
 
   private NodeView node(Question question) throws IOException {

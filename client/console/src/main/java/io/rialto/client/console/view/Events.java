@@ -29,16 +29,16 @@ final class Events {
       return;
     }
     if (earlier.answers() && !node.answers()) {
-      add(timeMillis, node.id() + " does not answer");
+      add(timeMillis, node.id() + " is unreachable");
     } else if (!earlier.serves() && node.serves()) {
-      add(timeMillis, node.id() + " takes part");
+      add(timeMillis, node.id() + " is ready");
     }
     boolean isSameProcess = node.latest().getProcessId() == earlier.latest().getProcessId();
     long taken = earlier.latest().getSnapshots().getTaken();
     if (isSameProcess && node.latest().getSnapshots().getTaken() > taken) {
       add(
           timeMillis,
-          node.id() + " has taken a snapshot at log index " + node.latest().getSnapshotLogIndex());
+          node.id() + " took a snapshot at log index " + node.latest().getSnapshotLogIndex());
     }
   }
 
@@ -58,10 +58,10 @@ final class Events {
     add(
         timeMillis,
         leader.id()
-            + " leads"
+            + " became leader"
             + (tookMillis == null
                 ? ""
-                : ", " + tookMillis + " ms after the leader before was lost"));
+                : ", " + tookMillis + " ms after the previous one was lost"));
   }
 
   void add(long timeMillis, String text) {

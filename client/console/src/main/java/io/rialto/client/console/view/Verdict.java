@@ -19,17 +19,17 @@ record Verdict(Level level, String text, String help) {
   /** By figure of a computer: what is too much, and what helps. */
   private static final Map<String, String> STRAINS =
       Map.of(
-          "processor", "has had no processor time to spare for 10 seconds",
-          "memory", "has hardly any memory left",
-          "disk", "has hardly any room left on its disk",
+          "processor", "has had a saturated CPU for 10 seconds",
+          "memory", "is low on memory",
+          "disk", "is low on disk space",
           "heat", "is too hot");
 
   private static final Map<String, String> REMEDIES =
       Map.of(
-          "processor", "See with top what else runs there; ./rialto cluster lead has another lead.",
-          "memory", "See with top what takes it.",
-          "disk", "Make room (df): a node halts before its disk is full.",
-          "heat", "Look at its fans, and at what keeps it busy.");
+          "processor", "Check the host with top, or transfer leadership: ./rialto cluster lead",
+          "memory", "Check the host with top.",
+          "disk", "Free disk space: a node halts before its disk is full.",
+          "heat", "Check the host's cooling and load.");
 
   /** How much it matters. */
   enum Level {
@@ -52,23 +52,18 @@ record Verdict(Level level, String text, String help) {
       NodeView first = furthest(silent);
       return new Verdict(
           Level.TROUBLE,
-          there(answering, cluster)
-              + ". It takes "
-              + cluster.majority()
-              + ", so nobody is answered.",
+          there(answering, cluster) + ". No quorum: it needs " + cluster.majority() + ".",
           "Start " + first.id() + " first: " + remedy.apply(first.id()));
     }
     if (cluster.leader().isEmpty()) {
       return new Verdict(
-          Level.TROUBLE,
-          there(answering, cluster) + ". They are electing a leader; nobody is answered yet.",
-          "");
+          Level.TROUBLE, there(answering, cluster) + ". A leader election is in progress.", "");
     }
     return ofServing(cluster, over, remedy);
   }
 
   private static String there(long count, ClusterView cluster) {
-    return count + " of " + cluster.nodes().size() + " nodes";
+    return count + " of " + cluster.nodes().size() + " nodes are up";
   }
 
   private static Verdict ofServing(
@@ -81,11 +76,11 @@ record Verdict(Level level, String text, String help) {
     if (!different.isEmpty()) {
       return new Verdict(
           Level.WARNING,
-          there + ". " + names(different) + " holds something else than the others.",
-          "A node that finds out halts. Keep its data, and start it on an empty directory.");
+          there + ". The state hash differs on " + names(different) + ".",
+          "A diverged replica halts. Keep its data, and start it on an empty directory.");
     }
     long mayFail = cluster.serving() - cluster.majority();
-    String spare = (mayFail == 0 ? "None" : mayFail) + " may fail.";
+    String spare = "Failure tolerance: " + Math.max(0, mayFail) + ".";
     List<NodeView> missing = cluster.nodes().stream().filter(node -> !node.serves()).toList();
     if (!missing.isEmpty()) {
       return new Verdict(
@@ -108,7 +103,7 @@ record Verdict(Level level, String text, String help) {
                     Level.GOOD,
                     String.format(
                         Locale.ROOT,
-                        "%s. %s All hold the same at log index %,d.",
+                        "%s. %s Replicas agree at log index %,d.",
                         there,
                         spare,
                         cluster.commonLogIndex()),
@@ -145,8 +140,8 @@ record Verdict(Level level, String text, String help) {
                 pair ->
                     new Verdict(
                         Level.WARNING,
-                        pair + " do not hear each other.",
-                        "Both answer here: look at the firewall and the network between them."));
+                        pair + " cannot reach each other.",
+                        "The console reaches both: check the firewall and the network between them."));
     return broken.or(
         () ->
             over.entrySet().stream()

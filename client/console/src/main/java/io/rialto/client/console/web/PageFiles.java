@@ -25,6 +25,7 @@ public final class PageFiles {
       List.of(
           "account.js",
           "activity.js",
+          "admin.js",
           "all-commands.js",
           "amounts.js",
           "break.js",
@@ -32,12 +33,16 @@ public final class PageFiles {
           "cluster.js",
           "commands.js",
           "console.js",
+          "dialog.js",
           "estimate.js",
           "figures.js",
           "gesture.js",
+          "header.js",
           "host.js",
+          "invitations.js",
           "ledger.js",
           "audit-log.js",
+          "price-source.js",
           "prices.js",
           "link.js",
           "log-in.js",
@@ -47,7 +52,10 @@ public final class PageFiles {
           "calls.js",
           "positions.js",
           "review.js",
+          "rules.js",
+          "settings.js",
           "state.js",
+          "tabs.js",
           "table.js",
           "ticket.js",
           "trade.js",
@@ -60,6 +68,7 @@ public final class PageFiles {
 
   public PageFiles() throws IOException {
     put("/", "text/html; charset=utf-8", "page/index.html");
+    put("/admin.css", STYLE, "page/admin.css");
     put("/console.css", STYLE, "page/console.css");
     put("/trade.css", STYLE, "page/trade.css");
     put("/icon.svg", "image/svg+xml", "page/icon.svg");

@@ -103,8 +103,8 @@ class FramesTest {
     JsonNode events = beat(first.silent(), leads).get("events");
 
     assertThat(events).hasSize(2);
-    assertThat(events.at("/0/text").asText()).isEqualTo("n1 does not answer");
+    assertThat(events.at("/0/text").asText()).isEqualTo("n1 is unreachable");
     assertThat(events.at("/1/text").asText())
-        .isEqualTo("n2 leads, 420 ms after the leader before was lost");
+        .isEqualTo("n2 became leader, 420 ms after the previous one was lost");
   }
 }

@@ -26,7 +26,8 @@ class VerdictTest {
         verdict(leading("n1", 1_204_511), following("n2", 1_204_511), following("n3", 1_204_511));
     assertThat(verdict.level()).isEqualTo(Level.GOOD);
     assertThat(verdict.text())
-        .isEqualTo("3 of 3 nodes. 1 may fail. All hold the same at log index 1,204,511.");
+        .isEqualTo(
+            "3 of 3 nodes are up. Failure tolerance: 1. Replicas agree at log index 1,204,511.");
     assertThat(verdict.help()).isEmpty();
   }
 
@@ -34,7 +35,7 @@ class VerdictTest {
   void aMissingNodeIsNamedWithTheCommandThatHelps() {
     Verdict verdict = verdict(leading("n1", 9), following("n2", 9).silent(), following("n3", 9));
     assertThat(verdict.level()).isEqualTo(Level.WARNING);
-    assertThat(verdict.text()).isEqualTo("2 of 3 nodes. None may fail. Missing: n2.");
+    assertThat(verdict.text()).isEqualTo("2 of 3 nodes are up. Failure tolerance: 0. Missing: n2.");
     assertThat(verdict.help()).isEqualTo("start n2");
   }
 
@@ -43,7 +44,7 @@ class VerdictTest {
     Verdict verdict =
         verdict(leading("n1", 7).silent(), following("n2", 9).silent(), following("n3", 9));
     assertThat(verdict.level()).isEqualTo(Level.TROUBLE);
-    assertThat(verdict.text()).isEqualTo("1 of 3 nodes. It takes 2, so nobody is answered.");
+    assertThat(verdict.text()).isEqualTo("1 of 3 nodes are up. No quorum: it needs 2.");
     assertThat(verdict.help()).isEqualTo("Start n2 first: start n2");
   }
 
@@ -57,7 +58,7 @@ class VerdictTest {
   void aNodeThatDiffersFromTheOthersIsNamed() {
     NodeView differs = Nodes.answering("n3", 5, io.rialto.proto.cluster.Role.FOLLOWER, "other");
     assertThat(verdict(leading("n1", 5), following("n2", 5), differs).text())
-        .isEqualTo("3 of 3 nodes. n3 holds something else than the others.");
+        .isEqualTo("3 of 3 nodes are up. The state hash differs on n3.");
   }
 
   @Test
@@ -80,7 +81,7 @@ class VerdictTest {
                 1_000,
                 3);
     assertThat(verdict(deaf, following("n2", 5), heard).text())
-        .isEqualTo("3 of 3 nodes. 1 may fail. n1 and n3 do not hear each other.");
+        .isEqualTo("3 of 3 nodes are up. Failure tolerance: 1. n1 and n3 cannot reach each other.");
   }
 
   @Test
@@ -90,7 +91,7 @@ class VerdictTest {
             Map.of("laptop·1", Set.of("disk"), "n2", Set.of("disk")),
             leading("n1", 5),
             following("n2", 5));
-    assertThat(verdict.text()).endsWith("n2 has hardly any room left on its disk.");
-    assertThat(verdict.help()).startsWith("Make room");
+    assertThat(verdict.text()).endsWith("n2 is low on disk space.");
+    assertThat(verdict.help()).startsWith("Free disk space");
   }
 }

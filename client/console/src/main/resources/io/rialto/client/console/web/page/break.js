@@ -1,127 +1,137 @@
-// Orders to the cluster: on this computer's own, to break it and see what comes of that.
+// Operations on nodes; on a local cluster also fault injection, with a test for lost commands.
 import { html } from "./lit-html.js";
+import { repeat } from "./directives/repeat.js";
+import { adminPage, field, panel, tell } from "./admin.js";
 import { whole } from "./figures.js";
+import { action } from "./gesture.js";
 import { ask } from "./link.js";
-import { say, state, submitted } from "./state.js";
+import { isAdministrator, state, submitted } from "./state.js";
+import { table } from "./table.js";
 
-/** @typedef {import("./state.js").Proof} Proof */
+/**
+ * @typedef {import("./state.js").Proof} Proof
+ * @typedef {import("./state.js").Playground} Playground
+ */
 
-const mayBreak = () => state.playground !== null && state.who?.role === "administrator";
+/** By the names that they have in the JSON of `prove`. */
+const CLAIMS = new Map([
+  ["every command was answered", "Every command got a reply"],
+  ["none that was answered is lost", "No acknowledged command was lost"],
+  ["none was done twice", "No command was applied twice"],
+  ["all replicas hold the same", "The replicas' state hashes match"],
+]);
 
-export function orders() {
-  return html`
-    <p class="hint" role="status" id="said">${state.said.orders ?? ""}</p>
-    ${mayBreak() ? playground() : ""} ${handOver()}
-  `;
+export const mayBreak = () => state.playground !== null && isAdministrator();
+
+export function operations() {
+  const { playground } = state;
+  return adminPage(
+    playground && mayBreak()
+      ? html`<div class="halves">${test(playground)}<div class="stack">${processes(playground)} ${nodeOperations()}</div></div>`
+      : html`<div class="halves">${nodeOperations()}</div>`,
+  );
 }
 
 /**
  * @param {string} call
  * @param {object} order
  */
-async function tell(call, order) {
+async function send(call, order) {
   try {
-    say("orders", "…");
-    const { said } = await ask(call, order);
-    say("orders", said);
+    tell("Sending…");
+    tell((await ask(call, order)).said);
   } catch (failure) {
-    say("orders", failure instanceof Error ? failure.message : String(failure));
+    tell(failure);
   }
 }
 
 /** @param {string} what @param {string} member */
-const act = (what, member) => () => tell("break", { do: what, member });
+const act = (what, member) => () => send("break", { do: what, member });
 
 /** A button for each process that is down, for whoever may start it. */
 export function startButtons() {
   const down = mayBreak() ? (state.playground?.members ?? []).filter(({ isRunning }) => !isRunning) : [];
-  return down.length === 0 ? "" : html`<p class="buttons">${down.map(({ id }) => html`<button @click=${act("start", id)}>Start ${id}</button>`)}</p>`;
+  return down.length === 0 ? "" : html`<p class="buttons">${repeat(down, ({ id }) => id, ({ id }) => action(`Start ${id}`, act("start", id)))}</p>`;
 }
 
-function playground() {
-  const { members, proof } = /** @type {import("./state.js").Playground} */ (state.playground);
-  const nodes = members.filter(({ isNode }) => isNode);
-  const leader = state.frames.at(-1)?.nodes.find(({ answers, role }) => answers && role === "leader")?.id;
-  return html`
-    <section aria-labelledby="proof">
-      <h2 id="proof">Is anything lost?</h2>
-      <p>Have commands sent, and kill who you like meanwhile. In the end each one is looked for in the audit log.</p>
-      <p>
-        <button class="main" ?disabled=${proof !== null && !proof.isOver} @click=${act("prove", "")}>Send commands</button>
-        <button @click=${act("kill", "leader")}>Kill the leader</button>
-        <button @click=${act("kill", "majority")}>Kill ${Math.floor(nodes.length / 2) + 1} of ${nodes.length}</button>
+/** @param {Playground} playground */
+function test({ members, proof }) {
+  const nodes = members.filter(({ isNode }) => isNode).length;
+  const isRunning = proof !== null && !proof.isOver;
+  return panel(
+    "proof",
+    "Durability test",
+    html`<p>Send commands, and kill or pause processes meanwhile. The test then looks up every command in the audit log.</p>
+      <p class="note">It needs no prices, and uses only the accounts prove-001 to prove-100.</p>
+      <p class="buttons">
+        ${action("Send commands", act("prove", ""), { kind: "main", isOff: isRunning })}
+        ${action("Stop", act("stop-proof", ""), { isOff: !isRunning || proof.isStopped })}
+        ${action("Kill the leader", act("kill", "leader"), { kind: "danger" })}
+        ${action(`Kill ${Math.floor(nodes / 2) + 1} of ${nodes}`, act("kill", "majority"), { kind: "danger" })}
       </p>
-      ${proof === null ? "" : verdict(proof)}
-    </section>
-    <table>
-      <caption>Processes</caption>
-      <thead>
-        <tr><th scope="col">Process</th><th scope="col">Is</th><th scope="col">Do</th></tr>
-      </thead>
-      <tbody>
-        ${members.map(({ id, isRunning, isPaused }) => {
-          const button = (/** @type {string} */ what, /** @type {string} */ name) =>
-            html`<button aria-label="${name} ${id}" @click=${act(what, id)}>${name}</button>`;
-          return html`<tr class=${isRunning && !isPaused ? "" : "missing"}>
-            <th scope="row">${id}</th>
-            <td data-heading="Is">${isPaused ? "paused" : isRunning ? "running" : "gone"}
-              ${isRunning && id === leader ? html`<span class="badge">leads</span>` : ""}
-            </td>
-            <td data-heading="Do">
-              ${isRunning ? button("kill", "Kill") : button("start", "Start")}
-              ${isRunning && !isPaused ? button("pause", "Pause") : ""} ${isPaused ? button("resume", "Go on") : ""}
-            </td>
-          </tr>`;
-        })}
-      </tbody>
-    </table>
-  `;
+      ${proof === null ? "" : verdict(proof)}`,
+  );
 }
 
 /** @param {Proof} proof */
 function verdict(proof) {
-  return html`<dl class="service">
-      <div><dt>Answered</dt><dd id="answered">${whole(proof.answered)} <small>of ${whole(proof.sent)}</small></dd></div>
-      <div><dt>Longest time without an answer</dt><dd id="silence">${whole(proof.silenceMillis)} ms</dd></div>
+  return html`<dl class="figures">
+      <div><dt>Replies</dt><dd id="answered">${whole(proof.answered)} <span>${proof.sent ? `of ${whole(proof.sent)}` : ""}</span></dd></div>
+      <div><dt>Longest stall</dt><dd id="silence">${whole(proof.silenceMillis)} ms</dd></div>
       <div><dt>In flight then</dt><dd>${whole(proof.underWayThen)}</dd></div>
-      <div><dt>Killed from this page</dt><dd id="killed">${proof.killed || "nobody"}</dd></div>
+      <div><dt>Killed</dt><dd id="killed">${proof.killed || "none"}</dd></div>
     </dl>
+    ${proof.isOver ? "" : html`<progress aria-label="Replies" max=${proof.sent || 1} value=${proof.answered}></progress>`}
     <p class="fault">${proof.fault ?? ""}</p>
     <ul class="claims">
       ${proof.claims.map(
         ({ holds, claim, detail }) => html`<li class=${holds ? "holds" : "fault"}>
-          <span aria-hidden="true">${holds ? "✓" : "✗"}</span> ${claim}${holds ? "" : ": no"}
-          <span class="faint">${detail}</span>
+          <span class="badge ${holds ? "" : "down"}">${holds ? "passed" : "failed"}</span>
+          <p>${CLAIMS.get(claim) ?? claim}<small>${detail}</small></p>
         </li>`,
       )}
     </ul>`;
 }
 
-/** What every cluster can be ordered to do. Whoever does it types which cluster is meant. */
-function handOver() {
-  const [now] = state.frames.slice(-1);
+/** @param {Playground["members"][number]} member */
+function processRow({ id, isRunning, isPaused }) {
+  const isLeader = state.frames.at(-1)?.nodes.some((node) => node.id === id && node.answers && node.role === "leader");
+  const button = (/** @type {string} */ name, isOff = false) => action(name, act(name.toLowerCase(), id), { isOff, label: `${name} ${id}` });
+  return [
+    id,
+    isRunning && !isPaused
+      ? html`running ${isLeader ? html`<span class="badge">leader</span>` : ""}`
+      : html`<span class="badge down">${isRunning ? "paused" : "stopped"}</span>`,
+    html`${button(isPaused ? "Resume" : "Pause", !isRunning)} ${button(isRunning ? "Kill" : "Start")}`,
+  ];
+}
+
+/** @param {Playground} playground */
+const processes = ({ members }) =>
+  panel("processes", "Processes", table(["Process", "Status", "#Actions"], members, ({ id }) => id, processRow, "No processes."));
+
+/** Unless the cluster is local, the operator types which one is meant. */
+function nodeOperations() {
   const { environment, clusterId } = state.about;
   const name = environment || clusterId;
   const needsName = state.playground === null;
   /** @param {SubmitEvent} event */
   const order = (event) => {
     const { node, confirmed } = submitted(event);
-    const call = /** @type {HTMLButtonElement} */ (event.submitter).value;
-    if (needsName && confirmed !== name) {
-      say("orders", `Type ${name} to confirm.`);
-    } else {
-      void tell(call, { node });
-    }
+    if (needsName && confirmed !== name) tell(`Type ${name} to confirm.`);
+    else void send(/** @type {HTMLButtonElement} */ (event.submitter).value, { node });
   };
-  return html`<form class="order" @submit=${order}>
-    <h2>Orders to a node</h2>
-    <div class="fields">
-      <label>Node
-        <select name="node">${(now?.nodes ?? []).map(({ id }) => html`<option>${id}</option>`)}</select>
-      </label>
-      ${needsName ? html`<label>Type ${name} to confirm <input name="confirmed" autocomplete="off" required></label>` : ""}
-      <button name="call" value="lead">Have it lead</button>
-      <button name="call" value="snapshot">Take a snapshot</button>
-    </div>
-  </form>`;
+  return panel(
+    "node-operations",
+    "Node operations",
+    html`<form @submit=${order}>
+      <div class="form-grid">
+        <label class="field">Node
+          <select name="node">${repeat(state.frames.at(-1)?.nodes ?? [], ({ id }) => id, ({ id }) => html`<option>${id}</option>`)}</select>
+        </label>
+        ${needsName ? field(`Type ${name} to confirm`, "confirmed") : ""}
+      </div>
+      <p class="buttons"><button value="lead">Make leader</button><button value="snapshot">Take a snapshot</button></p>
+    </form>`,
+  );
 }

@@ -10,10 +10,10 @@ import { change, state } from "./state.js";
 
 /** @type {Record<string, [string, (figure: number) => string]>} */
 const FIGURES = {
-  commandsPerSecond: ["Commands a second", whole],
-  halfMillis: ["Half answered within", duration],
-  mostMillis: ["99 of 100 answered within", duration],
-  processor: ["Processor", percent],
+  commandsPerSecond: ["Commands/s", whole],
+  halfMillis: ["Latency, p50", duration],
+  mostMillis: ["Latency, p99", duration],
+  processor: ["CPU", percent],
   memory: ["Memory", percent],
   disk: ["Disk", percent],
   networkBytes: ["Network", rate],
@@ -39,18 +39,18 @@ function showChart(figure, isDay = false) {
  * @param {string} name
  */
 export const past = (figure, name) =>
-  html`<button class="plain" title="The last hour" @click=${() => showChart(figure)}>${name}</button>`;
+  html`<button class="plain" title="Show the last hour" @click=${() => showChart(figure)}>${name}</button>`;
 
 export function chart() {
   const { figure, isDay } = state.chart;
   if (figure === "") return "";
-  return html`<section class="chart" aria-labelledby="chart">
-    <h2 id="chart">${FIGURES[figure][0]}, the last ${isDay ? "day" : "hour"}</h2>
-    <p>
-      <button @click=${() => showChart(figure, !isDay)}>${isDay ? "The last hour" : "The last day"}</button>
+  return html`<section class="panel" aria-labelledby="chart">
+    <h2 id="chart">${FIGURES[figure][0]}, last ${isDay ? "day" : "hour"}</h2>
+    <rialto-chart .wanted=${state.chart}></rialto-chart>
+    <p class="buttons">
+      <button @click=${() => showChart(figure, !isDay)}>${isDay ? "Last hour" : "Last day"}</button>
       <button @click=${() => showChart("")}>Close</button>
     </p>
-    <rialto-chart .wanted=${state.chart}></rialto-chart>
   </section>`;
 }
 

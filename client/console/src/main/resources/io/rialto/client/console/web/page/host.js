@@ -10,7 +10,7 @@ const HEALTHY = 0.9;
 
 /** A heading, the figure, what its line shows, and how it is written. */
 const COLUMNS = /** @type {const} */ ([
-  ["Processor", "processor", "processor", percent],
+  ["CPU", "processor", "processor", percent],
   ["Memory", "memory", "memory", percent],
   ["Disk", "disk", "disk", percent],
   ["Network", "networkBytes", "networkBytes", rate],
@@ -27,7 +27,7 @@ export const hostHeadings = () =>
 export function hostCells(host, minute) {
   return COLUMNS.map(([heading, figure, share, write]) => {
     const value = host[figure];
-    if (value === null) return html`<td data-heading=${heading} class="faint">not known</td>`;
+    if (value === null) return html`<td data-heading=${heading} class="faint">unknown</td>`;
     const history = minute.map((then) => (then ? then[share] : null));
     const isRate = share === "networkBytes";
     const top = isRate ? Math.max(1, ...history.map((bytes) => bytes ?? 0)) : 1;

@@ -18,6 +18,9 @@ let others = [];
 /** The console says no, in words for people: asking again is of no use. */
 export class Refused extends Error {}
 
+/** The console or the cluster cannot take the request now. */
+export class Busy extends Error {}
+
 /** @param {string[]} consoles the cluster's others */
 export function learn(consoles) {
   others = consoles;
@@ -57,6 +60,7 @@ export async function ask(call, question) {
   }
   if (response.ok) return response.json();
   const words = (await response.text()).trim();
+  if (response.status === 503) throw new Busy(words);
   throw response.status < 500 ? new Refused(words) : new Error(words);
 }
 

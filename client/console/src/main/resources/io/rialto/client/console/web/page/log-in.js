@@ -1,17 +1,27 @@
 // Who the viewer is: logs in and out, signs up, and sets a password with a code.
 import { html } from "./lit-html.js";
 import { open, userFault } from "./account.js";
-import { HOME, ask, place } from "./link.js";
+import { Busy, HOME, Refused, ask, place } from "./link.js";
 import { change, say, state, submitted } from "./state.js";
 
 const REFUSALS = new Map([
-  ["WRONG_PASSWORD", "That name and that password do not belong together."],
+  ["WRONG_PASSWORD", "Wrong name or password."],
   ...["UNAVAILABLE", "NOT_LEADER", "UNKNOWN_OUTCOME"].map(
-    (name) => /** @type {const} */ ([name, "The cluster does not answer now. Try again later."]),
+    (name) => /** @type {const} */ ([name, "The cluster is unavailable. Try again later."]),
   ),
   ["USER_EXISTS", "That name is taken."],
-  ["PERMISSION_DENIED", "An administrator has to make that user."],
+  ["PERMISSION_DENIED", "Ask an administrator to add this user."],
 ]);
+
+const BUSY_RETRY_MILLIS_MAX = 60_000;
+const BUSY_PAUSE_MILLIS = 1_000;
+
+let isWaiting = false;
+
+export const isAnonymous = () => state.who?.isClosed === true && state.who.user === "";
+
+/** The secret of an invitation link; empty for any other address. */
+export const invitationInAddress = () => /^#join=([\w-]+)/u.exec(location.hash)?.[1] ?? "";
 
 /** Whose account the page's address names; empty for nobody's. */
 export const personInAddress = () => decodeURIComponent(location.hash.split("/")[1] ?? "");
@@ -28,26 +38,55 @@ export async function learnWho() {
 export const seesAllAccounts = () => ["viewer", "administrator"].includes(state.who?.role ?? "");
 
 /**
+ * A class logs in at the same moment from one address, and the console takes only a few of those at once.
+ *
+ * @param {string} call
+ * @param {object} question
+ */
+async function askInTurn(call, question) {
+  const deadline = performance.now() + BUSY_RETRY_MILLIS_MAX;
+  while (performance.now() < deadline) {
+    try {
+      const answer = await ask(call, question);
+      if (answer.name !== "OVERLOADED" || answer.detail === "LOGIN_THROTTLED") return answer;
+    } catch (failure) {
+      if (!(failure instanceof Busy)) throw failure;
+    }
+    await new Promise((done) => setTimeout(done, BUSY_PAUSE_MILLIS * (0.5 + Math.random())));
+  }
+  return ask(call, question);
+}
+
+/**
  * @param {string} call
  * @returns {(event: SubmitEvent) => Promise<void>}
  */
 const entry = (call) => async (event) => {
   const fields = submitted(event);
   say("log-in", userFault(fields.user));
-  if (userFault(fields.user) !== "") return;
+  if (isWaiting || userFault(fields.user) !== "") return;
+  isWaiting = true;
   try {
-    const { name, message } = await ask(call, { ...fields, remember: fields.remember === "on" });
+    const { name, message } = await askInTurn(call, { ...fields, remember: fields.remember === "on" });
     if (name !== "OK") {
-      say("log-in", (name === "WRONG_PASSWORD" && fields.code ? "That code is wrong, used or expired." : REFUSALS.get(name)) ?? message);
+      say("log-in", (name === "WRONG_PASSWORD" && fields.code ? "That code is wrong, used or expired." : REFUSALS.get(name)) ?? sentence(message));
       return;
     }
     // Connections show who they belong to when they are made.
-    if (state.view === "password") location.hash = "trade";
+    if (state.view === "password" || invitationInAddress() !== "") history.replaceState(null, "", "#trade");
     location.reload();
-  } catch {
-    say("log-in", "Nobody answers now. Try again.");
+  } catch (failure) {
+    say("log-in", failure instanceof Refused ? sentence(failure.message) : "The console is unreachable or busy. Try again.");
+  } finally {
+    isWaiting = false;
   }
 };
+
+/** @param {string} message of a node */
+const sentence = (message) => message.replace(/^[A-Z_]+: /u, "").replace(/^./u, (first) => first.toUpperCase());
+
+/** @param {string} text */
+const button = (text, kind = "") => html`<button class=${kind} aria-disabled=${isWaiting}>${isWaiting ? "Please wait…" : text}</button>`;
 
 export async function logOut() {
   await ask("log-out", {});
@@ -69,21 +108,21 @@ const rememberField = () => html`<label class="check"><input type="checkbox" nam
 
 export function logIn() {
   if (place() !== HOME) {
-    return html`<p>This page's own console is gone. <a href=${`${place()}/#trade`}>Go to the one that answers</a>, and log in there.</p>`;
+    return html`<p class="panel log-in">This console is unreachable. <a href=${`${place()}/#trade`}>Log in at another one</a>.</p>`;
   }
   return html`<section class="panel log-in" aria-labelledby="log-in">
-    <h2 id="log-in">Log in to trade</h2>
+    <h2 id="log-in">Log in</h2>
     <p class="fault" role="alert">${state.said["log-in"] ?? ""}</p>
     <form @submit=${entry("log-in")}>
       ${nameField()} ${passwordField("Password", "current-password")} ${rememberField()}
-      <button class="main">Log in</button>
+      ${button("Log in", "main")}
     </form>
     ${state.who?.allowsSignUp
       ? html`<details>
           <summary>New here</summary>
           <form @submit=${entry("sign-up")}>
-            ${nameField()} ${passwordField("A password, 8 characters or more", "new-password")} ${rememberField()}
-            <button>Sign up</button>
+            ${nameField()} ${passwordField("Password, 8 characters or more", "new-password")} ${rememberField()}
+            ${button("Sign up")}
           </form>
         </details>`
       : ""}
@@ -94,22 +133,37 @@ export function logIn() {
         ${nameField()}
         <label>Code <input name="code" autocomplete="one-time-code" spellcheck="false" required></label>
         ${passwordField("New password, 8 characters or more", "new-password")} ${rememberField()}
-        <button>Set it, and log in</button>
+        ${button("Set password and log in")}
       </form>
     </details>
   </section>`;
 }
 
+export function join() {
+  if (place() !== HOME) {
+    return html`<p class="panel log-in">This console is unreachable. <a href="${place()}/${location.hash}">Join at another one</a>.</p>`;
+  }
+  return html`<section class="panel log-in" aria-labelledby="log-in">
+    <h2 id="log-in">You are invited to trade</h2>
+    <p class="faint">You will trade with play money. Others may see your name in the ranking.</p>
+    <p class="fault" role="alert">${state.said["log-in"] ?? ""}</p>
+    <form name="join" @submit=${entry("join")}>
+      <input type="hidden" name="secret" value=${invitationInAddress()}>
+      ${nameField()} ${passwordField("Password, 8 characters or more", "new-password")} ${rememberField()} ${button("Join", "main")}
+    </form>
+    <p>Joined already? <a href="#trade">Log in</a></p>
+  </section>`;
+}
+
 export function changePassword() {
-  if (!state.who?.user) return logIn();
   return html`<section class="panel log-in" aria-labelledby="log-in">
     <h2 id="log-in">Change your password</h2>
     <p class="fault" role="alert">${state.said["log-in"] ?? ""}</p>
     <form @submit=${entry("password")}>
-      <input type="hidden" name="user" autocomplete="username" value=${state.who.user}>
+      <input type="hidden" name="user" autocomplete="username" value=${state.who?.user}>
       <label>Current password <input name="formerPassword" type="password" autocomplete="current-password" required></label>
       ${passwordField("New password, 8 characters or more", "new-password")} ${rememberField()}
-      <button class="main">Change password</button>
+      ${button("Change password", "main")}
     </form>
   </section>`;
 }

@@ -1,26 +1,26 @@
 // Other computers than the nodes', each as it tells of itself.
 import { html } from "./lit-html.js";
+import { copyable, panel, tell } from "./admin.js";
 import { age } from "./figures.js";
 import { hostCells, hostHeadings } from "./host.js";
 import { ask, place } from "./link.js";
-import { isOperator, say, state } from "./state.js";
+import { say, state } from "./state.js";
 
 export function machines() {
   const [now = []] = state.machines.slice(-1);
-  const mayAdd = isOperator();
-  if (now.length === 0 && !mayAdd) return "";
-  return html`
-    ${now.length === 0
-      ? html`<h2>Other machines</h2>`
-      : html`<table>
-          <caption>Other machines</caption>
+  return now.length === 0
+    ? ""
+    : panel(
+        "other-hosts",
+        "Other hosts",
+        html`<table class="hosts">
           <thead>
-            <tr><th scope="col">Machine</th>${hostHeadings()}</tr>
+            <tr><th scope="col">Host</th>${hostHeadings()}</tr>
           </thead>
           <tbody>
             ${now.map(
               (machine) => html`<tr class=${machine.answers ? "" : "missing"}>
-                <th scope="row" title="Machine id: ${machine.id}">
+                <th scope="row" title="Host id: ${machine.id}">
                   ${machine.name}
                   <span class="faint">
                     ${machine.answers ? "" : `unreachable for ${age((state.frames.at(-1)?.timeMillis ?? 0) - machine.heardMillis)}`}
@@ -30,9 +30,8 @@ export function machines() {
               </tr>`,
             )}
           </tbody>
-        </table>`}
-    ${mayAdd ? invitation() : ""}
-  `;
+        </table>`,
+      );
 }
 
 /** @param {import("./state.js").Machine[]} then @param {string} id */
@@ -41,23 +40,22 @@ function past(then, id) {
   return machine?.answers ? machine.host : undefined;
 }
 
-function invitation() {
+export function addHost() {
   const line = state.said.machine ?? "";
   const isHere = /^https?:[/][/](127[.]|localhost|\[::1\])/u.test(place());
-  return html`<p><button @click=${invite}>Add a machine</button></p>
-    ${line === ""
-      ? ""
-      : html`<p>Paste this on any Linux machine, within ten minutes. It installs nothing, and ends with its terminal.</p>
-          <pre><code id="invitation">${line}</code></pre>
-          <p><button @click=${copy}>Copy</button></p>
-          ${isHere ? html`<p>Only this computer reaches that address: for others start a console with --listen.</p>` : ""}`}`;
-}
-
-/** Over plain HTTP there is no clipboard, and the line is only selected. */
-function copy() {
-  const line = /** @type {HTMLElement} */ (document.getElementById("invitation"));
-  getSelection()?.selectAllChildren(line);
-  navigator.clipboard?.writeText(line.textContent ?? "").catch(() => {});
+  return panel(
+    "add-host",
+    "Host monitoring",
+    html`<p class="faint">Show the CPU, memory and disk use of another Linux host on this page.</p>
+      <p class="buttons"><button @click=${invite}>Add a host</button></p>
+      ${line === ""
+        ? ""
+        : html`${copyable("invitation", line)}
+            <p class="note">
+              Run this on the host within ten minutes. It installs nothing, and ends with its terminal.
+              ${isHere ? "This address is local: for other hosts, start a console with --listen." : ""}
+            </p>`}`,
+  );
 }
 
 async function invite() {
@@ -65,6 +63,6 @@ async function invite() {
     const { line } = await ask("invite", { address: place() });
     say("machine", line);
   } catch (failure) {
-    say("machine", String(failure));
+    tell(failure);
   }
 }

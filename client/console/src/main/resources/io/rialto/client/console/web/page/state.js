@@ -9,15 +9,18 @@
  *   logIndex: number, lag: number, hash: string, waits: string, problems: { cause: string, detail: string }[], host: Host }} Node
  * @typedef {{ id: string, name: string, answers: boolean, heardMillis: number, host: Host }} Machine
  * @typedef {{ timeMillis: number, text: string }} Happening
+ * @typedef {{ source: string, proxyAnswers: boolean, keyRejected: boolean, pausedMillis: number, perMinute: number | null,
+ *   minuteLeft: number | null, perDay: number | null, dayLeft: number | null, uncheckedReason: string,
+ *   uncheckedText: string }} PriceHealth
  * @typedef {{ timeMillis: number, nodes: Node[], storageFormat: number, symbols: string, hasPrices: boolean,
- *   pricesReceived: number, hasRealPrices: boolean, backup?: { timeMillis: number, alarm: string },
+ *   pricesReceived: number, hasRealPrices: boolean, prices?: PriceHealth, backup?: { timeMillis: number, alarm: string },
  *   verdict: { level: string, text: string, help: string },
  *   service: { commandsPerSecond: number, halfMillis: number | null, mostMillis: number | null,
  *     successionMillis: number | null, pricesFetched: number } }} Frame
  * @typedef {{ clusterId: string, environment: string, isOpenToAll: boolean, others: string[] }} About
  * @typedef {{ holds: boolean, claim: string, detail: string }} Claim
  * @typedef {{ sent: number, answered: number, underWay: number, silenceMillis: number, underWayThen: number,
- *   isOver: boolean, killed: string, fault?: string, claims: Claim[] }} Proof
+ *   isOver: boolean, isStopped?: boolean, killed: string, fault?: string, claims: Claim[] }} Proof
  * @typedef {{ members: { id: string, isRunning: boolean, isPaused: boolean, isNode: boolean }[],
  *   proof: Proof | null }} Playground
  * @typedef {{ isClosed: boolean, allowsSignUp: boolean, user: string, role: string }} Who
@@ -141,6 +144,8 @@ export function typing(event) {
   const fields = Object.fromEntries([...new FormData(form)].map(([name, value]) => [name, String(value).trim()]));
   change({ typed: { ...state.typed, [form.name]: fields } });
 }
+
+export const isAdministrator = () => state.who?.role === "administrator";
 
 /** Whether the viewer may give orders to the cluster. */
 export const isOperator = () => ["operator", "administrator"].includes(state.who?.role ?? "");

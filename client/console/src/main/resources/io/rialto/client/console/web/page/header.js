@@ -1,0 +1,74 @@
+// The header of every tab: navigation, price source, connection, user menu and banners.
+import { html } from "./lit-html.js";
+import { halts } from "./calls.js";
+import { HOME, place } from "./link.js";
+import { logOut } from "./log-in.js";
+import { sourceName } from "./price-source.js";
+import { isAdministrator, state } from "./state.js";
+import { tabs } from "./tabs.js";
+
+const COLOURS = 6;
+const HALTS_NAMED_MAX = 3;
+
+/** @param {string} current the view that is shown */
+export function header(current) {
+  const { about, who, frames } = state;
+  const colour = [...about.environment].reduce((sum, letter) => sum + letter.charCodeAt(0), 0) % COLOURS;
+  return html`
+    <div class="bar">
+      <h1>Rialto</h1>
+      ${about.environment === "" ? "" : html`<strong class="environment colour-${colour}">${about.environment}</strong>`}
+      <nav aria-label="Tabs">
+        ${tabs().map(({ view, name }) => html`<a href="#${view}" aria-current=${view === current ? "page" : "false"}>${name}</a>`)}
+      </nav>
+      <p id="source">${frames.length === 0 ? "" : sourceName()}</p>
+      ${connection()} ${who?.isClosed && who.user !== "" ? userMenu(who.user) : ""}
+    </div>
+    ${outage()} ${halted(current)}
+    ${about.isOpenToAll ? html`<p class="alarm" role="alert">Authentication is disabled: every visitor is an administrator.</p>` : ""}
+  `;
+}
+
+function connection() {
+  const now = state.frames.at(-1);
+  let [kind, text] = ["", "live"];
+  if (!state.isLive) [kind, text] = ["lost", now ? "offline" : "connecting"];
+  else if (now?.verdict.level === "trouble") [kind, text] = ["down", "no quorum"];
+  else if (priceOutage() !== "") [kind, text] = ["degraded", "degraded"];
+  const elsewhere = state.isLive && place() !== HOME ? html`<a href=${place()}>via another console</a>` : "";
+  return html`<p id="link" class=${kind} role="status">${text} ${elsewhere}</p>`;
+}
+
+/** @param {string} user */
+function userMenu(user) {
+  const close = (/** @type {Event} */ event) => /** @type {Element} */ (event.target).closest("details")?.removeAttribute("open");
+  return html`<details class="menu">
+    <summary>${user}</summary>
+    <div class="panel"><a href="#password" @click=${close}>Change password</a> <button @click=${logOut}>Log out</button></div>
+  </details>`;
+}
+
+function priceOutage() {
+  const now = state.frames.at(-1);
+  return now?.prices?.uncheckedText || (now?.hasPrices === false ? "No prices: quotes fail, and orders do not fill." : "");
+}
+
+function outage() {
+  const now = state.frames.at(-1);
+  let text = priceOutage();
+  if (now?.verdict.level === "trouble") text = "No quorum: orders cannot be placed, and figures may be out of date.";
+  if (now && !state.isLive) text = "The console is unreachable, so figures may be out of date. Reconnecting…";
+  return text === "" ? "" : html`<p id="outage" class="alarm" role="alert">${text}</p>`;
+}
+
+/** @param {string} current */
+function halted(current) {
+  const symbols = (isAdministrator() ? halts() : []).filter(({ reason }) => reason === "move").map(({ symbol }) => symbol);
+  if (symbols.length === 0) return "";
+  const more = symbols.length > HALTS_NAMED_MAX ? ` and ${symbols.length - HALTS_NAMED_MAX} more` : "";
+  const advice = "Enter a split, or resume trading.";
+  return html`<p id="halted" class="alarm warning" role="alert">
+    A price move has halted ${symbols.slice(0, HALTS_NAMED_MAX).join(", ")}${more}.
+    ${current === "rules" ? advice : html`<a href="#rules">${advice}</a>`}
+  </p>`;
+}

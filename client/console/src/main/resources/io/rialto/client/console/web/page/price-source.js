@@ -1,0 +1,61 @@
+// Where prices come from, and how much of the request budget is left.
+import { html } from "./lit-html.js";
+import { age, whole } from "./figures.js";
+import { state } from "./state.js";
+
+/** @typedef {import("./state.js").Frame} Frame */
+
+const NAMES = new Map([
+  ["finnhub", "Finnhub"],
+  ["twelvedata", "Twelve Data"],
+  ["http", "HTTP feed"],
+  ["quote-server", "Quote server"],
+  ["simulated", "Simulated"],
+]);
+
+/** What the legacy quote server charges for a request. */
+const REQUEST_CENTS = 5;
+
+/** Prices stay on the page during an outage, so their source does too. */
+let lastSource = "";
+
+function source() {
+  lastSource = state.frames.at(-1)?.prices?.source || lastSource;
+  return NAMES.get(lastSource) ?? lastSource;
+}
+
+export function sourceName() {
+  if (source() === "") return "Price source unknown";
+  return lastSource === "simulated" ? "Simulated prices" : `Prices: ${source()}`;
+}
+
+/** @param {Frame} frame @returns {string} empty if there is none */
+function problem({ prices, hasPrices }) {
+  if (prices?.keyRejected) return "API key rejected";
+  if (prices?.proxyAnswers === false) return "proxy unreachable";
+  if (prices?.pausedMillis) return `paused for ${age(prices.pausedMillis)}`;
+  if (prices?.uncheckedReason) return "orders not checked";
+  return hasPrices ? "" : "no prices";
+}
+
+/** @param {string} name @param {number | null} [left] @param {number | null} [limit] */
+const budget = (name, left, limit) =>
+  limit ? html`<div><dt>${name}</dt><dd>${whole(left ?? 0)} <span class="faint">of ${whole(limit)}</span></dd></div>` : "";
+
+/** @param {Frame} frame */
+export function priceSource(frame) {
+  const { prices, service, verdict } = frame;
+  const fault = problem(frame);
+  const status = fault ? html`<span class="fault">${fault}</span>` : "OK";
+  const cost = ((service.pricesFetched * REQUEST_CENTS) / 100).toFixed(2);
+  return html`<section class="panel price-source" aria-labelledby="price-source">
+    <h2 id="price-source">Prices</h2>
+    <dl class="facts">
+      <div><dt>Source</dt><dd>${source() || "unknown"}</dd></div>
+      <div><dt>Status</dt><dd id="proxy">${verdict.level === "trouble" ? "unknown" : status}</dd></div>
+      <div><dt>Prices fetched</dt><dd id="fetched">${whole(service.pricesFetched)}</dd></div>
+      ${lastSource === "quote-server" ? html`<div><dt>Cost, USD</dt><dd>${cost}</dd></div>` : ""}
+      ${budget("Budget left this minute", prices?.minuteLeft, prices?.perMinute)} ${budget("Budget left today", prices?.dayLeft, prices?.perDay)}
+    </dl>
+  </section>`;
+}

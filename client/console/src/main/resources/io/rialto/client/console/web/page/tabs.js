@@ -1,0 +1,36 @@
+// Which tabs a visitor is offered, and what an address shows.
+import { html } from "./lit-html.js";
+import { mayBreak, operations } from "./break.js";
+import { hasTypedCalls } from "./calls.js";
+import { cluster } from "./cluster.js";
+import { changePassword, invitationInAddress, isAnonymous, join, logIn } from "./log-in.js";
+import { rulesTab } from "./rules.js";
+import { isAdministrator, isOperator, state } from "./state.js";
+import { trade } from "./trade.js";
+import { users } from "./users.js";
+
+/** @typedef {{ view: string, show: () => unknown }} View */
+
+/** @returns {(View & { name: string })[]} */
+export const tabs = () =>
+  [
+    { view: "trade", name: isAnonymous() ? "Log in" : "Trade", show: trade, isOffered: true },
+    { view: "rules", name: "Rules", show: rulesTab, isOffered: isAdministrator() && hasTypedCalls() },
+    { view: "users", name: "Users", show: users, isOffered: isAdministrator() && state.who?.isClosed },
+    { view: "cluster", name: "Cluster", show: cluster, isOffered: true },
+    { view: "break", name: mayBreak() ? "Break it" : "Operations", show: operations, isOffered: isOperator() },
+  ].filter(({ isOffered }) => isOffered);
+
+/** @returns {View} the tab in the address if it is offered, else the visitor's first page */
+export function currentView() {
+  const { who, view } = state;
+  const asked = tabs().find((tab) => tab.view === view);
+  if (asked) return asked;
+  if (invitationInAddress() !== "" && (who === null || isAnonymous())) return { view: "join", show: join };
+  if (isAnonymous()) return { view: "trade", show: logIn };
+  if (who?.isClosed && view === "password") return { view, show: changePassword };
+  if (who?.role === "trader") return { view: "trade", show: trade };
+  // While no node can identify the visitor, the cluster page says why.
+  if (who === null && state.frames.at(-1)?.verdict.level !== "trouble") return { view: "", show: () => html`<p class="empty">Connecting…</p>` };
+  return { view: "cluster", show: cluster };
+}
