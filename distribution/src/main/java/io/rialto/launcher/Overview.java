@@ -30,6 +30,7 @@ final class Overview {
               "Authentication and TLS",
               "access",
               "users",
+              "invitations",
               "tiers",
               "keys",
               "login",

@@ -102,6 +102,8 @@ abstract class AccessCall {
     return LogInFile.of(place.name());
   }
 
+  String consoleUrl() throws IOException { return place.consoleUrl(); }
+
   String whose() {
     return user;
   }

@@ -62,6 +62,12 @@ public final class ClusterPlace {
     return named.endpoints.isEmpty() ? Optional.ofNullable(file().machine()) : Optional.empty();
   }
 
+  /** Where browsers reach its console; empty if that is not known. */
+  String consoleUrl() throws IOException {
+    if (!named.endpoints.isEmpty()) { return ""; }
+    return ConsoleUrl.ofCluster(directory == null ? CurrentCluster.directory(Checkout.root()) : directory);
+  }
+
   private ClusterFile file() throws IOException {
     return directory == null ? CurrentCluster.file(Checkout.root()) : ClusterFile.load(directory);
   }

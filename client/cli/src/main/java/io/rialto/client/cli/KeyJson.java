@@ -34,7 +34,7 @@ public final class KeyJson {
     return json;
   }
 
-  private static ObjectNode outcome(int number, ResultCode code, String message) {
+  static ObjectNode outcome(int number, ResultCode code, String message) {
     return JsonNodeFactory.instance
         .objectNode()
         .put("kind", CommandResult.Kind.of(number).name().toLowerCase(Locale.ROOT))

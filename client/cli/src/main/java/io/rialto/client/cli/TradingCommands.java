@@ -37,6 +37,7 @@ public final class TradingCommands {
     verbs.add(spec(UsersVerb::new));
     verbs.add(spec(AccessVerb::new));
     verbs.add(spec(TiersVerb::new));
+    verbs.add(spec(InvitationsVerb::new));
     verbs.add(spec(KeysVerb::new));
     verbs.add(spec(ArchiveVerb::new));
     return verbs;

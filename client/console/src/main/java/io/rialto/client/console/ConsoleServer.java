@@ -1,5 +1,6 @@
 package io.rialto.client.console;
 
+import io.rialto.client.console.access.InvitationCalls;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.rialto.client.console.access.AccessCalls;
 import io.rialto.client.console.access.UserCalls;
@@ -187,6 +188,7 @@ public final class ConsoleServer implements AutoCloseable {
 
   private Map<String, Call> calls() {
     Map<String, Call> calls = new HashMap<>(access.all());
+    calls.putAll(new InvitationCalls(visitors, options.proxy().publicUrl()).all());
     calls.putAll(new UserCalls(visitors).all());
     calls.putAll(new TradeCalls(visitors).all());
     calls.putAll(new OrderCalls(visitors, broadcast::latest).all());

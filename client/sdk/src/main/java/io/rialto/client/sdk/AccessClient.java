@@ -1,5 +1,13 @@
 package io.rialto.client.sdk;
 
+import java.time.Duration;
+import io.rialto.proto.access.AcceptInvitationRequest;
+import io.rialto.proto.access.CreateInvitationRequest;
+import io.rialto.proto.access.InvitationReply;
+import io.rialto.proto.access.InvitationsGrpc;
+import io.rialto.proto.access.ListInvitationsReply;
+import io.rialto.proto.access.ListInvitationsRequest;
+import io.rialto.proto.access.RevokeInvitationRequest;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
@@ -43,6 +51,7 @@ public final class AccessClient implements AutoCloseable {
           ArchiveGrpc.getSetArchiveMethod(),
           ArchiveGrpc.getDeclareLostMethod(),
           ApiKeysGrpc.getListKeysMethod(),
+InvitationsGrpc.getListInvitationsMethod(), InvitationsGrpc.getRevokeInvitationMethod(),
           AccessGrpc.getWhoAmIMethod());
 
   private final ClientOptions options;
@@ -115,6 +124,32 @@ public final class AccessClient implements AutoCloseable {
     return call(
         ApiKeysGrpc.getRevokeKeyMethod(),
         RevokeKeyRequest.newBuilder().setName(name).setUser(user).build());
+  }
+
+  /**
+   * Lets so many people sign up as traders; for administrators. The reply's secret is shown once.
+   * After {@link ResultCode#UNKNOWN_OUTCOME}, create another one: nobody knows the first secret.
+   */
+  public InvitationReply createInvitation(int seats, Duration life) {
+    return call(InvitationsGrpc.getCreateInvitationMethod(), CreateInvitationRequest.newBuilder().setSeats(seats).setLifeMillis(life.toMillis()).build());
+  }
+
+  /** Newest first, without their secrets; for administrators. */
+  public ListInvitationsReply listInvitations() {
+    return call(InvitationsGrpc.getListInvitationsMethod(), ListInvitationsRequest.getDefaultInstance());
+  }
+
+  /** Ends an invitation; for administrators. Those who have signed up stay. */
+  public InvitationReply revokeInvitation(String id) {
+    return call(InvitationsGrpc.getRevokeInvitationMethod(), RevokeInvitationRequest.newBuilder().setId(id).build());
+  }
+
+  /**
+   * Signs up as a trader. After {@link ResultCode#UNKNOWN_OUTCOME}, call it again, which takes no
+   * second seat, and then log in whatever the reply.
+   */
+  public InvitationReply acceptInvitation(String secret, String user, String password) {
+    return call(InvitationsGrpc.getAcceptInvitationMethod(), AcceptInvitationRequest.newBuilder().setSecret(secret).setUser(user).setPassword(password).build());
   }
 
   /**

@@ -121,6 +121,7 @@ public final class Ingress implements AutoCloseable {
     List<BindableService> services = new ArrayList<>(added);
     services.add(trading);
     services.add(access.service(reads, scans, archive));
+    services.add(access.invitations(reads, readThreads.points()));
     services.add(new ApiKeyService(machine, access.operations(), reads, readThreads.points()));
     services.add(
         new ArchiveService(archive, reporter, access.operations(), scans, readThreads.scans()));

@@ -1,5 +1,6 @@
 package io.rialto.node.offline;
 
+import io.rialto.proto.log.SetCode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.TextFormat;
@@ -125,6 +126,13 @@ public record EntryText(Optional<Contract> contract) {
     };
   }
 
+  private static String subject(SetCode code) {
+    if (code.getInvitationSeats() > 0) {
+      return "new invitation, seats " + code.getInvitationSeats();
+    }
+    return code.getRevokedInvitation().isEmpty() ? code.getUser() : "revokes invitation " + code.getRevokedInvitation();
+  }
+
   private static String apiKey(String name) {
     return name.isEmpty() ? "" : ", API key " + name;
   }
@@ -152,7 +160,7 @@ public record EntryText(Optional<Contract> contract) {
       case SET_TIER -> kind + " " + line(ONE_LINE.printToString(operation.getSetTier()));
       case SET_PASSWORD -> kind + " " + operation.getSetPassword().getUser();
       case SIGN_UP -> kind + " " + operation.getSignUp().getUser();
-      case SET_CODE -> kind + " " + operation.getSetCode().getUser();
+      case SET_CODE -> kind + " " + subject(operation.getSetCode());
       case CLOSE -> kind + " " + operation.getClose().getUser();
       case RECOVER_ACCESS -> kind + " " + operation.getRecoverAccess().getUser();
       case LOG_IN ->

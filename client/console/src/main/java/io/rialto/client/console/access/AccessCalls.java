@@ -1,5 +1,7 @@
 package io.rialto.client.console.access;
 
+import io.rialto.client.cli.InvitationJson;
+import io.rialto.proto.access.InvitationReply;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.client.console.ops.Refusals;
@@ -37,6 +39,7 @@ public final class AccessCalls {
   private static final Set<String> NO_GUESS =
       Set.of(
           ResultCode.OK.name(),
+ResultCode.INVALID_ARGUMENT.name(),
           ResultCode.UNAVAILABLE.name(),
           ResultCode.NOT_LEADER.name(),
           ResultCode.OVERLOADED.name());
@@ -68,6 +71,7 @@ public final class AccessCalls {
         "log-in", this::logIn,
         "log-out", this::logOut,
         "sign-up", this::signUp,
+ "join", this::join,
         "password", this::setPassword);
   }
 
@@ -271,6 +275,26 @@ public final class AccessCalls {
               ? logIn(client.access(), question, password)
               : Answer.of(outcome(reply.getCode(), reply.getMessage()));
         });
+  }
+
+  private CompletableFuture<Answer> join(Question question) {
+    return throttled(question, client -> join(client.access(), question));
+  }
+
+  /** An earlier attempt whose reply was lost may have taken the name, and the last seat too. */
+  private static Answer join(AccessClient access, Question question) {
+    String password = question.text("password");
+    InvitationReply reply = access.acceptInvitation(question.text("secret"), question.text("user"), password);
+    if (reply.getCode() == ResultCode.OK) {
+      return logIn(access, question, password);
+    }
+    if (reply.getCode() == ResultCode.USER_EXISTS || reply.getCode() == ResultCode.UNKNOWN_OUTCOME || reply.getReason().equals("INVITATION_FULL")) {
+      Answer login = logIn(access, question, password);
+      if (!login.body().path("name").asText().equals(ResultCode.WRONG_PASSWORD.name())) {
+        return login;
+      }
+    }
+    return Answer.of(InvitationJson.of(reply, ""));
   }
 
   /** With a code from an administrator, or for the former password. */

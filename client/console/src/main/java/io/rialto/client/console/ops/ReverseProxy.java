@@ -1,5 +1,6 @@
 package io.rialto.client.console.ops;
 
+import io.rialto.client.cli.ConsoleUrl;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -18,23 +19,13 @@ import java.util.regex.Pattern;
 public record ReverseProxy(String publicUrl, List<InetAddress> trusted) {
   public static final ReverseProxy NONE = new ReverseProxy("", List.of());
 
-  /** Nothing in it means anything to a shell, because the agent's command line has it. */
-  private static final Pattern URL =
-      Pattern.compile(
-          "(?i)(https?://(?:[a-z0-9.-]+|\\[[0-9a-f:]+])(?::([0-9]{1,5}))?)((?:/[a-z0-9_-][a-z0-9._-]*)*)/*");
-
   private static final Pattern IPV4 =
       Pattern.compile("((25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])(\\.(?=.)|$)){4}");
 
   /** From the options' texts; throws {@link IllegalArgumentException} for one that is malformed. */
   public static ReverseProxy of(String publicUrl, List<String> trusted) {
-    Matcher parts = URL.matcher(publicUrl);
-    if (!publicUrl.isEmpty() && !(parts.matches() && isPort(parts.group(2)))) {
-      throw new IllegalArgumentException(
-          "--public-url: '" + publicUrl + "' is not https://HOST[:PORT][/PATH]");
-    }
     return new ReverseProxy(
-        publicUrl.isEmpty() ? "" : origin(publicUrl) + parts.group(3),
+        publicUrl.isEmpty() ? "" : origin(publicUrl) + ConsoleUrl.of("--public-url", publicUrl).path(),
         trusted.stream()
             .map(
                 text ->
@@ -44,10 +35,6 @@ public record ReverseProxy(String publicUrl, List<InetAddress> trusted) {
                                 new IllegalArgumentException(
                                     "--trusted-proxies: '" + text + "' is not an IP address")))
             .toList());
-  }
-
-  private static boolean isPort(String digits) {
-    return digits == null || (Integer.parseInt(digits) > 0 && Integer.parseInt(digits) <= 65_535);
   }
 
   /** A URL's scheme, host and port, as browsers write them in {@code Origin}. */

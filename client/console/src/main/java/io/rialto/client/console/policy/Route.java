@@ -26,7 +26,7 @@ public enum Route {
   WHO("/call/who", Caller.ANYBODY, CALL_BYTES_MAX, 256, 16, 48),
   HISTORY("/call/history", Caller.ANYBODY, CALL_BYTES_MAX, 64, 8, 16),
   LOG_IN(
-      "/call/log-in /call/sign-up /call/password /api/v1/login",
+      "/call/log-in /call/sign-up /call/join /call/password /api/v1/login",
       Caller.ANYBODY,
       CALL_BYTES_MAX,
       LOGINS_MAX,
@@ -67,6 +67,7 @@ public enum Route {
       8,
       4,
       4),
+  INVITATIONS("/call/invitations /call/create-invitation /call/revoke-invitation", Caller.ADMINISTRATOR, CALL_BYTES_MAX, 8, 4, 4),
   ORDER("/call/lead /call/snapshot", Caller.OPERATOR, CALL_BYTES_MAX, 16, 4, 8),
   INVITE("/call/invite", Caller.OPERATOR, CALL_BYTES_MAX, 16, 4, 8),
   BREAK("/call/break", Caller.ADMINISTRATOR, CALL_BYTES_MAX, 32, 8, 16),

@@ -73,7 +73,7 @@ final class AccessRules {
     Answer answer =
         order instanceof Operation.KeyOrder keyOrder
             ? new ApiKeyRules(rows).apply(keyOrder, actor, moment)
-            : decide(order, actor.isAdministrator(), moment);
+            : decide(order, actor, moment);
     if (!answer.isRejected()) {
       changedIndex = moment.index();
       boolean isOwn = actor.id().isEmpty() && order instanceof Operation.OwnOrder;
@@ -131,9 +131,10 @@ final class AccessRules {
     return false;
   }
 
-  /** Ends the logins and codes that the earlier log time would prolong. */
+  /** Ends the logins, codes and invitations that the earlier log time would prolong. */
   void rewind(Moment moment, long fromMillis) {
     rewindChanges(moment.logTimeMillis()).forEach(Runnable::run);
+    new InvitationRules(rows, moment.logTimeMillis()).rewind();
     changedIndex = moment.index();
     long seconds = (fromMillis - moment.logTimeMillis()) / 1_000;
     note(moment, AccessEvent.Kind.ACCESS, "", "", 0, "log time rewound by " + seconds + " s");
@@ -177,7 +178,8 @@ final class AccessRules {
     }
   }
 
-  private Answer decide(Operation.AccessOrder order, boolean isAdministrator, Moment moment) {
+  private Answer decide(Operation.AccessOrder order, Actor actor, Moment moment) {
+    InvitationRules invitations = new InvitationRules(rows, moment.logTimeMillis());
     if (order instanceof Operation.LogIn logIn) {
       return logIn(logIn, moment);
     } else if (order instanceof Operation.LogOut logOut) {
@@ -186,9 +188,11 @@ final class AccessRules {
       return setPassword(change);
     } else if (order instanceof Operation.SignUp signUp) {
       return signUp(signUp);
+    } else if (order instanceof Operation.AcceptInvitation accept) {
+      return invitations.accept(accept.secret(), () -> addTrader(accept.user(), accept.password()));
     } else if (order instanceof Operation.RecoverAccess recovery) {
       return recover(recovery);
-    } else if (!isAdministrator) {
+    } else if (!actor.isAdministrator()) {
       return Answer.rejected(Outcome.PERMISSION_DENIED, "only administrators may do this");
     } else if (order instanceof Operation.PutUser put) {
       return put(put);
@@ -204,6 +208,10 @@ final class AccessRules {
       return archive.set(policy, moment);
     } else if (order instanceof Operation.DeclareLost lost) {
       return archive.declareLost(lost.range());
+    } else if (order instanceof Operation.CreateInvitation create) {
+      return invitations.create(create, actor.id());
+    } else if (order instanceof Operation.RevokeInvitation revoke) {
+      return invitations.revoke(revoke.id());
     } else if (order instanceof Operation.SetTier tier) {
       Tier.set(rows, tier);
       return Answer.done();
@@ -261,16 +269,20 @@ final class AccessRules {
     return Answer.done();
   }
 
-  /** An account from before belongs to whom an administrator gives it: its name is no proof. */
   private Answer signUp(Operation.SignUp order) {
     if (!state.allowsSignUp()) {
       return Answer.rejected(Outcome.PERMISSION_DENIED, "only administrators make users here");
     }
-    if (AccessReader.isTaken(rows, order.user()) || machine.knows(order.user())) {
+    return addTrader(order.user(), order.password());
+  }
+
+  /** An account from before belongs to whom an administrator gives it: its name is no proof. */
+  private Answer addTrader(String name, String password) {
+    if (AccessReader.isTaken(rows, name) || machine.knows(name)) {
       return Answer.rejected(
-          Outcome.USER_EXISTS, "the name " + order.user() + " is taken, or looks like one that is");
+          Outcome.USER_EXISTS, "the name " + name + " is taken, or looks like one that is");
     }
-    store(null, User.made(order.user(), Role.TRADER, order.password()));
+    store(null, User.made(name, Role.TRADER, password));
     return Answer.done();
   }
 

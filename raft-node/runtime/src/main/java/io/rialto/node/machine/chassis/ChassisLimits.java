@@ -57,6 +57,9 @@ public record ChassisLimits(int sessionsMax, int sequenceWindow, int requestsMax
   /** Valid API keys of one user. They do not count as logins. */
   public static final int USER_API_KEYS_MAX = 100;
 
+  /** Stored invitations. The oldest one that has ended makes room for a new one. */
+  public static final int INVITATIONS_MAX = 100;
+
   /** The state says to so much when a log-in was used last. */
   public static final long LOG_IN_USE_MILLIS = 5 * 60_000;
 

@@ -63,6 +63,11 @@ public final class Keys {
 
   private Keys() {}
 
+  /** An {@link Invitation}; since storage format 7. */
+  static byte[] invitation(String id) {
+    return new RowEncoder().byte1(40).rawText(id).toBytes();
+  }
+
   /** A {@link Tier}; since storage format 6. */
   static byte[] tier(boolean isPremium) {
     return new byte[] {15, (byte) (isPremium ? 1 : 0)};

@@ -212,6 +212,31 @@ public sealed interface Operation
     }
   }
 
+  /**
+   * Signs up with an invitation; since storage format 7, as are the next two.
+   *
+   * @param secret its SHA-256, in hex
+   */
+  record AcceptInvitation(String secret, String user, String password) implements OwnOrder {
+    @Override
+    public AccessEvent.Kind kind() { return AccessEvent.Kind.SIGN_UP; }
+
+    @Override
+    public String detail() { return "invitation " + Invitation.idOf(secret); }
+  }
+
+  record CreateInvitation(String secret, int seats, long lifeMillis) implements Setting {
+    @Override
+    public String detail() {
+      return "invitation " + Invitation.idOf(secret) + " created, seats " + seats + ", valid for " + lifeMillis / 1_000 + " s";
+    }
+  }
+
+  record RevokeInvitation(String id) implements Setting {
+    @Override
+    public String detail() { return "invitation " + id + " revoked"; }
+  }
+
   /** A setting of the whole cluster; since storage format 6. */
   sealed interface Setting extends AccessOrder {
     @Override

@@ -63,6 +63,10 @@ public final class AccessControl implements AutoCloseable {
         logIns);
   }
 
+  public InvitationService invitations(Reads reads, Executor readThreads) {
+    return new InvitationService(machine, operations, passwords, reads, readThreads);
+  }
+
   /** Hashes on this node, also for a leader. */
   public Hashing hashing() {
     return hashing;

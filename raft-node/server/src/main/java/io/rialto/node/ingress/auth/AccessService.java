@@ -236,7 +236,7 @@ public final class AccessService extends AccessGrpc.AccessImplBase {
     return fault.isPresent();
   }
 
-  private static <T, R extends Message> void then(
+  static <T, R extends Message> void then(
       CompletableFuture<T> found, StreamObserver<R> out, R kind, Consumer<T> goOn) {
     // Whatever goes wrong on the way: who asks has an answer.
     found

@@ -1,5 +1,6 @@
 package io.rialto.node.ingress.policy;
 
+import io.rialto.proto.access.InvitationsGrpc;
 import static io.rialto.node.ingress.policy.Policy.Audience.ADMINISTRATOR;
 import static io.rialto.node.ingress.policy.Policy.Audience.ANYONE;
 import static io.rialto.node.ingress.policy.Policy.Audience.NODE;
@@ -78,6 +79,11 @@ final class PolicyTable {
     row(ApiKeysGrpc.getCreateKeyMethod(), USER, LEADER, SMALL, 256, 8);
     row(ApiKeysGrpc.getListKeysMethod(), USER, LEADER, SMALL, 256, 8);
     row(ApiKeysGrpc.getRevokeKeyMethod(), USER, LEADER, SMALL, 256, 8);
+
+    row(InvitationsGrpc.getCreateInvitationMethod(), ADMINISTRATOR, LEADER, SMALL, 64);
+    row(InvitationsGrpc.getListInvitationsMethod(), ADMINISTRATOR, LEADER, SMALL, 64);
+    row(InvitationsGrpc.getRevokeInvitationMethod(), ADMINISTRATOR, LEADER, SMALL, 64);
+    row(InvitationsGrpc.getAcceptInvitationMethod(), ANYONE, LEADER, SMALL, 256, 32);
     row(ArchiveGrpc.getSetArchiveMethod(), ADMINISTRATOR, LEADER, SMALL, 2);
     row(ArchiveGrpc.getGetArchiveMethod(), OPERATOR, LEADER, SMALL, 64, 2);
     row(ArchiveGrpc.getVerifyArchiveMethod(), ADMINISTRATOR, LOCAL, SMALL, 1);

@@ -1,5 +1,6 @@
 package io.rialto.node.raft.apply;
 
+import io.rialto.proto.log.SignUp;
 import io.rialto.node.machine.chassis.ApiKey;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Role;
@@ -21,7 +22,7 @@ final class AccessDecoder {
       case LOG_OUT -> logOut(logged.getLogOut());
       case SET_PASSWORD -> setPassword(logged.getSetPassword());
       case SIGN_UP ->
-          new Operation.SignUp(logged.getSignUp().getUser(), logged.getSignUp().getPassword());
+          signUp(logged.getSignUp());
       case PUT_USER -> putUser(logged.getPutUser());
       case SET_CODE -> setCode(logged.getSetCode());
       case SET_ACCESS ->
@@ -81,7 +82,18 @@ final class AccessDecoder {
         logged.hasIsDisabled() ? logged.getIsDisabled() : null);
   }
 
-  private static Operation.SetCode setCode(SetCode logged) {
+  private static Operation signUp(SignUp logged) {
+    return logged.getInvitation().isEmpty() ? new Operation.SignUp(logged.getUser(), logged.getPassword())
+      : new Operation.AcceptInvitation(logged.getInvitation(), logged.getUser(), logged.getPassword());
+  }
+
+  private static Operation setCode(SetCode logged) {
+    if (logged.getInvitationSeats() > 0) {
+      return new Operation.CreateInvitation(logged.getCode(), logged.getInvitationSeats(), logged.getLifeMillis());
+    }
+    if (!logged.getRevokedInvitation().isEmpty()) {
+      return new Operation.RevokeInvitation(logged.getRevokedInvitation());
+    }
     return new Operation.SetCode(logged.getUser(), logged.getCode(), logged.getLifeMillis());
   }
 }
