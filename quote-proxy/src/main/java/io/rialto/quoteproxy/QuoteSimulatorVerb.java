@@ -1,5 +1,8 @@
 package io.rialto.quoteproxy;
 
+import java.util.Optional;
+import java.nio.file.Path;
+import io.rialto.quoteproxy.simulator.ContestPrices;
 import io.rialto.quoteproxy.simulator.Fault;
 import io.rialto.quoteproxy.simulator.QuoteSimulator;
 import io.rialto.quoteproxy.simulator.SimulatorOptions;
@@ -34,6 +37,11 @@ final class QuoteSimulatorVerb implements Callable<Integer> {
       defaultValue = "1",
       description = "Random seed for prices, delays and faults.")
   private long seed;
+
+  @Option(names = "--contest-seed", paramLabel = "FILE",
+      description = "Serve unpredictable prices without drift, from the secret seed in FILE: the start in"
+      + " Unix milliseconds, a space and 64 random hexadecimal digits.")
+  private Path contestSeed;
 
   @Option(
       names = "--delay-scale",
@@ -104,7 +112,7 @@ final class QuoteSimulatorVerb implements Callable<Integer> {
     QuoteSimulator simulator =
         QuoteSimulator.start(
             new SimulatorOptions(
-                listen, seed, delayScale, faultRate, faults, lieAbove, connections, controllable));
+                listen, seed, delayScale, faultRate, faults, lieAbove, connections, controllable), contestSeed == null ? Optional.empty() : Optional.of(ContestPrices.read(contestSeed)));
     StopOnSignal.close(simulator);
     if (http != null) {
       System.out.println("rialto-quote-simulator answers HTTP on " + simulator.serveHttp(http));

@@ -18,6 +18,9 @@ public final class QuoteText {
   /** Begins the cryptokey of a quote from an HTTP source, whose name follows. */
   public static final String API_PREFIX = "api:";
 
+  /** Begins the cryptokey of a quote from a contest's simulator. */
+  public static final String CONTEST_PREFIX = "contest:";
+
   private static final String VERSION = "rialto-quote-v1";
   private static final char SEPARATOR = ',';
 

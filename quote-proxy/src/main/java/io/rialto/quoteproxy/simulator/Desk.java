@@ -1,5 +1,6 @@
 package io.rialto.quoteproxy.simulator;
 
+import java.util.Optional;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.concurrent.atomic.LongAdder;
@@ -12,6 +13,7 @@ final class Desk {
 
   private final Behaviour start;
   private final Market market;
+  private final Optional<ContestPrices> contest;
   private final boolean controllable;
   private final HonestyLimit honesty;
   private final Clock clock = Clock.systemUTC();
@@ -20,7 +22,8 @@ final class Desk {
   private final LongAdder lies = new LongAdder();
   private final LongAdder badRequests = new LongAdder();
 
-  Desk(SimulatorOptions options) {
+  Desk(SimulatorOptions options, Optional<ContestPrices> contest) {
+this.contest = contest;
     this.start = new Behaviour(0, options.faultRate(), options.faults());
     this.market = new Market(options.seed(), options.delayScale(), start);
     this.controllable = options.controllable();
@@ -76,6 +79,11 @@ final class Desk {
     return answer;
   }
 
+  /** A contest's price is that of the time which the reply states, however long it was delayed. */
+  long priceCents(String symbol, Market.Answer answer, long timeMillis) {
+    return contest.map(prices -> prices.priceCents(symbol, timeMillis)).orElse(answer.priceCents());
+  }
+
   /** The reply to something that is no request. */
   Reply complaint(String why) {
     badRequests.increment();
@@ -115,15 +123,16 @@ final class Desk {
     @Override
     public byte[] bytes() {
       long now = clock.millis();
+long cents = priceCents(request.symbol(), answer, now);
       if (isLie) {
         boolean aboutUser = market.liesAboutUser(request.marketSymbol(), answer.request());
         Request other = aboutUser ? request.withOtherUser() : request.withOtherSymbol();
-        return ReplyText.quote(answer.priceCents(), other, now);
+        return ReplyText.quote(cents, other, now);
       }
       return answer
           .fault()
-          .map(fault -> ReplyText.faulty(fault, answer.priceCents(), request, now))
-          .orElseGet(() -> ReplyText.quote(answer.priceCents(), request, now));
+          .map(fault -> ReplyText.faulty(fault, cents, request, now))
+          .orElseGet(() -> contest.isPresent() ? ReplyText.contestQuote(cents, request, now) : ReplyText.quote(cents, request, now));
     }
 
     @Override

@@ -53,15 +53,17 @@ final class HttpDesk implements AutoCloseable {
     boolean isSilent = answer.fault().filter(Fault.SILENT::equals).isPresent();
     long delayMillis = isSilent ? Limits.SIMULATOR_SILENCE_MILLIS : answer.delayMillis();
     CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS)
-        .execute(() -> reply(exchange, answer));
+        .execute(() -> reply(exchange, symbol, answer));
   }
 
-  private static void reply(HttpExchange exchange, Market.Answer answer) {
+  private void reply(HttpExchange exchange, String symbol, Market.Answer answer) {
+long second = Instant.now().getEpochSecond();
+long cents = desk.priceCents(symbol, answer, TimeUnit.SECONDS.toMillis(second));
     String quote =
         "{\"c\":"
-            + Money.format(answer.priceCents())
+            + Money.format(cents)
             + ",\"t\":"
-            + Instant.now().getEpochSecond()
+            + second
             + "}";
     try (exchange) {
       if (answer.fault().isEmpty()) {

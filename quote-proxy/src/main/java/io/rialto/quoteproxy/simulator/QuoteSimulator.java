@@ -1,5 +1,6 @@
 package io.rialto.quoteproxy.simulator;
 
+import java.util.Optional;
 import io.rialto.metrics.Metrics;
 import io.rialto.metrics.PagePort;
 import io.rialto.quoteproxy.Endpoint;
@@ -39,8 +40,13 @@ public final class QuoteSimulator implements AutoCloseable {
 
   /** Starts a source; its port is open when this returns. */
   public static QuoteSimulator start(SimulatorOptions options) throws IOException {
+return start(options, Optional.empty());
+  }
+
+  /** The same; with a contest's prices, the options' seed decides only delays and faults. */
+  public static QuoteSimulator start(SimulatorOptions options, Optional<ContestPrices> contest) throws IOException {
     InetSocketAddress listen = options.listen().resolveToListen();
-    QuoteSimulator simulator = new QuoteSimulator(options);
+    QuoteSimulator simulator = new QuoteSimulator(options, contest);
     try {
       simulator.server.bind(listen, BACKLOG);
     } catch (IOException | RuntimeException e) {
@@ -51,7 +57,7 @@ public final class QuoteSimulator implements AutoCloseable {
     return simulator;
   }
 
-  private QuoteSimulator(SimulatorOptions options) throws IOException {
+  private QuoteSimulator(SimulatorOptions options, Optional<ContestPrices> contest) throws IOException {
     this.options = options;
     this.timer = new ScheduledThreadPoolExecutor(1, work -> daemon(work, "quote-simulator-timer"));
     timer.setRemoveOnCancelPolicy(true);
@@ -61,7 +67,7 @@ public final class QuoteSimulator implements AutoCloseable {
             THREADS, work -> daemon(work, "quote-simulator-" + number.incrementAndGet()));
     this.server = AsynchronousServerSocketChannel.open(channels);
     server.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-    this.desk = new Desk(options);
+    this.desk = new Desk(options, contest);
   }
 
   private static Thread daemon(Runnable work, String name) {

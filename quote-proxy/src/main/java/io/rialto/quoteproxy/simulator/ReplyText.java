@@ -1,5 +1,6 @@
 package io.rialto.quoteproxy.simulator;
 
+import io.rialto.proto.shape.QuoteText;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -21,7 +22,16 @@ final class ReplyText {
   }
 
   private static byte[] quote(String price, Request request, long timeMillis) {
-    String key = cryptokey(price, request.user(), timeMillis);
+    return line(price, request, timeMillis, "");
+  }
+
+  /** Its cryptokey lets a restored cluster tell that it has had a contest's prices. */
+  static byte[] contestQuote(long priceCents, Request request, long timeMillis) {
+    return line(price(priceCents), request, timeMillis, QuoteText.CONTEST_PREFIX);
+  }
+
+  private static byte[] line(String price, Request request, long timeMillis, String keyPrefix) {
+    String key = keyPrefix + cryptokey(price, request.user(), timeMillis);
     return ascii(
         String.join(",", price, request.symbol(), request.user(), Long.toString(timeMillis), key)
             + "\n");

@@ -66,6 +66,11 @@ public record PriceSettings(Map<String, List<String>> options) {
     return options.get(SOURCE).get(0).equalsIgnoreCase(SIMULATOR);
   }
 
+  /** Whether the user, and no preset, says how the source's replies are read. */
+  boolean isGeneric() {
+    return options.get(SOURCE).get(0).equalsIgnoreCase("http");
+  }
+
   /** The same with these options replaced or added. */
   public PriceSettings with(Map<String, List<String>> changed) {
     Map<String, List<String>> merged = new LinkedHashMap<>(options);

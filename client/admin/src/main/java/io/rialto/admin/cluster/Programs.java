@@ -84,6 +84,11 @@ public final class Programs {
   List<String> simulator(ClusterFile cluster, ProcessLedger ledger) {
     List<String> command = java.serviceCommand(proxyJar);
     command.addAll(simulatorWords(cluster, ledger.seed(), ledger.delayScale()));
+    Contest contest = new Contest(cluster);
+    if (contest.exists()) {
+      command.remove("--controllable");
+      command.addAll(List.of("--contest-seed", contest.seedFile().toString()));
+    }
     return command;
   }
 

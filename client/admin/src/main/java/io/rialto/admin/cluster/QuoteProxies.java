@@ -1,5 +1,8 @@
 package io.rialto.admin.cluster;
 
+import java.util.function.Function;
+import io.rialto.proto.quotes.QuoteRequest;
+import io.rialto.proto.quotes.SignedQuote;
 import io.grpc.ChannelCredentials;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
@@ -49,15 +52,28 @@ public final class QuoteProxies {
 
   private static QuoteProxyStatus status(ClusterFile cluster, Duration patience)
       throws ClusterException {
+    try {
+      return ask(cluster, patience, proxy -> proxy.status(QuoteProxyStatusRequest.getDefaultInstance()));
+    } catch (StatusRuntimeException e) {
+      throw new ClusterException("the quote proxy did not say how it is: " + e.getStatus(), e);
+    }
+  }
+
+  /** A quote that stays out of the log; empty if the source gives none. */
+  static Optional<SignedQuote> sample(ClusterFile cluster, String symbol) throws ClusterException {
+    QuoteRequest request = QuoteRequest.newBuilder().setSymbol(symbol).setUser(ClusterAccess.ADMINISTRATOR).build();
+    try {
+      return Optional.of(ask(cluster, ClusterLimits.SOURCE_MAX, proxy -> proxy.getQuote(request)));
+    } catch (StatusRuntimeException none) {
+      return Optional.empty();
+    }
+  }
+
+  private static <T> T ask(ClusterFile cluster, Duration patience, Function<QuotesGrpc.QuotesBlockingStub, T> call) throws ClusterException {
     String endpoint = cluster.quoteProxy().endpoint();
     ManagedChannel channel = Grpc.newChannelBuilder(endpoint, credentials(cluster)).build();
     try {
-      return QuotesGrpc.newBlockingStub(channel)
-          .withDeadlineAfter(patience.toMillis(), TimeUnit.MILLISECONDS)
-          .withWaitForReady()
-          .status(QuoteProxyStatusRequest.getDefaultInstance());
-    } catch (StatusRuntimeException e) {
-      throw new ClusterException("the quote proxy did not say how it is: " + e.getStatus(), e);
+      return call.apply(QuotesGrpc.newBlockingStub(channel).withDeadlineAfter(patience.toMillis(), TimeUnit.MILLISECONDS).withWaitForReady());
     } finally {
       channel.shutdownNow();
     }

@@ -129,6 +129,7 @@ public final class TradingAdapter implements MachineAdapter {
   public void describe(Standing standing, NodeStatus.Builder status) {
     TradingStatus own = TradingStatus.of(standing);
     status.setSymbols(own.hasExchangeSymbols() ? Symbols.EXCHANGE : Symbols.COURSE);
+    status.setHasContestPrices(own.newestCryptokey().startsWith(QuoteText.CONTEST_PREFIX));
     if (own.newestCryptokey().startsWith(QuoteText.API_PREFIX)) {
       status.setPriceSource(own.newestCryptokey().substring(QuoteText.API_PREFIX.length()));
     }

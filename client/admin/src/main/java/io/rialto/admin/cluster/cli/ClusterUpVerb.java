@@ -1,5 +1,6 @@
 package io.rialto.admin.cluster.cli;
 
+import io.rialto.admin.cluster.Contest;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.admin.ExitCodes;
@@ -95,7 +96,7 @@ final class ClusterUpVerb implements Callable<Integer> {
       paramLabel = "X",
       description =
           "Multiply the quote simulator's delays by X: 1 matches the real quote server, 0"
-              + " disables delays (default: 1).")
+              + " disables delays (default: 1, or 0 with --contest).")
   private Double delayScale;
 
   @Option(
@@ -132,6 +133,8 @@ final class ClusterUpVerb implements Callable<Integer> {
           "Create the cluster with TLS and authentication enabled, and print where the"
               + " initial password is stored.")
   private boolean secure;
+
+  @Mixin private ContestChoice contest;
 
   @Mixin private MachineChoice machine;
 
@@ -172,8 +175,11 @@ final class ClusterUpVerb implements Callable<Integer> {
     PrintWriter error = spec.commandLine().getErr();
     try {
       Programs programs = Programs.below(Checkout.root());
-      prices.checkIfComplete(programs);
+      boolean hasSeedOrMachine = seed != null || machine.path().isPresent();
+contest.check(hasSeedOrMachine);
+prices.checkIfComplete(programs, contest.isAsked());
       ProcessCluster cluster = lay(programs, line -> ClusterChoice.say(error, line));
+contest.begin(cluster.file(), hasSeedOrMachine);
       prices.applyTo(cluster, programs, line -> ClusterChoice.say(error, line));
       prepare(new HealthPorts(cluster.directory()));
       cluster.setNodeOptions(nodeOptions());
@@ -212,7 +218,7 @@ final class ClusterUpVerb implements Callable<Integer> {
       return layAround(orphaned.get(), place, programs, progress);
     }
     if (!Files.exists(place.resolve(ClusterFile.NAME))) {
-      return ProcessCluster.create(plan(place, NODES), programs, progress);
+      return ProcessCluster.create(plan(place, NODES, contest.isAsked()), programs, progress);
     }
     ProcessCluster cluster = ProcessCluster.open(place, programs, progress);
     refuseIfUp(cluster);
@@ -228,7 +234,7 @@ final class ClusterUpVerb implements Callable<Integer> {
       StoredCluster stored, Path place, Programs programs, Consumer<String> progress)
       throws IOException {
     refuseIfOther(stored.nodes().size());
-    ClusterPlan plan = plan(place, stored.nodes().size()).withMachine(stored.machine(place));
+    ClusterPlan plan = plan(place, stored.nodes().size(), false).withMachine(stored.machine(place));
     ProcessCluster cluster = ProcessCluster.create(plan, stored, programs, progress);
     progress.accept(
         "starting the cluster "
@@ -258,16 +264,17 @@ final class ClusterUpVerb implements Callable<Integer> {
             .resolve("cluster" + machine.jar().map(jar -> "-" + jar.contract().name()).orElse(""));
   }
 
-  private ClusterPlan plan(Path place, int usualNodes) {
+  private ClusterPlan plan(Path place, int usualNodes, boolean isNewContest) {
+double usualDelayScale = contest.isAsked() ? 0 : 1;
     return new ClusterPlan(
             place,
             data == null ? place : data,
             nodes == null ? usualNodes : nodes,
-            delayScale == null ? 1 : delayScale,
+            delayScale == null ? usualDelayScale : delayScale,
             seed == null ? SEED : seed,
             false)
         .withQuotePolicy(policy == null ? SpeedPolicy.THRIFTY : policy)
-        .withTls(secure);
+        .withTls(secure || isNewContest);
   }
 
   private static void refuseIfUp(ProcessCluster cluster) throws ClusterException {
@@ -288,6 +295,7 @@ final class ClusterUpVerb implements Callable<Integer> {
 
   private void refuseIfOther(ClusterFile existing) throws ClusterException {
     refuseIfOther(existing.voters().size());
+contest.refuseIfOther(existing);
     if (secure && existing.tls() == null) {
       throw new ClusterException(
           "that cluster does not use TLS: --secure needs a new cluster, so give another --cluster");
@@ -325,9 +333,7 @@ final class ClusterUpVerb implements Callable<Integer> {
         .addShutdownHook(new Thread(() -> stopUnless(settled, cluster), "undo-cluster-up"));
     try {
       prices.start(cluster);
-      if (secure && !ClusterAccess.isClosed(cluster.file())) {
-        close(cluster);
-      }
+      setUpAccess(cluster);
       // Nobody would find it if this failed.
       CurrentCluster.become(Checkout.root(), cluster.directory());
       settled.set(true);
@@ -335,6 +341,17 @@ final class ClusterUpVerb implements Callable<Integer> {
       if (settled.compareAndSet(false, true)) {
         cluster.stop();
       }
+    }
+  }
+
+  private void setUpAccess(ProcessCluster cluster) throws IOException {
+    Contest stored = new Contest(cluster.file());
+    if ((secure || stored.isUnfinished()) && !ClusterAccess.isClosed(cluster.file())) {
+      close(cluster);
+    }
+    contest.publish(cluster);
+    if (stored.isUnfinished()) {
+      contest.finish(stored, PasswordOptions.in(password(cluster)).strip(), line -> ClusterChoice.say(spec.commandLine().getErr(), line));
     }
   }
 
@@ -430,6 +447,7 @@ final class ClusterUpVerb implements Callable<Integer> {
       ObjectNode object = ClusterReportText.json(report);
       object.put("directory", cluster.directory().toString());
       object.put("console", page.orElse(null));
+object.put("invitation", contest.link(cluster).orElse(null));
       health(cluster).forEach(object.putObject("health")::put);
       out.println(new ObjectMapper().writeValueAsString(object));
     } else {
@@ -442,6 +460,7 @@ final class ClusterUpVerb implements Callable<Integer> {
               .or(() -> Optional.of(password(cluster)).filter(Files::exists));
       out.println("Next: " + next(password, needsLogin(cluster), () -> verbs(cluster.file())));
       page.ifPresent(address -> out.println("Or in a browser: " + address));
+contest.print(cluster, out);
     }
     out.flush();
   }

@@ -1,0 +1,115 @@
+package io.rialto.admin.cluster;
+
+import io.rialto.client.cli.ClusterFile;
+import io.rialto.client.sdk.CallResult;
+import io.rialto.client.sdk.RialtoClient;
+import io.rialto.files.DurableFiles;
+import io.rialto.proto.access.InvitationReply;
+import io.rialto.proto.calls.Rules;
+import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.quotes.SignedQuote;
+import io.rialto.proto.trading.ResultCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Makes a local cluster a contest. A marker says that the setup is unfinished from before the
+ * nodes' first start until the rules are in the log, so any later start completes it, and none
+ * repeats it. Its files are kept with the {@link PriceSettings}, for the same reason.
+ */
+public record Contest(ClusterFile cluster) {
+  private static final String UNFINISHED = "unfinished\n";
+  private static final int SEED_BYTES = 32;
+  private static final int SEATS = 50;
+  private static final Duration INVITATION_LIFE = Duration.ofDays(7);
+  private static final String SAMPLE_SYMBOL = "IBM";
+  private static final String NEEDS_TIME = "a contest needs prices with a time of day";
+
+  /** The simulator's secret, which no backup holds. */
+  public Path seedFile() {
+    return Path.of(cluster.quoteProxy().data(), "contest-seed");
+  }
+
+  private Path marker() { return seedFile().resolveSibling("contest"); }
+
+  /** A restored cluster becomes a contest again by a copy of the seed. */
+  public boolean exists() { return Files.exists(marker()) || Files.exists(seedFile()); }
+
+  public boolean isUnfinished() throws IOException {
+    return Files.exists(marker()) && Files.readString(marker()).equals(UNFINISHED);
+  }
+
+  /** For a cluster whose nodes have no data yet. */
+  public void begin() throws IOException {
+    byte[] secret = new byte[SEED_BYTES];
+    new SecureRandom().nextBytes(secret);
+    DurableFiles.createPrivateDirectory(marker().getParent());
+    DurableFiles.writePrivate(marker(), UNFINISHED);
+    // The nodes' data may only be unmounted, and a seed cannot be made again.
+    if (!Files.exists(seedFile())) {
+      DurableFiles.writePrivate(seedFile(), System.currentTimeMillis() + " " + HexFormat.of().formatHex(secret) + "\n");
+    }
+  }
+
+  /** Throws {@link IllegalArgumentException} if these options read no time from the source. */
+  public static void requireTime(PriceSettings prices) {
+    if (prices.isGeneric() && !prices.options().containsKey("--prices-time-pointer")) {
+      throw new IllegalArgumentException(NEEDS_TIME + ": give --prices-time-pointer");
+    }
+  }
+
+  /** Throws {@link IllegalArgumentException} if this is a contest that cannot use these prices. */
+  public void requireFit(PriceSettings prices) throws IOException {
+    if (!exists()) { return; }
+    requireTime(prices);
+    if (!isUnfinished() && PriceSettings.areStored(cluster) && prices.isSimulator() != (cluster.quoteSimulator() != null)) {
+      throw new IllegalArgumentException("a contest cannot change between simulated and real prices: give another --cluster");
+    }
+  }
+
+  /** Sets the rules of a running cluster with authentication, and only then invites anybody. */
+  public InvitationReply finish(String password, Consumer<String> progress) throws IOException {
+    String root = ClusterAccess.ADMINISTRATOR;
+    SetRulesRequest rules = rules(progress);
+    try (RialtoClient client = RialtoClient.connect(cluster.clientOptions().withLogIn(root, password))) {
+      if (!done(client.trading().rules().join()).getFills().equals(ContestRules.NEXT_PRICE)) {
+        done(client.trading().setRules(root, rules).join());
+      }
+      InvitationReply invitation = client.access().createInvitation(SEATS, INVITATION_LIFE);
+      if (invitation.getCode() != ResultCode.OK) {
+        throw unfinished(invitation.getMessage());
+      }
+      DurableFiles.writePrivate(marker(), "ready\n");
+      return invitation;
+    }
+  }
+
+  private SetRulesRequest rules(Consumer<String> progress) throws ClusterException {
+    PriceSettings prices = PriceSettings.of(cluster);
+    if (prices.isSimulator()) { return ContestRules.forSimulator(); }
+    if (prices.isGeneric()) {
+      Optional<SignedQuote> sample = QuoteProxies.sample(cluster, SAMPLE_SYMBOL);
+      if (sample.isEmpty()) {
+        progress.accept(NEEDS_TIME + "; that is unchecked, since the source gave none for " + SAMPLE_SYMBOL);
+      } else if (sample.get().getQuoteServerTimeMillis() % Duration.ofDays(1).toMillis() == 0) {
+        throw new ClusterException(NEEDS_TIME + ", and that of " + SAMPLE_SYMBOL + " has none: choose other --prices");
+      }
+    }
+    return ContestRules.forSource(QuoteProxies.status(cluster).getHttpSource());
+  }
+
+  private static Rules done(CallResult<Rules> result) throws ClusterException {
+    if (!result.isDone()) { throw unfinished(result.reply().getMessage()); }
+    return result.orElseThrow();
+  }
+
+  private static ClusterException unfinished(String why) {
+    return new ClusterException("the contest is not set up yet (" + why + "): run this again, with root's password in the file root-password");
+  }
+}

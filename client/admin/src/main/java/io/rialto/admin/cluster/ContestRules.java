@@ -1,0 +1,47 @@
+package io.rialto.admin.cluster;
+
+import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.quotes.HttpSourceStatus;
+import java.util.concurrent.TimeUnit;
+
+/** The rules with which a contest begins; docs/start/contest.md lists them. */
+final class ContestRules {
+  static final String NEXT_PRICE = "next-price";
+
+  /** The part of each budget that the proxy gives to open orders. */
+  private static final double ORDERS_SHARE = 0.75;
+
+  /** Symbols with open orders that the budget should cover: at a peak, and all day. */
+  private static final int PEAK_SYMBOLS = 45;
+
+  private static final int ALL_DAY_SYMBOLS = 12;
+  private static final int TRADING_DAY_SECONDS = 24_000;
+  private static final long INTERVAL_SECONDS_MIN = 15;
+
+  /** Delayed feeds are commonly 15 or 20 minutes late. */
+  private static final long FEED_DELAY_MILLIS = TimeUnit.MINUTES.toMillis(20);
+
+  private ContestRules() {}
+
+  /** It has no splits, so a halt could only be a false alarm. */
+  static SetRulesRequest forSimulator() {
+    return common().setHaltOnMovePercent(0).setPriceIntervalMillis(3_000).setSourceDelayMillis(15_000).build();
+  }
+
+  static SetRulesRequest forSource(HttpSourceStatus source) {
+    long seconds = Math.max(seconds(PEAK_SYMBOLS * 60, source.getPerMinute()), seconds(ALL_DAY_SYMBOLS * TRADING_DAY_SECONDS, source.getPerDay()));
+    long intervalMillis = Math.min(TimeUnit.SECONDS.toMillis(seconds), TimeUnit.DAYS.toMillis(1));
+    return common().setHaltOnMovePercent(15).setPriceIntervalMillis(intervalMillis)
+        .setSourceDelayMillis(Math.max(TimeUnit.MINUTES.toMillis(30), FEED_DELAY_MILLIS + 2 * intervalMillis)).build();
+  }
+
+  /** The shortest interval that a budget allows; 0 is no limit. */
+  private static long seconds(int symbolSeconds, long budget) {
+    long needed = budget == 0 ? 0 : (long) Math.ceil(symbolSeconds / (ORDERS_SHARE * budget));
+    return Math.max(INTERVAL_SECONDS_MIN, needed);
+  }
+
+  private static SetRulesRequest.Builder common() {
+    return SetRulesRequest.newBuilder().setDeposits("administrators").setStartingCashCents(100_000_00).setFills(NEXT_PRICE).setMinimumPriceCents(5_00).setRanking("everyone");
+  }
+}
