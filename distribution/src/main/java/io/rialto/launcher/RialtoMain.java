@@ -44,7 +44,8 @@ public final class RialtoMain implements Runnable {
   /**
    * Added after custom state machines were released, so a machine's own of that name comes first.
    */
-  private static final Set<String> YIELDING = Set.of("archive", "capacity", "invitations", "keys", "tiers");
+  private static final Set<String> YIELDING =
+      Set.of("archive", "capacity", "invitations", "keys", "tiers");
 
   @Spec private CommandSpec spec;
 

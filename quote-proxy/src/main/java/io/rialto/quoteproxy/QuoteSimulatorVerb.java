@@ -1,12 +1,12 @@
 package io.rialto.quoteproxy;
 
-import java.util.Optional;
-import java.nio.file.Path;
 import io.rialto.quoteproxy.simulator.ContestPrices;
 import io.rialto.quoteproxy.simulator.Fault;
 import io.rialto.quoteproxy.simulator.QuoteSimulator;
 import io.rialto.quoteproxy.simulator.SimulatorOptions;
+import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -38,9 +38,12 @@ final class QuoteSimulatorVerb implements Callable<Integer> {
       description = "Random seed for prices, delays and faults.")
   private long seed;
 
-  @Option(names = "--contest-seed", paramLabel = "FILE",
-      description = "Serve unpredictable prices without drift, from the secret seed in FILE: the start in"
-      + " Unix milliseconds, a space and 64 random hexadecimal digits.")
+  @Option(
+      names = "--contest-seed",
+      paramLabel = "FILE",
+      description =
+          "Serve unpredictable prices without drift, from the secret seed in FILE: the start in"
+              + " Unix milliseconds, a space and 64 random hexadecimal digits.")
   private Path contestSeed;
 
   @Option(
@@ -112,7 +115,8 @@ final class QuoteSimulatorVerb implements Callable<Integer> {
     QuoteSimulator simulator =
         QuoteSimulator.start(
             new SimulatorOptions(
-                listen, seed, delayScale, faultRate, faults, lieAbove, connections, controllable), contestSeed == null ? Optional.empty() : Optional.of(ContestPrices.read(contestSeed)));
+                listen, seed, delayScale, faultRate, faults, lieAbove, connections, controllable),
+            contestSeed == null ? Optional.empty() : Optional.of(ContestPrices.read(contestSeed)));
     StopOnSignal.close(simulator);
     if (http != null) {
       System.out.println("rialto-quote-simulator answers HTTP on " + simulator.serveHttp(http));

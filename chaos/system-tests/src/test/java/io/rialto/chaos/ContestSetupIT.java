@@ -1,6 +1,7 @@
 package io.rialto.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
@@ -44,31 +45,48 @@ class ContestSetupIT {
   }
 
   @AfterEach
-  void stop() { cli.run("cluster", "down"); }
+  void stop() {
+    cli.run("cluster", "down");
+  }
 
   private LinkedCheckout.Ended up(String... options) {
-    return cli.run(Stream.concat(Stream.of("cluster", "up", "--data=" + directory), Stream.of(options)).toArray(String[]::new));
+    return cli.run(
+        Stream.concat(Stream.of("cluster", "up", "--data=" + directory), Stream.of(options))
+            .toArray(String[]::new));
   }
 
   private void logIn() {
     cli.ok("login", "root", "--password-file=" + checkout.path("contest/root-password"));
   }
 
-  private Path seedFile() throws IOException { return new Contest(ClusterFile.load(directory)).seedFile(); }
+  private Path seedFile() throws IOException {
+    return new Contest(ClusterFile.load(directory)).seedFile();
+  }
 
-  private HttpResponse<String> call(String name, String cookie, Map<String, String> body) throws Exception {
-    return http.send(HttpRequest.newBuilder(console.resolve("call/" + name)).header("Content-Type", "application/json").header("Cookie", cookie)
-        .POST(HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body))).build(), HttpResponse.BodyHandlers.ofString());
+  private HttpResponse<String> call(String name, String cookie, Map<String, String> body)
+      throws Exception {
+    return http.send(
+        HttpRequest.newBuilder(console.resolve("call/" + name))
+            .header("Content-Type", "application/json")
+            .header("Cookie", cookie)
+            .POST(HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body)))
+            .build(),
+        HttpResponse.BodyHandlers.ofString());
   }
 
   private HttpResponse<String> join(String link, String user, String password) throws Exception {
     assertThat(link).startsWith(LINK);
-    return call("join", "", Map.of("secret", link.strip().substring(LINK.length()), "user", user, "password", password));
+    return call(
+        "join",
+        "",
+        Map.of(
+            "secret", link.strip().substring(LINK.length()), "user", user, "password", password));
   }
 
   @Test
   void aContestAdmitsTradersAndKeepsItsSettingsAndItsSeed() throws Exception {
-    String said = up("--contest", "--nodes=1", "--json", "--public-url=https://contest.test").words();
+    String said =
+        up("--contest", "--nodes=1", "--json", "--public-url=https://contest.test").words();
     assertThat(said).contains(LINK);
     JsonNode started = JSON.readTree(said.substring(said.indexOf('{')));
     console = URI.create(started.get("console").asText());
@@ -91,9 +109,16 @@ class ContestSetupIT {
 
   private void admitsTraders(String link) throws Exception {
     for (int attempt = 0; attempt < 7; attempt++) {
-      assertThat(join(link, "alice", "short").body()).as("no guess, so not throttled").contains("INVALID_ARGUMENT");
+      assertThat(join(link, "alice", "short").body())
+          .as("no guess, so not throttled")
+          .contains("INVALID_ARGUMENT");
     }
-    String cookie = join(link, "alice", "a long password").headers().firstValue("Set-Cookie").orElseThrow().replaceFirst(";.*", "");
+    String cookie =
+        join(link, "alice", "a long password")
+            .headers()
+            .firstValue("Set-Cookie")
+            .orElseThrow()
+            .replaceFirst(";.*", "");
     assertThat(join(link, "alice", "another password").body()).contains("USER_EXISTS");
     assertThat(cli.ok("summary", "alice")).containsPattern("100,?000.00");
     assertThat(call("who", cookie, Map.of()).body()).contains("trader");
@@ -102,7 +127,8 @@ class ContestSetupIT {
 
     String single = cli.ok("invitations", "create", "--seats=1");
     for (int attempt = 0; attempt < 2; attempt++) {
-      assertThat(join(single, "bob", "a long password").headers().firstValue("Set-Cookie")).isPresent();
+      assertThat(join(single, "bob", "a long password").headers().firstValue("Set-Cookie"))
+          .isPresent();
     }
     assertThat(join(single, "carol", "a long password").body()).contains("INVITATION_FULL");
   }
@@ -125,23 +151,39 @@ class ContestSetupIT {
   @Test
   void aSourceWithOnlyDatesIsRefusedAndTheNextStartFinishesTheSetup() throws Exception {
     HttpServer feed = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-    byte[] reply = "{\"price\":10,\"day\":\"2023-11-14\",\"time\":1700000000}".getBytes(StandardCharsets.UTF_8);
-    feed.createContext("/", exchange -> {
-      try (exchange) {
-        exchange.sendResponseHeaders(200, reply.length);
-        exchange.getResponseBody().write(reply);
-      }
-    });
+    byte[] reply =
+        "{\"price\":10,\"day\":\"2023-11-14\",\"time\":1700000000}"
+            .getBytes(StandardCharsets.UTF_8);
+    feed.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            exchange.sendResponseHeaders(200, reply.length);
+            exchange.getResponseBody().write(reply);
+          }
+        });
     feed.start();
     try {
       String url = "--prices-url=http://127.0.0.1:" + feed.getAddress().getPort() + "/{symbol}";
-      assertThat(Stream.of("--prices=http", "--seed=1", "--public-url=http://contest.test")).allMatch(option -> up("--contest", option).exitCode() == 2);
+      assertThat(Stream.of("--prices=http", "--seed=1", "--public-url=http://contest.test"))
+          .allMatch(option -> up("--contest", option).exitCode() == 2);
       assertThat(directory).doesNotExist();
-      assertThat(up("--contest", "--nodes=1", "--prices=http", url, "--prices-pointer=/price", "--prices-time-pointer=/day").words()).contains("IBM has none");
+      assertThat(
+              up(
+                      "--contest",
+                      "--nodes=1",
+                      "--prices=http",
+                      url,
+                      "--prices-pointer=/price",
+                      "--prices-time-pointer=/day")
+                  .words())
+          .contains("IBM has none");
 
       assertThat(up("--no-console", "--prices-time-pointer=/time").words()).contains("#join=");
       logIn();
-      assertThat(cli.ok("rules", "show", "--json")).contains("next-price").containsPattern("haltOnMovePercent\\W+15");
+      assertThat(cli.ok("rules", "show", "--json"))
+          .contains("next-price")
+          .containsPattern("haltOnMovePercent\\W+15");
     } finally {
       feed.stop(0);
     }

@@ -48,9 +48,11 @@ public final class ContestPrices {
   /** From a file with the start in Unix milliseconds, a space and 64 hexadecimal digits. */
   public static ContestPrices read(Path file) throws IOException {
     boolean isReadable = Files.isRegularFile(file) && Files.size(file) <= SEED_FILE_BYTES_MAX;
-    Matcher seed = SEED.matcher(isReadable ? Files.readString(file, StandardCharsets.ISO_8859_1) : "");
+    Matcher seed =
+        SEED.matcher(isReadable ? Files.readString(file, StandardCharsets.ISO_8859_1) : "");
     if (!seed.matches()) {
-      throw new IOException("the contest's seed " + file + " is missing or damaged: restore your copy of it");
+      throw new IOException(
+          "the contest's seed " + file + " is missing or damaged: restore your copy of it");
     }
     return new ContestPrices(Long.parseLong(seed.group(1)), HexFormat.of().parseHex(seed.group(2)));
   }
@@ -60,7 +62,8 @@ public final class ContestPrices {
     long elapsed = Math.max(0, Math.min(timeMillis - startMillis, SPAN_MILLIS - 1));
     double start = START_CENTS_MIN + (START_CENTS_MAX - START_CENTS_MIN) * uniform(draws.bits(0));
     // Without the second term the mean would rise, and holding anything would beat cash.
-    double growth = Math.sqrt(VARIANCE_PER_MILLI) * walk(draws, elapsed) - VARIANCE_PER_MILLI * elapsed / 2;
+    double growth =
+        Math.sqrt(VARIANCE_PER_MILLI) * walk(draws, elapsed) - VARIANCE_PER_MILLI * elapsed / 2;
     return Math.max(1, Math.round(start * StrictMath.exp(growth)));
   }
 
@@ -99,7 +102,8 @@ public final class ContestPrices {
   /** A symbol's random numbers, one for each millisecond. */
   private record Draws(Mac mac, String symbol) {
     ByteBuffer bits(long elapsed) {
-      return ByteBuffer.wrap(mac.doFinal((elapsed + " " + symbol).getBytes(StandardCharsets.UTF_8)));
+      return ByteBuffer.wrap(
+          mac.doFinal((elapsed + " " + symbol).getBytes(StandardCharsets.UTF_8)));
     }
 
     /** By the Box-Muller transform. */

@@ -1,8 +1,8 @@
 package io.rialto.quoteproxy.simulator;
 
-import java.util.Optional;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Decides on the answer to each request, and counts. Any thread. */
@@ -23,7 +23,7 @@ final class Desk {
   private final LongAdder badRequests = new LongAdder();
 
   Desk(SimulatorOptions options, Optional<ContestPrices> contest) {
-this.contest = contest;
+    this.contest = contest;
     this.start = new Behaviour(0, options.faultRate(), options.faults());
     this.market = new Market(options.seed(), options.delayScale(), start);
     this.controllable = options.controllable();
@@ -123,7 +123,7 @@ this.contest = contest;
     @Override
     public byte[] bytes() {
       long now = clock.millis();
-long cents = priceCents(request.symbol(), answer, now);
+      long cents = priceCents(request.symbol(), answer, now);
       if (isLie) {
         boolean aboutUser = market.liesAboutUser(request.marketSymbol(), answer.request());
         Request other = aboutUser ? request.withOtherUser() : request.withOtherSymbol();
@@ -132,7 +132,11 @@ long cents = priceCents(request.symbol(), answer, now);
       return answer
           .fault()
           .map(fault -> ReplyText.faulty(fault, cents, request, now))
-          .orElseGet(() -> contest.isPresent() ? ReplyText.contestQuote(cents, request, now) : ReplyText.quote(cents, request, now));
+          .orElseGet(
+              () ->
+                  contest.isPresent()
+                      ? ReplyText.contestQuote(cents, request, now)
+                      : ReplyText.quote(cents, request, now));
     }
 
     @Override

@@ -57,14 +57,9 @@ final class HttpDesk implements AutoCloseable {
   }
 
   private void reply(HttpExchange exchange, String symbol, Market.Answer answer) {
-long second = Instant.now().getEpochSecond();
-long cents = desk.priceCents(symbol, answer, TimeUnit.SECONDS.toMillis(second));
-    String quote =
-        "{\"c\":"
-            + Money.format(cents)
-            + ",\"t\":"
-            + second
-            + "}";
+    long second = Instant.now().getEpochSecond();
+    long cents = desk.priceCents(symbol, answer, TimeUnit.SECONDS.toMillis(second));
+    String quote = "{\"c\":" + Money.format(cents) + ",\"t\":" + second + "}";
     try (exchange) {
       if (answer.fault().isEmpty()) {
         send(exchange, HttpURLConnection.HTTP_OK, quote, 0);

@@ -1,6 +1,5 @@
 package io.rialto.quoteproxy.simulator;
 
-import java.util.Optional;
 import io.rialto.metrics.Metrics;
 import io.rialto.metrics.PagePort;
 import io.rialto.quoteproxy.Endpoint;
@@ -14,6 +13,7 @@ import java.nio.channels.AsynchronousSocketChannel;
 import java.nio.channels.CompletionHandler;
 import java.nio.channels.ShutdownChannelGroupException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -40,11 +40,12 @@ public final class QuoteSimulator implements AutoCloseable {
 
   /** Starts a source; its port is open when this returns. */
   public static QuoteSimulator start(SimulatorOptions options) throws IOException {
-return start(options, Optional.empty());
+    return start(options, Optional.empty());
   }
 
   /** The same; with a contest's prices, the options' seed decides only delays and faults. */
-  public static QuoteSimulator start(SimulatorOptions options, Optional<ContestPrices> contest) throws IOException {
+  public static QuoteSimulator start(SimulatorOptions options, Optional<ContestPrices> contest)
+      throws IOException {
     InetSocketAddress listen = options.listen().resolveToListen();
     QuoteSimulator simulator = new QuoteSimulator(options, contest);
     try {
@@ -57,7 +58,8 @@ return start(options, Optional.empty());
     return simulator;
   }
 
-  private QuoteSimulator(SimulatorOptions options, Optional<ContestPrices> contest) throws IOException {
+  private QuoteSimulator(SimulatorOptions options, Optional<ContestPrices> contest)
+      throws IOException {
     this.options = options;
     this.timer = new ScheduledThreadPoolExecutor(1, work -> daemon(work, "quote-simulator-timer"));
     timer.setRemoveOnCancelPolicy(true);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
+
 import io.rialto.quoteproxy.Endpoint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,8 @@ class ContestPricesTest {
   }
 
   private double ratio(String symbol, long from, long millis) {
-    return (double) prices.priceCents(symbol, START + from + millis) / prices.priceCents(symbol, START + from);
+    return (double) prices.priceCents(symbol, START + from + millis)
+        / prices.priceCents(symbol, START + from);
   }
 
   /** From 3 seconds to 20 months, within four standard errors. */
@@ -40,16 +42,21 @@ class ContestPricesTest {
     double variance = 0.03 * 0.03 * millis / DAY_MILLIS;
     double error = 4 / Math.sqrt(SYMBOLS);
     ToDoubleFunction<String> first = symbol -> Math.log(ratio(symbol, 0, millis)) + variance / 2;
-    ToDoubleFunction<String> second = symbol -> Math.log(ratio(symbol, millis, millis)) + variance / 2;
+    ToDoubleFunction<String> second =
+        symbol -> Math.log(ratio(symbol, millis, millis)) + variance / 2;
 
-    assertThat(mean(symbol -> ratio(symbol, 0, millis))).isCloseTo(1, within(error * Math.sqrt(Math.expm1(variance))));
-    assertThat(mean(symbol -> Math.pow(first.applyAsDouble(symbol), 2))).isCloseTo(variance, withinPercentage(18));
-    assertThat(mean(symbol -> first.applyAsDouble(symbol) * second.applyAsDouble(symbol))).isCloseTo(0, within(error * variance));
+    assertThat(mean(symbol -> ratio(symbol, 0, millis)))
+        .isCloseTo(1, within(error * Math.sqrt(Math.expm1(variance))));
+    assertThat(mean(symbol -> Math.pow(first.applyAsDouble(symbol), 2)))
+        .isCloseTo(variance, withinPercentage(18));
+    assertThat(mean(symbol -> first.applyAsDouble(symbol) * second.applyAsDouble(symbol)))
+        .isCloseTo(0, within(error * variance));
   }
 
   @Test
   void pricesStartHighEvenIfTheClockIsBeforeTheStart() {
-    assertThat(IntStream.range(0, SYMBOLS).mapToLong(i -> prices.priceCents("S" + i, START - i))).allMatch(cents -> cents >= 100_00 && cents <= 500_00);
+    assertThat(IntStream.range(0, SYMBOLS).mapToLong(i -> prices.priceCents("S" + i, START - i)))
+        .allMatch(cents -> cents >= 100_00 && cents <= 500_00);
   }
 
   @Test
@@ -57,19 +64,26 @@ class ContestPricesTest {
     long time = START + 123_456_789;
 
     // Pinned, so that no upgrade moves the prices of a running contest.
-    assertThat(List.of("BRK.B", "brk-b", "NYSE:BRK/B", "BRK.B")).extracting(symbol -> prices.priceCents(symbol, time)).containsOnly(37369L);
-    assertThat(new ContestPrices(START, new byte[] {1}).priceCents("BRK.B", time)).isNotEqualTo(prices.priceCents("BRK.B", time));
+    assertThat(List.of("BRK.B", "brk-b", "NYSE:BRK/B", "BRK.B"))
+        .extracting(symbol -> prices.priceCents(symbol, time))
+        .containsOnly(37369L);
+    assertThat(new ContestPrices(START, new byte[] {1}).priceCents("BRK.B", time))
+        .isNotEqualTo(prices.priceCents("BRK.B", time));
   }
 
   @Test
   void aReplyHasThePriceOfItsOwnTime(@TempDir Path directory) throws IOException {
     Path seed = Files.writeString(directory.resolve("seed"), START + " " + "0".repeat(64) + "\n");
-    Desk desk = new Desk(SimulatorOptions.standard(new Endpoint("127.0.0.1", 0), 1), Optional.of(ContestPrices.read(seed)));
+    Desk desk =
+        new Desk(
+            SimulatorOptions.standard(new Endpoint("127.0.0.1", 0), 1),
+            Optional.of(ContestPrices.read(seed)));
 
     byte[] reply = desk.reply("ABC,alice".getBytes(StandardCharsets.US_ASCII)).bytes();
 
     String[] fields = new String(reply, StandardCharsets.US_ASCII).split(",", -1);
-    assertThat(Long.parseLong(fields[0].replace(".", ""))).isEqualTo(prices.priceCents("ABC", Long.parseLong(fields[3])));
+    assertThat(Long.parseLong(fields[0].replace(".", "")))
+        .isEqualTo(prices.priceCents("ABC", Long.parseLong(fields[3])));
     assertThat(fields[4]).startsWith("contest:");
   }
 
@@ -78,7 +92,9 @@ class ContestPricesTest {
     Path truncated = Files.writeString(directory.resolve("seed"), START + " " + "ab".repeat(31));
 
     for (Path file : List.of(truncated, directory, directory.resolve("missing"))) {
-      assertThatThrownBy(() -> ContestPrices.read(file)).hasMessageContaining("missing or damaged").hasMessageNotContaining("abab");
+      assertThatThrownBy(() -> ContestPrices.read(file))
+          .hasMessageContaining("missing or damaged")
+          .hasMessageNotContaining("abab");
     }
   }
 }

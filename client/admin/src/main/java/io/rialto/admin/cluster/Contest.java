@@ -36,10 +36,14 @@ public record Contest(ClusterFile cluster) {
     return Path.of(cluster.quoteProxy().data(), "contest-seed");
   }
 
-  private Path marker() { return seedFile().resolveSibling("contest"); }
+  private Path marker() {
+    return seedFile().resolveSibling("contest");
+  }
 
   /** A restored cluster becomes a contest again by a copy of the seed. */
-  public boolean exists() { return Files.exists(marker()) || Files.exists(seedFile()); }
+  public boolean exists() {
+    return Files.exists(marker()) || Files.exists(seedFile());
+  }
 
   public boolean isUnfinished() throws IOException {
     return Files.exists(marker()) && Files.readString(marker()).equals(UNFINISHED);
@@ -53,7 +57,8 @@ public record Contest(ClusterFile cluster) {
     DurableFiles.writePrivate(marker(), UNFINISHED);
     // The nodes' data may only be unmounted, and a seed cannot be made again.
     if (!Files.exists(seedFile())) {
-      DurableFiles.writePrivate(seedFile(), System.currentTimeMillis() + " " + HexFormat.of().formatHex(secret) + "\n");
+      DurableFiles.writePrivate(
+          seedFile(), System.currentTimeMillis() + " " + HexFormat.of().formatHex(secret) + "\n");
     }
   }
 
@@ -66,10 +71,15 @@ public record Contest(ClusterFile cluster) {
 
   /** Throws {@link IllegalArgumentException} if this is a contest that cannot use these prices. */
   public void requireFit(PriceSettings prices) throws IOException {
-    if (!exists()) { return; }
+    if (!exists()) {
+      return;
+    }
     requireTime(prices);
-    if (!isUnfinished() && PriceSettings.areStored(cluster) && prices.isSimulator() != (cluster.quoteSimulator() != null)) {
-      throw new IllegalArgumentException("a contest cannot change between simulated and real prices: give another --cluster");
+    if (!isUnfinished()
+        && PriceSettings.areStored(cluster)
+        && prices.isSimulator() != (cluster.quoteSimulator() != null)) {
+      throw new IllegalArgumentException(
+          "a contest cannot change between simulated and real prices: give another --cluster");
     }
   }
 
@@ -77,7 +87,8 @@ public record Contest(ClusterFile cluster) {
   public InvitationReply finish(String password, Consumer<String> progress) throws IOException {
     String root = ClusterAccess.ADMINISTRATOR;
     SetRulesRequest rules = rules(progress);
-    try (RialtoClient client = RialtoClient.connect(cluster.clientOptions().withLogIn(root, password))) {
+    try (RialtoClient client =
+        RialtoClient.connect(cluster.clientOptions().withLogIn(root, password))) {
       if (!done(client.trading().rules().join()).getFills().equals(ContestRules.NEXT_PRICE)) {
         done(client.trading().setRules(root, rules).join());
       }
@@ -92,24 +103,33 @@ public record Contest(ClusterFile cluster) {
 
   private SetRulesRequest rules(Consumer<String> progress) throws ClusterException {
     PriceSettings prices = PriceSettings.of(cluster);
-    if (prices.isSimulator()) { return ContestRules.forSimulator(); }
+    if (prices.isSimulator()) {
+      return ContestRules.forSimulator();
+    }
     if (prices.isGeneric()) {
       Optional<SignedQuote> sample = QuoteProxies.sample(cluster, SAMPLE_SYMBOL);
       if (sample.isEmpty()) {
-        progress.accept(NEEDS_TIME + "; that is unchecked, since the source gave none for " + SAMPLE_SYMBOL);
+        progress.accept(
+            NEEDS_TIME + "; that is unchecked, since the source gave none for " + SAMPLE_SYMBOL);
       } else if (sample.get().getQuoteServerTimeMillis() % Duration.ofDays(1).toMillis() == 0) {
-        throw new ClusterException(NEEDS_TIME + ", and that of " + SAMPLE_SYMBOL + " has none: choose other --prices");
+        throw new ClusterException(
+            NEEDS_TIME + ", and that of " + SAMPLE_SYMBOL + " has none: choose other --prices");
       }
     }
     return ContestRules.forSource(QuoteProxies.status(cluster).getHttpSource());
   }
 
   private static Rules done(CallResult<Rules> result) throws ClusterException {
-    if (!result.isDone()) { throw unfinished(result.reply().getMessage()); }
+    if (!result.isDone()) {
+      throw unfinished(result.reply().getMessage());
+    }
     return result.orElseThrow();
   }
 
   private static ClusterException unfinished(String why) {
-    return new ClusterException("the contest is not set up yet (" + why + "): run this again, with root's password in the file root-password");
+    return new ClusterException(
+        "the contest is not set up yet ("
+            + why
+            + "): run this again, with root's password in the file root-password");
   }
 }

@@ -25,14 +25,25 @@ final class ContestRules {
 
   /** It has no splits, so a halt could only be a false alarm. */
   static SetRulesRequest forSimulator() {
-    return common().setHaltOnMovePercent(0).setPriceIntervalMillis(3_000).setSourceDelayMillis(15_000).build();
+    return common()
+        .setHaltOnMovePercent(0)
+        .setPriceIntervalMillis(3_000)
+        .setSourceDelayMillis(15_000)
+        .build();
   }
 
   static SetRulesRequest forSource(HttpSourceStatus source) {
-    long seconds = Math.max(seconds(PEAK_SYMBOLS * 60, source.getPerMinute()), seconds(ALL_DAY_SYMBOLS * TRADING_DAY_SECONDS, source.getPerDay()));
+    long seconds =
+        Math.max(
+            seconds(PEAK_SYMBOLS * 60, source.getPerMinute()),
+            seconds(ALL_DAY_SYMBOLS * TRADING_DAY_SECONDS, source.getPerDay()));
     long intervalMillis = Math.min(TimeUnit.SECONDS.toMillis(seconds), TimeUnit.DAYS.toMillis(1));
-    return common().setHaltOnMovePercent(15).setPriceIntervalMillis(intervalMillis)
-        .setSourceDelayMillis(Math.max(TimeUnit.MINUTES.toMillis(30), FEED_DELAY_MILLIS + 2 * intervalMillis)).build();
+    return common()
+        .setHaltOnMovePercent(15)
+        .setPriceIntervalMillis(intervalMillis)
+        .setSourceDelayMillis(
+            Math.max(TimeUnit.MINUTES.toMillis(30), FEED_DELAY_MILLIS + 2 * intervalMillis))
+        .build();
   }
 
   /** The shortest interval that a budget allows; 0 is no limit. */
@@ -42,6 +53,11 @@ final class ContestRules {
   }
 
   private static SetRulesRequest.Builder common() {
-    return SetRulesRequest.newBuilder().setDeposits("administrators").setStartingCashCents(100_000_00).setFills(NEXT_PRICE).setMinimumPriceCents(5_00).setRanking("everyone");
+    return SetRulesRequest.newBuilder()
+        .setDeposits("administrators")
+        .setStartingCashCents(100_000_00)
+        .setFills(NEXT_PRICE)
+        .setMinimumPriceCents(5_00)
+        .setRanking("everyone");
   }
 }

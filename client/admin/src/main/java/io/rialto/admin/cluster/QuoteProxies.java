@@ -1,8 +1,5 @@
 package io.rialto.admin.cluster;
 
-import java.util.function.Function;
-import io.rialto.proto.quotes.QuoteRequest;
-import io.rialto.proto.quotes.SignedQuote;
 import io.grpc.ChannelCredentials;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
@@ -11,7 +8,9 @@ import io.grpc.StatusRuntimeException;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.proto.quotes.QuoteProxyStatus;
 import io.rialto.proto.quotes.QuoteProxyStatusRequest;
+import io.rialto.proto.quotes.QuoteRequest;
 import io.rialto.proto.quotes.QuotesGrpc;
+import io.rialto.proto.quotes.SignedQuote;
 import io.rialto.tls.NodeCertificates;
 import io.rialto.tls.TlsFolder;
 import java.io.IOException;
@@ -19,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Asks a cluster's quote proxy how it is. */
 public final class QuoteProxies {
@@ -53,7 +53,8 @@ public final class QuoteProxies {
   private static QuoteProxyStatus status(ClusterFile cluster, Duration patience)
       throws ClusterException {
     try {
-      return ask(cluster, patience, proxy -> proxy.status(QuoteProxyStatusRequest.getDefaultInstance()));
+      return ask(
+          cluster, patience, proxy -> proxy.status(QuoteProxyStatusRequest.getDefaultInstance()));
     } catch (StatusRuntimeException e) {
       throw new ClusterException("the quote proxy did not say how it is: " + e.getStatus(), e);
     }
@@ -61,7 +62,8 @@ public final class QuoteProxies {
 
   /** A quote that stays out of the log; empty if the source gives none. */
   static Optional<SignedQuote> sample(ClusterFile cluster, String symbol) throws ClusterException {
-    QuoteRequest request = QuoteRequest.newBuilder().setSymbol(symbol).setUser(ClusterAccess.ADMINISTRATOR).build();
+    QuoteRequest request =
+        QuoteRequest.newBuilder().setSymbol(symbol).setUser(ClusterAccess.ADMINISTRATOR).build();
     try {
       return Optional.of(ask(cluster, ClusterLimits.SOURCE_MAX, proxy -> proxy.getQuote(request)));
     } catch (StatusRuntimeException none) {
@@ -69,11 +71,16 @@ public final class QuoteProxies {
     }
   }
 
-  private static <T> T ask(ClusterFile cluster, Duration patience, Function<QuotesGrpc.QuotesBlockingStub, T> call) throws ClusterException {
+  private static <T> T ask(
+      ClusterFile cluster, Duration patience, Function<QuotesGrpc.QuotesBlockingStub, T> call)
+      throws ClusterException {
     String endpoint = cluster.quoteProxy().endpoint();
     ManagedChannel channel = Grpc.newChannelBuilder(endpoint, credentials(cluster)).build();
     try {
-      return call.apply(QuotesGrpc.newBlockingStub(channel).withDeadlineAfter(patience.toMillis(), TimeUnit.MILLISECONDS).withWaitForReady());
+      return call.apply(
+          QuotesGrpc.newBlockingStub(channel)
+              .withDeadlineAfter(patience.toMillis(), TimeUnit.MILLISECONDS)
+              .withWaitForReady());
     } finally {
       channel.shutdownNow();
     }

@@ -1,12 +1,12 @@
 package io.rialto.admin.helper;
 
-import io.rialto.client.cli.ConsoleUrl;
 import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.HealthPorts;
 import io.rialto.admin.cluster.Launch;
 import io.rialto.admin.cluster.Ports;
 import io.rialto.admin.cluster.Programs;
 import io.rialto.client.cli.ClusterFile;
+import io.rialto.client.cli.ConsoleUrl;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -75,7 +75,9 @@ final class ConsoleKeeper {
             directory.resolve(HelperFile.NAME).toString()));
     command.addAll(
         new HealthPorts(directory).options(Companions.CONSOLE, ClusterFile.load(directory)));
-ConsoleUrl.saved(directory).ifPresent(url -> command.addAll(List.of("--public-url", url, "--trusted-proxies", "127.0.0.1")));
+    ConsoleUrl.saved(directory)
+        .ifPresent(
+            url -> command.addAll(List.of("--public-url", url, "--trusted-proxies", "127.0.0.1")));
     Path log = directory.resolve("console.log").toAbsolutePath();
     ProcessBuilder builder =
         new ProcessBuilder(command)

@@ -2,6 +2,7 @@ package io.rialto.admin.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.quotes.HttpSourceStatus;
@@ -20,9 +21,11 @@ class ContestTest {
   @TempDir Path directory;
 
   private Contest contest(String name) {
-    ClusterFile.Service service = new ClusterFile.Service("", 0, "", directory.resolve(name).toString());
+    ClusterFile.Service service =
+        new ClusterFile.Service("", 0, "", directory.resolve(name).toString());
     ClusterFile.Node node = new ClusterFile.Node("n1", "", "", 0, "", null);
-    return new Contest(new ClusterFile(name, directory.toString(), List.of(node), service, service));
+    return new Contest(
+        new ClusterFile(name, directory.toString(), List.of(node), service, service));
   }
 
   private static PriceSettings prices(String source) {
@@ -31,8 +34,11 @@ class ContestTest {
 
   @ParameterizedTest
   @CsvSource({"60, 0, 60, 1800", "8, 800, 480, 2160", "0, 0, 15, 1800", "60, 1, 86400, 174000"})
-  void theIntervalAndTheDelayFollowTheBudget(long perMinute, long perDay, long intervalSeconds, long delaySeconds) {
-    SetRulesRequest rules = ContestRules.forSource(HttpSourceStatus.newBuilder().setPerMinute(perMinute).setPerDay(perDay).build());
+  void theIntervalAndTheDelayFollowTheBudget(
+      long perMinute, long perDay, long intervalSeconds, long delaySeconds) {
+    SetRulesRequest rules =
+        ContestRules.forSource(
+            HttpSourceStatus.newBuilder().setPerMinute(perMinute).setPerDay(perDay).build());
 
     assertThat(rules.getPriceIntervalMillis()).isEqualTo(intervalSeconds * 1_000);
     assertThat(rules.getSourceDelayMillis()).isEqualTo(delaySeconds * 1_000);
@@ -47,7 +53,8 @@ class ContestTest {
     contest("b").begin();
 
     assertThat(file).hasContent(seed);
-    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+        .isEqualTo("rw-------");
     assertThat(contest("b").seedFile()).content().doesNotEndWith(seed.substring(seed.indexOf(' ')));
     Files.delete(file);
     assertThat(contest("a").exists()).as("no fallback to predictable prices").isTrue();
@@ -61,7 +68,9 @@ class ContestTest {
     Files.writeString(contest.seedFile(), "copied after a restore");
 
     assertThat(contest.isUnfinished()).isFalse();
-    assertThatThrownBy(() -> contest.requireFit(prices("http"))).hasMessageContaining("time of day");
-    assertThatThrownBy(() -> contest.requireFit(prices("finnhub"))).hasMessageContaining("cannot change");
+    assertThatThrownBy(() -> contest.requireFit(prices("http")))
+        .hasMessageContaining("time of day");
+    assertThatThrownBy(() -> contest.requireFit(prices("finnhub")))
+        .hasMessageContaining("cannot change");
   }
 }

@@ -102,7 +102,9 @@ abstract class AccessCall {
     return LogInFile.of(place.name());
   }
 
-  String consoleUrl() throws IOException { return place.consoleUrl(); }
+  String consoleUrl() throws IOException {
+    return place.consoleUrl();
+  }
 
   String whose() {
     return user;

@@ -64,8 +64,11 @@ public final class ClusterPlace {
 
   /** Where browsers reach its console; empty if that is not known. */
   String consoleUrl() throws IOException {
-    if (!named.endpoints.isEmpty()) { return ""; }
-    return ConsoleUrl.ofCluster(directory == null ? CurrentCluster.directory(Checkout.root()) : directory);
+    if (!named.endpoints.isEmpty()) {
+      return "";
+    }
+    return ConsoleUrl.ofCluster(
+        directory == null ? CurrentCluster.directory(Checkout.root()) : directory);
   }
 
   private ClusterFile file() throws IOException {

@@ -25,7 +25,8 @@ public record ConsoleUrl(String origin, String path) {
   public static ConsoleUrl of(String option, String text) {
     Matcher parts = URL.matcher(text);
     if (!parts.matches() || !isPort(parts.group(2))) {
-      throw new IllegalArgumentException(option + ": '" + text + "' is not https://HOST[:PORT][/PATH]");
+      throw new IllegalArgumentException(
+          option + ": '" + text + "' is not https://HOST[:PORT][/PATH]");
     }
     return new ConsoleUrl(parts.group(1), parts.group(3));
   }
@@ -49,7 +50,9 @@ public record ConsoleUrl(String origin, String path) {
   public static String ofCluster(Path directory) throws IOException {
     Optional<String> saved = saved(directory);
     Path helper = directory.resolve("helper.json");
-    return saved.isEmpty() && Files.isReadable(helper) ? new ObjectMapper().readTree(helper.toFile()).path("address").asText() : saved.orElse("");
+    return saved.isEmpty() && Files.isReadable(helper)
+        ? new ObjectMapper().readTree(helper.toFile()).path("address").asText()
+        : saved.orElse("");
   }
 
   /** Browsers do not send a fragment, so the secret stays out of the logs of proxies. */

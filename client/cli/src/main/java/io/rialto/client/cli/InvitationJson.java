@@ -13,10 +13,15 @@ public final class InvitationJson {
   /** With an empty {@code consoleUrl}, the link of a new invitation is relative to the page. */
   public static ObjectNode of(InvitationReply reply, String consoleUrl) {
     String message = reply.getMessage().replaceFirst("^" + reply.getCode() + ": ", "");
-    ObjectNode json = KeyJson.outcome(reply.getCodeValue(), reply.getCode(), message).put("reason", reply.getReason());
-    if (reply.hasInvitation()) { put(json.putObject("invitation"), reply.getInvitation()); }
+    ObjectNode json =
+        KeyJson.outcome(reply.getCodeValue(), reply.getCode(), message)
+            .put("reason", reply.getReason());
+    if (reply.hasInvitation()) {
+      put(json.putObject("invitation"), reply.getInvitation());
+    }
     if (!reply.getSecret().isEmpty()) {
-      json.put("secret", reply.getSecret()).put("link", ConsoleUrl.invitation(consoleUrl, reply.getSecret()));
+      json.put("secret", reply.getSecret())
+          .put("link", ConsoleUrl.invitation(consoleUrl, reply.getSecret()));
     }
     return json;
   }
@@ -29,8 +34,12 @@ public final class InvitationJson {
   }
 
   private static void put(ObjectNode json, Invitation invitation) {
-    json.put("id", invitation.getId()).put("seats", invitation.getSeats()).put("seatsTaken", invitation.getSeatsTaken())
-        .put("createdBy", invitation.getCreatedBy()).put("createdAt", invitation.getCreatedMillis())
-        .put("expiresAt", invitation.getEndMillis()).put("status", invitation.getStatus());
+    json.put("id", invitation.getId())
+        .put("seats", invitation.getSeats())
+        .put("seatsTaken", invitation.getSeatsTaken())
+        .put("createdBy", invitation.getCreatedBy())
+        .put("createdAt", invitation.getCreatedMillis())
+        .put("expiresAt", invitation.getEndMillis())
+        .put("status", invitation.getStatus());
   }
 }

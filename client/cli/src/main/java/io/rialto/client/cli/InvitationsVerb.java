@@ -1,6 +1,7 @@
 package io.rialto.client.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.client.sdk.AccessClient;
 import io.rialto.proto.access.Invitation;
 import io.rialto.proto.access.InvitationReply;
 import io.rialto.proto.access.ListInvitationsReply;
@@ -17,12 +18,17 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import io.rialto.client.sdk.AccessClient;
 
 /** {@code invitations}: links with which people sign up as traders. */
-@Command(name = "invitations", mixinStandardHelpOptions = true,
+@Command(
+    name = "invitations",
+    mixinStandardHelpOptions = true,
     description = "Manages links with which people sign up as traders. For administrators.",
-    subcommands = {InvitationsVerb.Create.class, InvitationsVerb.Show.class, InvitationsVerb.Revoke.class})
+    subcommands = {
+      InvitationsVerb.Create.class,
+      InvitationsVerb.Show.class,
+      InvitationsVerb.Revoke.class
+    })
 final class InvitationsVerb implements Runnable {
   @Spec private CommandSpec spec;
 
@@ -31,23 +37,42 @@ final class InvitationsVerb implements Runnable {
     throw new ParameterException(spec.commandLine(), "missing subcommand: create, list or revoke");
   }
 
-  @Command(name = "create", mixinStandardHelpOptions = true, sortOptions = false,
+  @Command(
+      name = "create",
+      mixinStandardHelpOptions = true,
+      sortOptions = false,
       description = "Creates an invitation and prints its link, which cannot be shown again.")
   static final class Create extends KeysVerb.KeyCall {
-    @Option(names = "--seats", paramLabel = "N", defaultValue = "50", description = "How many people can sign up, 1 to 10000 (default: ${DEFAULT-VALUE}).")
+    @Option(
+        names = "--seats",
+        paramLabel = "N",
+        defaultValue = "50",
+        description = "How many people can sign up, 1 to 10000 (default: ${DEFAULT-VALUE}).")
     private int seats;
 
-    @Option(names = "--expires-in", paramLabel = "TIME", defaultValue = "7d", description = "How long the link is valid, 1m to 365d (default: ${DEFAULT-VALUE}).")
+    @Option(
+        names = "--expires-in",
+        paramLabel = "TIME",
+        defaultValue = "7d",
+        description = "How long the link is valid, 1m to 365d (default: ${DEFAULT-VALUE}).")
     private String expiresIn;
 
-    @Option(names = "--url", paramLabel = "URL", description = "Where they reach the console (default: the console of cluster up).")
+    @Option(
+        names = "--url",
+        paramLabel = "URL",
+        description = "Where they reach the console (default: the console of cluster up).")
     private String url;
 
     @Override
-    public Integer call() { return run(this::create); }
+    public Integer call() {
+      return run(this::create);
+    }
 
     private int create(AccessClient client, Console console) throws IOException {
-      Duration life = DurationText.parse(expiresIn).orElseThrow(() -> new IllegalArgumentException("--expires-in is a time such as 2h or 7d"));
+      Duration life =
+          DurationText.parse(expiresIn)
+              .orElseThrow(
+                  () -> new IllegalArgumentException("--expires-in is a time such as 2h or 7d"));
       String address = address();
       InvitationReply reply = client.createInvitation(seats, life);
       if (reply.getCode() == ResultCode.OK && address.isEmpty()) {
@@ -62,42 +87,66 @@ final class InvitationsVerb implements Runnable {
     }
 
     private String address() throws IOException {
-      if (url == null) { return consoleUrl(); }
+      if (url == null) {
+        return consoleUrl();
+      }
       ConsoleUrl given = ConsoleUrl.of("--url", url);
       return given.origin() + given.path();
     }
   }
 
-  @Command(name = "list", mixinStandardHelpOptions = true, sortOptions = false, description = "Lists the invitations, newest first.")
+  @Command(
+      name = "list",
+      mixinStandardHelpOptions = true,
+      sortOptions = false,
+      description = "Lists the invitations, newest first.")
   static final class Show extends KeysVerb.KeyCall {
     @Override
     public Integer call() {
-      return run((client, console) -> {
+      return run(
+          (client, console) -> {
             ListInvitationsReply reply = client.listInvitations();
-            return print(console, reply.getCode(), InvitationJson.of(reply), table(reply.getInvitationsList()));
+            return print(
+                console,
+                reply.getCode(),
+                InvitationJson.of(reply),
+                table(reply.getInvitationsList()));
           });
     }
 
     private static String table(List<Invitation> invitations) {
       StringJoiner lines = new StringJoiner(System.lineSeparator()).setEmptyValue("no invitations");
       for (Invitation invitation : invitations) {
-        lines.add(String.format(Locale.ROOT, "%s  %-7s  until %s  %d of %d seats taken", invitation.getId(), invitation.getStatus(),
-                Moments.dateTime(invitation.getEndMillis()), invitation.getSeatsTaken(), invitation.getSeats()));
+        lines.add(
+            String.format(
+                Locale.ROOT,
+                "%s  %-7s  until %s  %d of %d seats taken",
+                invitation.getId(),
+                invitation.getStatus(),
+                Moments.dateTime(invitation.getEndMillis()),
+                invitation.getSeatsTaken(),
+                invitation.getSeats()));
       }
       return lines.toString();
     }
   }
 
-  @Command(name = "revoke", mixinStandardHelpOptions = true, sortOptions = false, description = "Ends an invitation. Those who have signed up stay.")
+  @Command(
+      name = "revoke",
+      mixinStandardHelpOptions = true,
+      sortOptions = false,
+      description = "Ends an invitation. Those who have signed up stay.")
   static final class Revoke extends KeysVerb.KeyCall {
     @Parameters(paramLabel = "ID", description = "As invitations list shows it.")
     private String id;
 
     @Override
     public Integer call() {
-      return run((client, console) -> {
+      return run(
+          (client, console) -> {
             InvitationReply reply = client.revokeInvitation(id);
-            return print(console, reply.getCode(), InvitationJson.of(reply, ""), id + " is revoked");
+            return print(
+                console, reply.getCode(), InvitationJson.of(reply, ""), id + " is revoked");
           });
     }
   }

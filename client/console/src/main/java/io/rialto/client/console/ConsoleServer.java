@@ -1,8 +1,8 @@
 package io.rialto.client.console;
 
-import io.rialto.client.console.access.InvitationCalls;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.rialto.client.console.access.AccessCalls;
+import io.rialto.client.console.access.InvitationCalls;
 import io.rialto.client.console.access.UserCalls;
 import io.rialto.client.console.access.Visitors;
 import io.rialto.client.console.api.Api;

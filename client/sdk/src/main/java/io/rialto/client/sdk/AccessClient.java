@@ -1,31 +1,31 @@
 package io.rialto.client.sdk;
 
-import java.time.Duration;
-import io.rialto.proto.access.AcceptInvitationRequest;
-import io.rialto.proto.access.CreateInvitationRequest;
-import io.rialto.proto.access.InvitationReply;
-import io.rialto.proto.access.InvitationsGrpc;
-import io.rialto.proto.access.ListInvitationsReply;
-import io.rialto.proto.access.ListInvitationsRequest;
-import io.rialto.proto.access.RevokeInvitationRequest;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
+import io.rialto.proto.access.AcceptInvitationRequest;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.ApiKeysGrpc;
 import io.rialto.proto.access.CertificateRequest;
+import io.rialto.proto.access.CreateInvitationRequest;
 import io.rialto.proto.access.CreateKeyRequest;
+import io.rialto.proto.access.InvitationReply;
+import io.rialto.proto.access.InvitationsGrpc;
 import io.rialto.proto.access.KeyReply;
+import io.rialto.proto.access.ListInvitationsReply;
+import io.rialto.proto.access.ListInvitationsRequest;
 import io.rialto.proto.access.ListKeysReply;
 import io.rialto.proto.access.ListKeysRequest;
 import io.rialto.proto.access.LogInReply;
 import io.rialto.proto.access.LogInRequest;
+import io.rialto.proto.access.RevokeInvitationRequest;
 import io.rialto.proto.access.RevokeKeyRequest;
 import io.rialto.proto.archive.ArchiveGrpc;
 import io.rialto.proto.trading.Leader;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -51,7 +51,8 @@ public final class AccessClient implements AutoCloseable {
           ArchiveGrpc.getSetArchiveMethod(),
           ArchiveGrpc.getDeclareLostMethod(),
           ApiKeysGrpc.getListKeysMethod(),
-InvitationsGrpc.getListInvitationsMethod(), InvitationsGrpc.getRevokeInvitationMethod(),
+          InvitationsGrpc.getListInvitationsMethod(),
+          InvitationsGrpc.getRevokeInvitationMethod(),
           AccessGrpc.getWhoAmIMethod());
 
   private final ClientOptions options;
@@ -131,17 +132,25 @@ InvitationsGrpc.getListInvitationsMethod(), InvitationsGrpc.getRevokeInvitationM
    * After {@link ResultCode#UNKNOWN_OUTCOME}, create another one: nobody knows the first secret.
    */
   public InvitationReply createInvitation(int seats, Duration life) {
-    return call(InvitationsGrpc.getCreateInvitationMethod(), CreateInvitationRequest.newBuilder().setSeats(seats).setLifeMillis(life.toMillis()).build());
+    return call(
+        InvitationsGrpc.getCreateInvitationMethod(),
+        CreateInvitationRequest.newBuilder()
+            .setSeats(seats)
+            .setLifeMillis(life.toMillis())
+            .build());
   }
 
   /** Newest first, without their secrets; for administrators. */
   public ListInvitationsReply listInvitations() {
-    return call(InvitationsGrpc.getListInvitationsMethod(), ListInvitationsRequest.getDefaultInstance());
+    return call(
+        InvitationsGrpc.getListInvitationsMethod(), ListInvitationsRequest.getDefaultInstance());
   }
 
   /** Ends an invitation; for administrators. Those who have signed up stay. */
   public InvitationReply revokeInvitation(String id) {
-    return call(InvitationsGrpc.getRevokeInvitationMethod(), RevokeInvitationRequest.newBuilder().setId(id).build());
+    return call(
+        InvitationsGrpc.getRevokeInvitationMethod(),
+        RevokeInvitationRequest.newBuilder().setId(id).build());
   }
 
   /**
@@ -149,7 +158,13 @@ InvitationsGrpc.getListInvitationsMethod(), InvitationsGrpc.getRevokeInvitationM
    * second seat, and then log in whatever the reply.
    */
   public InvitationReply acceptInvitation(String secret, String user, String password) {
-    return call(InvitationsGrpc.getAcceptInvitationMethod(), AcceptInvitationRequest.newBuilder().setSecret(secret).setUser(user).setPassword(password).build());
+    return call(
+        InvitationsGrpc.getAcceptInvitationMethod(),
+        AcceptInvitationRequest.newBuilder()
+            .setSecret(secret)
+            .setUser(user)
+            .setPassword(password)
+            .build());
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.rialto.node.offline;
 
-import io.rialto.proto.log.SetCode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.TextFormat;
@@ -10,6 +9,7 @@ import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.raft.ratis.StoredLog.Stored;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.log.LoggedOperation;
+import io.rialto.proto.log.SetCode;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.MachineCall;
 import java.math.BigDecimal;
@@ -130,7 +130,9 @@ public record EntryText(Optional<Contract> contract) {
     if (code.getInvitationSeats() > 0) {
       return "new invitation, seats " + code.getInvitationSeats();
     }
-    return code.getRevokedInvitation().isEmpty() ? code.getUser() : "revokes invitation " + code.getRevokedInvitation();
+    return code.getRevokedInvitation().isEmpty()
+        ? code.getUser()
+        : "revokes invitation " + code.getRevokedInvitation();
   }
 
   private static String apiKey(String name) {

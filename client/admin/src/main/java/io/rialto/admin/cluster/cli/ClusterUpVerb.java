@@ -1,6 +1,5 @@
 package io.rialto.admin.cluster.cli;
 
-import io.rialto.admin.cluster.Contest;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.admin.ExitCodes;
@@ -8,6 +7,7 @@ import io.rialto.admin.cluster.ClusterAccess;
 import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.ClusterPlan;
 import io.rialto.admin.cluster.ClusterReport;
+import io.rialto.admin.cluster.Contest;
 import io.rialto.admin.cluster.Folders;
 import io.rialto.admin.cluster.HealthPorts;
 import io.rialto.admin.cluster.ProcessCluster;
@@ -176,10 +176,10 @@ final class ClusterUpVerb implements Callable<Integer> {
     try {
       Programs programs = Programs.below(Checkout.root());
       boolean hasSeedOrMachine = seed != null || machine.path().isPresent();
-contest.check(hasSeedOrMachine);
-prices.checkIfComplete(programs, contest.isAsked());
+      contest.check(hasSeedOrMachine);
+      prices.checkIfComplete(programs, contest.isAsked());
       ProcessCluster cluster = lay(programs, line -> ClusterChoice.say(error, line));
-contest.begin(cluster.file(), hasSeedOrMachine);
+      contest.begin(cluster.file(), hasSeedOrMachine);
       prices.applyTo(cluster, programs, line -> ClusterChoice.say(error, line));
       prepare(new HealthPorts(cluster.directory()));
       cluster.setNodeOptions(nodeOptions());
@@ -265,7 +265,7 @@ contest.begin(cluster.file(), hasSeedOrMachine);
   }
 
   private ClusterPlan plan(Path place, int usualNodes, boolean isNewContest) {
-double usualDelayScale = contest.isAsked() ? 0 : 1;
+    double usualDelayScale = contest.isAsked() ? 0 : 1;
     return new ClusterPlan(
             place,
             data == null ? place : data,
@@ -295,7 +295,7 @@ double usualDelayScale = contest.isAsked() ? 0 : 1;
 
   private void refuseIfOther(ClusterFile existing) throws ClusterException {
     refuseIfOther(existing.voters().size());
-contest.refuseIfOther(existing);
+    contest.refuseIfOther(existing);
     if (secure && existing.tls() == null) {
       throw new ClusterException(
           "that cluster does not use TLS: --secure needs a new cluster, so give another --cluster");
@@ -351,7 +351,10 @@ contest.refuseIfOther(existing);
     }
     contest.publish(cluster);
     if (stored.isUnfinished()) {
-      contest.finish(stored, PasswordOptions.in(password(cluster)).strip(), line -> ClusterChoice.say(spec.commandLine().getErr(), line));
+      contest.finish(
+          stored,
+          PasswordOptions.in(password(cluster)).strip(),
+          line -> ClusterChoice.say(spec.commandLine().getErr(), line));
     }
   }
 
@@ -447,7 +450,7 @@ contest.refuseIfOther(existing);
       ObjectNode object = ClusterReportText.json(report);
       object.put("directory", cluster.directory().toString());
       object.put("console", page.orElse(null));
-object.put("invitation", contest.link(cluster).orElse(null));
+      object.put("invitation", contest.link(cluster).orElse(null));
       health(cluster).forEach(object.putObject("health")::put);
       out.println(new ObjectMapper().writeValueAsString(object));
     } else {
@@ -460,7 +463,7 @@ object.put("invitation", contest.link(cluster).orElse(null));
               .or(() -> Optional.of(password(cluster)).filter(Files::exists));
       out.println("Next: " + next(password, needsLogin(cluster), () -> verbs(cluster.file())));
       page.ifPresent(address -> out.println("Or in a browser: " + address));
-contest.print(cluster, out);
+      contest.print(cluster, out);
     }
     out.flush();
   }

@@ -22,36 +22,54 @@ import picocli.CommandLine.Option;
 final class ContestChoice {
   private static final String PUBLIC_URL = "--public-url";
 
-  @Option(names = "--contest",
-      description = "Create the cluster for a trading contest: as --secure, with fair rules that suit the"
-      + " price source, and print an invitation. Later starts keep your settings.")
+  @Option(
+      names = "--contest",
+      description =
+          "Create the cluster for a trading contest: as --secure, with fair rules that suit the"
+              + " price source, and print an invitation. Later starts keep your settings.")
   private boolean isAsked;
 
-  @Option(names = PUBLIC_URL, paramLabel = "URL",
-      description = "The https address under which a reverse proxy on this host serves the console. Needs"
-      + " authentication. The setting persists across restarts.")
+  @Option(
+      names = PUBLIC_URL,
+      paramLabel = "URL",
+      description =
+          "The https address under which a reverse proxy on this host serves the console. Needs"
+              + " authentication. The setting persists across restarts.")
   private String publicUrl;
 
   private Optional<InvitationReply> created = Optional.empty();
 
-  boolean isAsked() { return isAsked; }
+  boolean isAsked() {
+    return isAsked;
+  }
 
   /** Before anything is written. */
   void check(boolean hasSeedOrMachine) {
-    if (isAsked && hasSeedOrMachine) { throw conflict(); }
-    if (publicUrl != null && !ConsoleUrl.of(PUBLIC_URL, publicUrl).origin().toLowerCase(Locale.ROOT).startsWith("https:")) {
-      throw new IllegalArgumentException(PUBLIC_URL + " needs https, or passwords would travel in plain text");
+    if (isAsked && hasSeedOrMachine) {
+      throw conflict();
+    }
+    if (publicUrl != null
+        && !ConsoleUrl.of(PUBLIC_URL, publicUrl)
+            .origin()
+            .toLowerCase(Locale.ROOT)
+            .startsWith("https:")) {
+      throw new IllegalArgumentException(
+          PUBLIC_URL + " needs https, or passwords would travel in plain text");
     }
   }
 
   private static IllegalArgumentException conflict() {
-    return new IllegalArgumentException("a contest takes neither --machine nor --seed: its seed is random and secret");
+    return new IllegalArgumentException(
+        "a contest takes neither --machine nor --seed: its seed is random and secret");
   }
 
   /** Refuses to turn an existing cluster, whose accounts had other rules, into a contest. */
   void refuseIfOther(ClusterFile cluster) throws ClusterException {
-    if (isAsked && !new Contest(cluster).exists() && (StoredCluster.hasData(cluster) || cluster.tls() == null)) {
-      throw new ClusterException("that cluster is not a contest: --contest needs a new one, so give another --cluster");
+    if (isAsked
+        && !new Contest(cluster).exists()
+        && (StoredCluster.hasData(cluster) || cluster.tls() == null)) {
+      throw new ClusterException(
+          "that cluster is not a contest: --contest needs a new one, so give another --cluster");
     }
   }
 
@@ -59,7 +77,9 @@ final class ContestChoice {
   void begin(ClusterFile cluster, boolean hasSeedOrMachine) throws IOException {
     refuseIfOther(cluster);
     Contest contest = new Contest(cluster);
-    if (contest.exists() && hasSeedOrMachine) { throw conflict(); }
+    if (contest.exists() && hasSeedOrMachine) {
+      throw conflict();
+    }
     if ((isAsked || contest.exists()) && !StoredCluster.hasData(cluster)) {
       contest.begin();
     }
@@ -71,9 +91,12 @@ final class ContestChoice {
 
   /** Once the nodes run, and before the console does. */
   void publish(ProcessCluster cluster) throws IOException {
-    if (publicUrl == null) { return; }
+    if (publicUrl == null) {
+      return;
+    }
     if (!ClusterAccess.isClosed(cluster.file())) {
-      throw new ClusterException(PUBLIC_URL + " needs authentication, which is disabled: see ./rialto access close");
+      throw new ClusterException(
+          PUBLIC_URL + " needs authentication, which is disabled: see ./rialto access close");
     }
     ConsoleUrl.of(PUBLIC_URL, publicUrl).save(cluster.directory());
   }
@@ -90,7 +113,12 @@ final class ContestChoice {
     if (created.isPresent()) {
       Invitation invitation = created.get().getInvitation();
       Instant end = Instant.ofEpochMilli(invitation.getEndMillis()).truncatedTo(ChronoUnit.SECONDS);
-      out.println("Invitation for " + invitation.getSeats() + " traders, until " + end + ", shown only once:");
+      out.println(
+          "Invitation for "
+              + invitation.getSeats()
+              + " traders, until "
+              + end
+              + ", shown only once:");
       out.println("  " + link(cluster).orElseThrow());
       if (url.isEmpty()) {
         out.println("Other devices need an HTTPS address before the #: see docs/start/contest.md");

@@ -1,7 +1,7 @@
 package io.rialto.admin.cluster.cli;
 
-import io.rialto.admin.cluster.Contest;
 import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.Contest;
 import io.rialto.admin.cluster.NodeStatuses;
 import io.rialto.admin.cluster.PriceSettings;
 import io.rialto.admin.cluster.ProcessCluster;
@@ -66,9 +66,12 @@ final class PriceChoice {
   }
 
   /** With a source the options are complete, and can be checked before any cluster is laid out. */
-  void checkIfComplete(Programs programs, boolean isContest) throws IOException, InterruptedException {
+  void checkIfComplete(Programs programs, boolean isContest)
+      throws IOException, InterruptedException {
     if (isComplete()) {
-if (isContest) { Contest.requireTime(new PriceSettings(given())); }
+      if (isContest) {
+        Contest.requireTime(new PriceSettings(given()));
+      }
       new PriceSettings(given()).check(programs);
     }
   }
@@ -78,7 +81,7 @@ if (isContest) { Contest.requireTime(new PriceSettings(given())); }
       throws IOException, InterruptedException {
     PriceSettings settings =
         isComplete() ? new PriceSettings(given()) : PriceSettings.of(cluster.file()).with(given());
-new Contest(cluster.file()).requireFit(settings);
+    new Contest(cluster.file()).requireFit(settings);
     if (!isComplete()) {
       settings.check(programs);
     }
@@ -111,10 +114,13 @@ new Contest(cluster.file()).requireFit(settings);
       throws ClusterException, InterruptedException {
     try (NodeStatuses statuses = new NodeStatuses(cluster.file())) {
       for (NodeStatus node : statuses.all().values()) {
-Contest contest = new Contest(cluster.file());
-if (node.getHasContestPrices() && !contest.exists()) {
-throw new ClusterException("this cluster is a simulated contest, and was stopped again: to continue its prices," + " copy the original cluster's contest-seed to " + contest.seedFile());
-}
+        Contest contest = new Contest(cluster.file());
+        if (node.getHasContestPrices() && !contest.exists()) {
+          throw new ClusterException(
+              "this cluster is a simulated contest, and was stopped again: to continue its prices,"
+                  + " copy the original cluster's contest-seed to "
+                  + contest.seedFile());
+        }
         if (!node.getPriceSource().isEmpty()) {
           throw new ClusterException(
               "this cluster has traded at real prices, and was stopped again: start it with --prices "

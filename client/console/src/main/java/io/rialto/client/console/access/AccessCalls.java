@@ -1,9 +1,8 @@
 package io.rialto.client.console.access;
 
-import io.rialto.client.cli.InvitationJson;
-import io.rialto.proto.access.InvitationReply;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.client.cli.InvitationJson;
 import io.rialto.client.console.ops.Refusals;
 import io.rialto.client.console.web.PageCalls.Answer;
 import io.rialto.client.console.web.PageCalls.Call;
@@ -11,6 +10,7 @@ import io.rialto.client.console.web.PageCalls.Question;
 import io.rialto.client.sdk.AccessClient;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.AccessReply;
+import io.rialto.proto.access.InvitationReply;
 import io.rialto.proto.access.LogInReply;
 import io.rialto.proto.access.LogInRequest;
 import io.rialto.proto.access.LogOutRequest;
@@ -39,7 +39,7 @@ public final class AccessCalls {
   private static final Set<String> NO_GUESS =
       Set.of(
           ResultCode.OK.name(),
-ResultCode.INVALID_ARGUMENT.name(),
+          ResultCode.INVALID_ARGUMENT.name(),
           ResultCode.UNAVAILABLE.name(),
           ResultCode.NOT_LEADER.name(),
           ResultCode.OVERLOADED.name());
@@ -67,12 +67,18 @@ ResultCode.INVALID_ARGUMENT.name(),
   /** By their names. */
   public Map<String, Call> all() {
     return Map.of(
-        "who", this::who,
-        "log-in", this::logIn,
-        "log-out", this::logOut,
-        "sign-up", this::signUp,
- "join", this::join,
-        "password", this::setPassword);
+        "who",
+        this::who,
+        "log-in",
+        this::logIn,
+        "log-out",
+        this::logOut,
+        "sign-up",
+        this::signUp,
+        "join",
+        this::join,
+        "password",
+        this::setPassword);
   }
 
   /**
@@ -284,11 +290,14 @@ ResultCode.INVALID_ARGUMENT.name(),
   /** An earlier attempt whose reply was lost may have taken the name, and the last seat too. */
   private static Answer join(AccessClient access, Question question) {
     String password = question.text("password");
-    InvitationReply reply = access.acceptInvitation(question.text("secret"), question.text("user"), password);
+    InvitationReply reply =
+        access.acceptInvitation(question.text("secret"), question.text("user"), password);
     if (reply.getCode() == ResultCode.OK) {
       return logIn(access, question, password);
     }
-    if (reply.getCode() == ResultCode.USER_EXISTS || reply.getCode() == ResultCode.UNKNOWN_OUTCOME || reply.getReason().equals("INVITATION_FULL")) {
+    if (reply.getCode() == ResultCode.USER_EXISTS
+        || reply.getCode() == ResultCode.UNKNOWN_OUTCOME
+        || reply.getReason().equals("INVITATION_FULL")) {
       Answer login = logIn(access, question, password);
       if (!login.body().path("name").asText().equals(ResultCode.WRONG_PASSWORD.name())) {
         return login;

@@ -18,11 +18,19 @@ public record InvitationCalls(Visitors visitors, String publicUrl) {
 
   /** By their names. */
   public Map<String, Call> all() {
-    return Map.of("invitations", this::list, "create-invitation", this::create, "revoke-invitation", this::revoke);
+    return Map.of(
+        "invitations",
+        this::list,
+        "create-invitation",
+        this::create,
+        "revoke-invitation",
+        this::revoke);
   }
 
   private CompletableFuture<Answer> list(Question question) {
-    return visitors.send(question.token(), client -> Answer.of(InvitationJson.of(client.access().listInvitations())));
+    return visitors.send(
+        question.token(),
+        client -> Answer.of(InvitationJson.of(client.access().listInvitations())));
   }
 
   private CompletableFuture<Answer> create(Question question) {
@@ -30,12 +38,20 @@ public record InvitationCalls(Visitors visitors, String publicUrl) {
       throw new IllegalArgumentException("Seats is a whole number from 1 to 10,000.");
     }
     int seats = Integer.parseInt(question.text("seats"));
-    Duration life = DurationText.parse(question.text("expiresIn")).orElseThrow(() -> new IllegalArgumentException("The expiry is a time such as 2h or 7d."));
-    return visitors.send(question.token(), client -> Answer.of(InvitationJson.of(client.access().createInvitation(seats, life), publicUrl)));
+    Duration life =
+        DurationText.parse(question.text("expiresIn"))
+            .orElseThrow(
+                () -> new IllegalArgumentException("The expiry is a time such as 2h or 7d."));
+    return visitors.send(
+        question.token(),
+        client ->
+            Answer.of(InvitationJson.of(client.access().createInvitation(seats, life), publicUrl)));
   }
 
   private CompletableFuture<Answer> revoke(Question question) {
     String id = question.text("id");
-    return visitors.send(question.token(), client -> Answer.of(InvitationJson.of(client.access().revokeInvitation(id), publicUrl)));
+    return visitors.send(
+        question.token(),
+        client -> Answer.of(InvitationJson.of(client.access().revokeInvitation(id), publicUrl)));
   }
 }

@@ -6,7 +6,6 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -25,7 +24,9 @@ public record ReverseProxy(String publicUrl, List<InetAddress> trusted) {
   /** From the options' texts; throws {@link IllegalArgumentException} for one that is malformed. */
   public static ReverseProxy of(String publicUrl, List<String> trusted) {
     return new ReverseProxy(
-        publicUrl.isEmpty() ? "" : origin(publicUrl) + ConsoleUrl.of("--public-url", publicUrl).path(),
+        publicUrl.isEmpty()
+            ? ""
+            : origin(publicUrl) + ConsoleUrl.of("--public-url", publicUrl).path(),
         trusted.stream()
             .map(
                 text ->

@@ -16,13 +16,26 @@ import java.util.List;
  * @param life the cluster incarnation in which it counts, because a restore forgets revocations and
  *     taken seats; 0 once it is revoked
  */
-public record Invitation(String secret, int seats, int seatsTaken, String createdBy, long createdMillis, long endMillis, long life) implements Body {
+public record Invitation(
+    String secret,
+    int seats,
+    int seatsTaken,
+    String createdBy,
+    long createdMillis,
+    long endMillis,
+    long life)
+    implements Body {
 
   /** So many of the hash's first digits are the id. */
   public static final int ID_LENGTH = 12;
 
   /** Clients see these names. */
-  public enum Status { ACTIVE, FULL, EXPIRED, REVOKED }
+  public enum Status {
+    ACTIVE,
+    FULL,
+    EXPIRED,
+    REVOKED
+  }
 
   /** Clients see these names. */
   public enum Rejection implements Body {
@@ -34,9 +47,13 @@ public record Invitation(String secret, int seats, int seatsTaken, String create
 
     private final String message;
 
-    Rejection(String message) { this.message = message; }
+    Rejection(String message) {
+      this.message = message;
+    }
 
-    Answer answer() { return Answer.rejected(Outcome.RULE_FAILED, message, this); }
+    Answer answer() {
+      return Answer.rejected(Outcome.RULE_FAILED, message, this);
+    }
   }
 
   static String idOf(String secret) {
@@ -52,7 +69,8 @@ public record Invitation(String secret, int seats, int seatsTaken, String create
   /** Newest first. */
   public static List<Invitation> all(StateReader reader) {
     List<Invitation> all = new ArrayList<>();
-    reader.scan(Table.META, Keys.invitation(""), Keys.invitation("~"), (key, row) -> all.add(decode(row)));
+    reader.scan(
+        Table.META, Keys.invitation(""), Keys.invitation("~"), (key, row) -> all.add(decode(row)));
     all.sort(Comparator.comparingLong(Invitation::createdMillis).reversed());
     return all;
   }
@@ -71,11 +89,17 @@ public record Invitation(String secret, int seats, int seatsTaken, String create
     };
   }
 
-  public String id() { return idOf(secret); }
+  public String id() {
+    return idOf(secret);
+  }
 
   public Status status(long clusterLife, long nowMillis) {
-    if (life != clusterLife) { return Status.REVOKED; }
-    if (seatsTaken >= seats) { return Status.FULL; }
+    if (life != clusterLife) {
+      return Status.REVOKED;
+    }
+    if (seatsTaken >= seats) {
+      return Status.FULL;
+    }
     return nowMillis > endMillis ? Status.EXPIRED : Status.ACTIVE;
   }
 
@@ -89,12 +113,28 @@ public record Invitation(String secret, int seats, int seatsTaken, String create
 
   private static Invitation decode(byte[] row) {
     RowDecoder value = new RowDecoder(row);
-    Invitation invitation = new Invitation(value.text(), (int) value.number(), (int) value.number(), value.text(), value.number(), value.number(), value.number());
+    Invitation invitation =
+        new Invitation(
+            value.text(),
+            (int) value.number(),
+            (int) value.number(),
+            value.text(),
+            value.number(),
+            value.number(),
+            value.number());
     value.end();
     return invitation;
   }
 
   byte[] encode() {
-    return new RowEncoder().text(secret).number(seats).number(seatsTaken).text(createdBy).number(createdMillis).number(endMillis).number(life).toBytes();
+    return new RowEncoder()
+        .text(secret)
+        .number(seats)
+        .number(seatsTaken)
+        .text(createdBy)
+        .number(createdMillis)
+        .number(endMillis)
+        .number(life)
+        .toBytes();
   }
 }

@@ -24,12 +24,15 @@ record InvitationRules(Rows rows, long nowMillis) {
       rows.delete(Table.META, Keys.invitation(all.get(all.size() - 1).id()));
     }
     long endMillis = nowMillis + order.lifeMillis();
-    return store(new Invitation(order.secret(), order.seats(), 0, creator, nowMillis, endMillis, life));
+    return store(
+        new Invitation(order.secret(), order.seats(), 0, creator, nowMillis, endMillis, life));
   }
 
   Answer revoke(String id) {
     Invitation found = Invitation.find(rows, id);
-    return found == null ? Invitation.Rejection.UNKNOWN_INVITATION.answer() : store(found.revoked());
+    return found == null
+        ? Invitation.Rejection.UNKNOWN_INVITATION.answer()
+        : store(found.revoked());
   }
 
   /** Takes a seat only if {@code signUp} adds a user. */

@@ -219,22 +219,34 @@ public sealed interface Operation
    */
   record AcceptInvitation(String secret, String user, String password) implements OwnOrder {
     @Override
-    public AccessEvent.Kind kind() { return AccessEvent.Kind.SIGN_UP; }
+    public AccessEvent.Kind kind() {
+      return AccessEvent.Kind.SIGN_UP;
+    }
 
     @Override
-    public String detail() { return "invitation " + Invitation.idOf(secret); }
+    public String detail() {
+      return "invitation " + Invitation.idOf(secret);
+    }
   }
 
   record CreateInvitation(String secret, int seats, long lifeMillis) implements Setting {
     @Override
     public String detail() {
-      return "invitation " + Invitation.idOf(secret) + " created, seats " + seats + ", valid for " + lifeMillis / 1_000 + " s";
+      return "invitation "
+          + Invitation.idOf(secret)
+          + " created, seats "
+          + seats
+          + ", valid for "
+          + lifeMillis / 1_000
+          + " s";
     }
   }
 
   record RevokeInvitation(String id) implements Setting {
     @Override
-    public String detail() { return "invitation " + id + " revoked"; }
+    public String detail() {
+      return "invitation " + id + " revoked";
+    }
   }
 
   /** A setting of the whole cluster; since storage format 6. */

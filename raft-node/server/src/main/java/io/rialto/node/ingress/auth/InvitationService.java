@@ -18,6 +18,13 @@ import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Caller;
 import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.Replies;
+import io.rialto.proto.access.AcceptInvitationRequest;
+import io.rialto.proto.access.CreateInvitationRequest;
+import io.rialto.proto.access.InvitationReply;
+import io.rialto.proto.access.InvitationsGrpc;
+import io.rialto.proto.access.ListInvitationsReply;
+import io.rialto.proto.access.ListInvitationsRequest;
+import io.rialto.proto.access.RevokeInvitationRequest;
 import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.trading.ResultCode;
 import java.nio.charset.StandardCharsets;
@@ -29,13 +36,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import io.rialto.proto.access.AcceptInvitationRequest;
-import io.rialto.proto.access.CreateInvitationRequest;
-import io.rialto.proto.access.InvitationReply;
-import io.rialto.proto.access.InvitationsGrpc;
-import io.rialto.proto.access.ListInvitationsReply;
-import io.rialto.proto.access.ListInvitationsRequest;
-import io.rialto.proto.access.RevokeInvitationRequest;
 
 /** Serves invitations. Only the hash of a secret goes into the log. */
 public final class InvitationService extends InvitationsGrpc.InvitationsImplBase {
@@ -48,7 +48,12 @@ public final class InvitationService extends InvitationsGrpc.InvitationsImplBase
   private final Reads reads;
   private final Executor threads;
 
-  InvitationService(ReplicatedMachine machine, AccessOperations operations, Passwords passwords, Reads reads, Executor threads) {
+  InvitationService(
+      ReplicatedMachine machine,
+      AccessOperations operations,
+      Passwords passwords,
+      Reads reads,
+      Executor threads) {
     this.machine = machine;
     this.operations = operations;
     this.passwords = passwords;
@@ -57,16 +62,28 @@ public final class InvitationService extends InvitationsGrpc.InvitationsImplBase
   }
 
   @Override
-  public void createInvitation(CreateInvitationRequest request, StreamObserver<InvitationReply> out) {
-    if (isRefused(fault(request), out)) { return; }
+  public void createInvitation(
+      CreateInvitationRequest request, StreamObserver<InvitationReply> out) {
+    if (isRefused(fault(request), out)) {
+      return;
+    }
     byte[] random = Arrays.copyOf(Token.newSecret(), SECRET_BYTES);
     String secret = Base64.getUrlEncoder().withoutPadding().encodeToString(random);
-    operations.submit(Authentication.caller(),
-        operation -> operation.getSetCodeBuilder().setCode(hash(secret)).setInvitationSeats(request.getSeats()).setLifeMillis(request.getLifeMillis()),
-        out, KIND,
+    operations.submit(
+        Authentication.caller(),
+        operation ->
+            operation
+                .getSetCodeBuilder()
+                .setCode(hash(secret))
+                .setInvitationSeats(request.getSeats())
+                .setLifeMillis(request.getLifeMillis()),
+        out,
+        KIND,
         result -> {
           InvitationReply reply = reply(result);
-          return reply.getCode() == ResultCode.OK ? reply.toBuilder().setSecret(secret).build() : reply;
+          return reply.getCode() == ResultCode.OK
+              ? reply.toBuilder().setSecret(secret).build()
+              : reply;
         });
   }
 
@@ -74,25 +91,39 @@ public final class InvitationService extends InvitationsGrpc.InvitationsImplBase
     if (request.getSeats() < 1 || request.getSeats() > Limits.INVITATION_SEATS_MAX) {
       return Optional.of("an invitation has 1 to " + Limits.INVITATION_SEATS_MAX + " seats");
     }
-    if (request.getLifeMillis() < TimeUnit.MINUTES.toMillis(1) || request.getLifeMillis() > TimeUnit.DAYS.toMillis(Limits.INVITATION_DAYS_MAX)) {
+    if (request.getLifeMillis() < TimeUnit.MINUTES.toMillis(1)
+        || request.getLifeMillis() > TimeUnit.DAYS.toMillis(Limits.INVITATION_DAYS_MAX)) {
       return Optional.of("an invitation expires in 1m to " + Limits.INVITATION_DAYS_MAX + "d");
     }
     return Optional.empty();
   }
 
   @Override
-  public void revokeInvitation(RevokeInvitationRequest request, StreamObserver<InvitationReply> out) {
-    Optional<String> fault = request.getId().matches("[0-9a-f]{" + Invitation.ID_LENGTH + "}")
-        ? Optional.empty() : Optional.of("an invitation's id has " + Invitation.ID_LENGTH + " hexadecimal digits");
+  public void revokeInvitation(
+      RevokeInvitationRequest request, StreamObserver<InvitationReply> out) {
+    Optional<String> fault =
+        request.getId().matches("[0-9a-f]{" + Invitation.ID_LENGTH + "}")
+            ? Optional.empty()
+            : Optional.of("an invitation's id has " + Invitation.ID_LENGTH + " hexadecimal digits");
     if (!isRefused(fault, out)) {
-      operations.submit(Authentication.caller(), operation -> operation.getSetCodeBuilder().setRevokedInvitation(request.getId()), out, KIND, this::reply);
+      operations.submit(
+          Authentication.caller(),
+          operation -> operation.getSetCodeBuilder().setRevokedInvitation(request.getId()),
+          out,
+          KIND,
+          this::reply);
     }
   }
 
   @Override
-  public void listInvitations(ListInvitationsRequest request, StreamObserver<ListInvitationsReply> out) {
+  public void listInvitations(
+      ListInvitationsRequest request, StreamObserver<ListInvitationsReply> out) {
     Identity identity = Authentication.identity();
-    AccessService.then(read(view -> list(identity, view)), out, ListInvitationsReply.getDefaultInstance(), reply -> AccessOperations.answer(out, reply));
+    AccessService.then(
+        read(view -> list(identity, view)),
+        out,
+        ListInvitationsReply.getDefaultInstance(),
+        reply -> AccessOperations.answer(out, reply));
   }
 
   private static ListInvitationsReply list(Identity identity, StateView view) {
@@ -106,37 +137,70 @@ public final class InvitationService extends InvitationsGrpc.InvitationsImplBase
 
   /** Anybody may call this, so a secret is checked before it costs a password hash. */
   @Override
-  public void acceptInvitation(AcceptInvitationRequest request, StreamObserver<InvitationReply> out) {
-    if (isRefused(CommandShape.checkUser(request.getUser()).or(() -> passwords.fault(request.getPassword())), out)) { return; }
+  public void acceptInvitation(
+      AcceptInvitationRequest request, StreamObserver<InvitationReply> out) {
+    if (isRefused(
+        CommandShape.checkUser(request.getUser()).or(() -> passwords.fault(request.getPassword())),
+        out)) {
+      return;
+    }
     String secret = hash(request.getSecret());
     Context call = Context.current();
-    CompletableFuture<Answer> checked = read(view -> Invitation.check(view, secret, view.applied().logTimeMillis()));
-    AccessService.then(checked, out, KIND,
+    CompletableFuture<Answer> checked =
+        read(view -> Invitation.check(view, secret, view.applied().logTimeMillis()));
+    AccessService.then(
+        checked,
+        out,
+        KIND,
         answer -> {
           if (answer.isRejected()) {
-            AccessOperations.answer(out, reply(answer.outcome(), answer.message(), answer.body()).build());
+            AccessOperations.answer(
+                out, reply(answer.outcome(), answer.message(), answer.body()).build());
           } else {
             call.run(() -> signUp(secret, request, out));
           }
         });
   }
 
-  private void signUp(String secret, AcceptInvitationRequest request, StreamObserver<InvitationReply> out) {
+  private void signUp(
+      String secret, AcceptInvitationRequest request, StreamObserver<InvitationReply> out) {
     Caller caller = Authentication.caller();
-    AccessService.then(passwords.hash(request.getPassword()), out, KIND,
-        hashed -> operations.submit(caller, operation -> operation.getSignUpBuilder().setInvitation(secret).setUser(request.getUser()).setPassword(hashed), out, KIND, this::reply));
+    AccessService.then(
+        passwords.hash(request.getPassword()),
+        out,
+        KIND,
+        hashed ->
+            operations.submit(
+                caller,
+                operation ->
+                    operation
+                        .getSignUpBuilder()
+                        .setInvitation(secret)
+                        .setUser(request.getUser())
+                        .setPassword(hashed),
+                out,
+                KIND,
+                this::reply));
   }
 
   /** Linearizable, or a deposed leader would take a new invitation for unknown. */
   private <T> CompletableFuture<T> read(Function<StateView, T> query) {
-    return reads.whenCurrent().thenApplyAsync(current -> {
-      try (StateView view = machine.view()) { return query.apply(view); }
-    }, threads);
+    return reads
+        .whenCurrent()
+        .thenApplyAsync(
+            current -> {
+              try (StateView view = machine.view()) {
+                return query.apply(view);
+              }
+            },
+            threads);
   }
 
   private boolean isRefused(Optional<String> fault, StreamObserver<InvitationReply> out) {
     Refusal refusal = fault.map(Refusal::invalid).orElseGet(operations::unlessFormatSeven);
-    if (refusal != null) { AccessOperations.refuse(out, KIND, refusal); }
+    if (refusal != null) {
+      AccessOperations.refuse(out, KIND, refusal);
+    }
     return refusal != null;
   }
 
@@ -148,18 +212,27 @@ public final class InvitationService extends InvitationsGrpc.InvitationsImplBase
     Reply applied = result.reply();
     InvitationReply.Builder reply = reply(applied.outcome(), applied.message(), applied.body());
     if (applied.body() instanceof Invitation stored) {
-      reply.setInvitation(message(stored, machine.standing().clusterLife(), applied.logTimeMillis()));
+      reply.setInvitation(
+          message(stored, machine.standing().clusterLife(), applied.logTimeMillis()));
     }
     return reply.build();
   }
 
   private static InvitationReply.Builder reply(Outcome outcome, String message, Body body) {
-    return Replies.marked(InvitationReply.newBuilder(), outcome, message).setReason(body instanceof Invitation.Rejection reason ? reason.name() : "");
+    return Replies.marked(InvitationReply.newBuilder(), outcome, message)
+        .setReason(body instanceof Invitation.Rejection reason ? reason.name() : "");
   }
 
-  private static io.rialto.proto.access.Invitation message(Invitation stored, long clusterLife, long nowMillis) {
-    return io.rialto.proto.access.Invitation.newBuilder().setId(stored.id()).setSeats(stored.seats()).setSeatsTaken(stored.seatsTaken())
-        .setCreatedBy(stored.createdBy()).setCreatedMillis(stored.createdMillis()).setEndMillis(stored.endMillis())
-        .setStatus(stored.status(clusterLife, nowMillis).name().toLowerCase(Locale.ROOT)).build();
+  private static io.rialto.proto.access.Invitation message(
+      Invitation stored, long clusterLife, long nowMillis) {
+    return io.rialto.proto.access.Invitation.newBuilder()
+        .setId(stored.id())
+        .setSeats(stored.seats())
+        .setSeatsTaken(stored.seatsTaken())
+        .setCreatedBy(stored.createdBy())
+        .setCreatedMillis(stored.createdMillis())
+        .setEndMillis(stored.endMillis())
+        .setStatus(stored.status(clusterLife, nowMillis).name().toLowerCase(Locale.ROOT))
+        .build();
   }
 }

@@ -1,6 +1,5 @@
 package io.rialto.node.ingress.policy;
 
-import io.rialto.proto.access.InvitationsGrpc;
 import static io.rialto.node.ingress.policy.Policy.Audience.ADMINISTRATOR;
 import static io.rialto.node.ingress.policy.Policy.Audience.ANYONE;
 import static io.rialto.node.ingress.policy.Policy.Audience.NODE;
@@ -23,6 +22,7 @@ import io.rialto.node.ingress.policy.Policy.Route;
 import io.rialto.node.ops.Limits;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.ApiKeysGrpc;
+import io.rialto.proto.access.InvitationsGrpc;
 import io.rialto.proto.archive.ArchiveGrpc;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.MembershipGrpc;

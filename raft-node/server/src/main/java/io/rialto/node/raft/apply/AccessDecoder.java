@@ -1,6 +1,5 @@
 package io.rialto.node.raft.apply;
 
-import io.rialto.proto.log.SignUp;
 import io.rialto.node.machine.chassis.ApiKey;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Role;
@@ -10,6 +9,7 @@ import io.rialto.proto.log.LoggedOperation;
 import io.rialto.proto.log.PutUser;
 import io.rialto.proto.log.SetCode;
 import io.rialto.proto.log.SetPassword;
+import io.rialto.proto.log.SignUp;
 
 /** Turns what is logged about users into what the machine takes. */
 final class AccessDecoder {
@@ -21,8 +21,7 @@ final class AccessDecoder {
       case LOG_IN -> logIn(logged.getLogIn());
       case LOG_OUT -> logOut(logged.getLogOut());
       case SET_PASSWORD -> setPassword(logged.getSetPassword());
-      case SIGN_UP ->
-          signUp(logged.getSignUp());
+      case SIGN_UP -> signUp(logged.getSignUp());
       case PUT_USER -> putUser(logged.getPutUser());
       case SET_CODE -> setCode(logged.getSetCode());
       case SET_ACCESS ->
@@ -83,13 +82,16 @@ final class AccessDecoder {
   }
 
   private static Operation signUp(SignUp logged) {
-    return logged.getInvitation().isEmpty() ? new Operation.SignUp(logged.getUser(), logged.getPassword())
-      : new Operation.AcceptInvitation(logged.getInvitation(), logged.getUser(), logged.getPassword());
+    return logged.getInvitation().isEmpty()
+        ? new Operation.SignUp(logged.getUser(), logged.getPassword())
+        : new Operation.AcceptInvitation(
+            logged.getInvitation(), logged.getUser(), logged.getPassword());
   }
 
   private static Operation setCode(SetCode logged) {
     if (logged.getInvitationSeats() > 0) {
-      return new Operation.CreateInvitation(logged.getCode(), logged.getInvitationSeats(), logged.getLifeMillis());
+      return new Operation.CreateInvitation(
+          logged.getCode(), logged.getInvitationSeats(), logged.getLifeMillis());
     }
     if (!logged.getRevokedInvitation().isEmpty()) {
       return new Operation.RevokeInvitation(logged.getRevokedInvitation());

@@ -1,30 +1,28 @@
 package io.rialto.node.ingress.policy;
 
+import static io.rialto.node.ingress.TestNode.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static io.rialto.node.ingress.TestNode.PATIENCE;
-import io.grpc.Channel;
+
 import com.google.common.util.concurrent.Futures;
+import io.grpc.Channel;
+import io.rialto.node.ingress.TestNode;
+import io.rialto.node.machine.trading.TestCallRules;
+import io.rialto.node.ops.NodeClock;
+import io.rialto.node.trading.HostedTrading;
+import io.rialto.proto.access.AcceptInvitationRequest;
+import io.rialto.proto.access.CreateInvitationRequest;
+import io.rialto.proto.access.InvitationReply;
+import io.rialto.proto.access.InvitationsGrpc;
+import io.rialto.proto.access.ListInvitationsRequest;
+import io.rialto.proto.access.RevokeInvitationRequest;
+import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.trading.ResultCode;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import io.rialto.proto.access.Role;
-import io.rialto.proto.access.Invitation;
-import io.rialto.proto.access.AcceptInvitationRequest;
-import io.rialto.proto.access.CreateInvitationRequest;
-import io.rialto.proto.access.InvitationReply;
-import io.rialto.proto.access.InvitationsGrpc;
-import io.rialto.proto.access.ListInvitationsReply;
-import io.rialto.proto.access.ListInvitationsRequest;
-import io.rialto.proto.access.RevokeInvitationRequest;
-import io.rialto.node.ingress.TestNode;
-import io.rialto.node.machine.trading.TestCallRules;
-import io.rialto.node.ops.NodeClock;
-import io.rialto.node.trading.HostedTrading;
-import io.rialto.proto.log.LogEntry;
 
 class InvitationsTest {
   private static final long DAY_MILLIS = TimeUnit.DAYS.toMillis(1);
@@ -34,7 +32,9 @@ class InvitationsTest {
   }
 
   private static InvitationReply create(Channel caller, int seats, long lifeMillis) {
-    return stub(caller).createInvitation(CreateInvitationRequest.newBuilder().setSeats(seats).setLifeMillis(lifeMillis).build());
+    return stub(caller)
+        .createInvitation(
+            CreateInvitationRequest.newBuilder().setSeats(seats).setLifeMillis(lifeMillis).build());
   }
 
   private static InvitationReply revoke(Channel caller, String id) {
@@ -42,7 +42,11 @@ class InvitationsTest {
   }
 
   private static AcceptInvitationRequest acceptance(String secret, String user) {
-    return AcceptInvitationRequest.newBuilder().setSecret(secret).setUser(user).setPassword("a long password").build();
+    return AcceptInvitationRequest.newBuilder()
+        .setSecret(secret)
+        .setUser(user)
+        .setPassword("a long password")
+        .build();
   }
 
   private static InvitationReply accept(TestNode node, String secret, String user) {
@@ -56,19 +60,45 @@ class InvitationsTest {
       InvitationReply made = create(root, 1, DAY_MILLIS);
       String id = made.getInvitation().getId();
 
-      assertThat(List.of(create(root, 0, DAY_MILLIS), create(root, 10_001, DAY_MILLIS), create(root, 1, 59_999), create(root, 1, 365 * DAY_MILLIS + 1), revoke(root, ""), accept(node, made.getSecret(), "")))
-          .extracting(InvitationReply::getCode).containsOnly(ResultCode.INVALID_ARGUMENT);
-      assertThat(List.of(accept(node, "", "stranger"), accept(node, id, "stranger"), revoke(root, "0".repeat(12))))
-          .extracting(InvitationReply::getReason).containsOnly("UNKNOWN_INVITATION");
+      assertThat(
+              List.of(
+                  create(root, 0, DAY_MILLIS),
+                  create(root, 10_001, DAY_MILLIS),
+                  create(root, 1, 59_999),
+                  create(root, 1, 365 * DAY_MILLIS + 1),
+                  revoke(root, ""),
+                  accept(node, made.getSecret(), "")))
+          .extracting(InvitationReply::getCode)
+          .containsOnly(ResultCode.INVALID_ARGUMENT);
+      assertThat(
+              List.of(
+                  accept(node, "", "stranger"),
+                  accept(node, id, "stranger"),
+                  revoke(root, "0".repeat(12))))
+          .extracting(InvitationReply::getReason)
+          .containsOnly("UNKNOWN_INVITATION");
 
       var anybody = InvitationsGrpc.newFutureStub(node.channel).withDeadlineAfter(PATIENCE);
-      var rivals = Stream.of("alice", "bob", "carol").map(user -> anybody.acceptInvitation(acceptance(made.getSecret(), user))).toList();
-      assertThat(Futures.getUnchecked(Futures.allAsList(rivals))).extracting(InvitationReply::getReason).containsExactlyInAnyOrder("", "INVITATION_FULL", "INVITATION_FULL");
+      var rivals =
+          Stream.of("alice", "bob", "carol")
+              .map(user -> anybody.acceptInvitation(acceptance(made.getSecret(), user)))
+              .toList();
+      assertThat(Futures.getUnchecked(Futures.allAsList(rivals)))
+          .extracting(InvitationReply::getReason)
+          .containsExactlyInAnyOrder("", "INVITATION_FULL", "INVITATION_FULL");
 
-      assertThat(stub(root).listInvitations(ListInvitationsRequest.getDefaultInstance()).getInvitationsList())
-          .containsExactly(made.getInvitation().toBuilder().setSeatsTaken(1).setStatus("full").build());
-      assertThat(List.of(revoke(root, id), revoke(root, id))).extracting(reply -> reply.getInvitation().getStatus()).containsOnly("revoked");
-      assertThat(node.machine.log().toString()).contains(id).doesNotContain(made.getSecret(), "stranger");
+      assertThat(
+              stub(root)
+                  .listInvitations(ListInvitationsRequest.getDefaultInstance())
+                  .getInvitationsList())
+          .containsExactly(
+              made.getInvitation().toBuilder().setSeatsTaken(1).setStatus("full").build());
+      assertThat(List.of(revoke(root, id), revoke(root, id)))
+          .extracting(reply -> reply.getInvitation().getStatus())
+          .containsOnly("revoked");
+      assertThat(node.machine.log().toString())
+          .contains(id)
+          .doesNotContain(made.getSecret(), "stranger");
     }
   }
 
@@ -78,7 +108,11 @@ class InvitationsTest {
     List<LogEntry> log;
     String secret;
     try (TestNode node = new TestNode(trading, TestNode.formatSixLog())) {
-      assertThat(List.of(create(node.channel, 1, DAY_MILLIS), revoke(node.channel, "0".repeat(12)), accept(node, "any", "alice")))
+      assertThat(
+              List.of(
+                  create(node.channel, 1, DAY_MILLIS),
+                  revoke(node.channel, "0".repeat(12)),
+                  accept(node, "any", "alice")))
           .allMatch(reply -> reply.getMessage().contains("cluster upgrade"));
       assertThat(node.machine.log().toString()).doesNotContain("invitation");
       node.ingress.upgradeRows().join();
@@ -88,7 +122,8 @@ class InvitationsTest {
     try (TestNode restarted = new TestNode(trading, log)) {
       assertThat(accept(restarted, secret, "alice").getCode()).isEqualTo(ResultCode.OK);
     }
-    try (TestNode restored = new TestNode("n1", new ConcurrentHashMap<>(), NodeClock.SYSTEM, log, 4711)) {
+    try (TestNode restored =
+        new TestNode("n1", new ConcurrentHashMap<>(), NodeClock.SYSTEM, log, 4711)) {
       await().atMost(PATIENCE).until(() -> restored.machine.standing().clusterLife() == 4711);
       assertThat(accept(restored, secret, "alice").getReason()).isEqualTo("INVITATION_REVOKED");
     }

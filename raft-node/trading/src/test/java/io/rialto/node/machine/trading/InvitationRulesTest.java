@@ -2,6 +2,7 @@ package io.rialto.node.machine.trading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+
 import io.rialto.node.machine.chassis.AccessEvent;
 import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.ChassisLimits;
@@ -48,7 +49,9 @@ class InvitationRulesTest {
   void onlyANewUserTakesASeatAndEachChangeIsAudited() {
     long index = create("a", 2).index();
     accept("a", "alice");
-    assertThat(List.of("alice", "Alice", "r00t")).extracting(name -> accept("a", name).outcome()).containsOnly(Outcome.USER_EXISTS);
+    assertThat(List.of("alice", "Alice", "r00t"))
+        .extracting(name -> accept("a", name).outcome())
+        .containsOnly(Outcome.USER_EXISTS);
     accept("a", "bob");
     assertThat(accept("a", "carol").body()).isEqualTo(Rejection.INVITATION_FULL);
     by("root", new Operation.RevokeInvitation("a"));
@@ -57,8 +60,13 @@ class InvitationRulesTest {
     assertThat(AccessReader.user(floor.state, "carol")).isNull();
     List<AccessEvent> events = new ArrayList<>();
     AccessReader.events(floor.state, index, events::add);
-    assertThat(events).extracting(AccessEvent::actor, AccessEvent::detail).containsExactly(
-        tuple("root", "invitation a created, seats 2, valid for 60 s"), tuple("alice", "invitation a"), tuple("bob", "invitation a"), tuple("root", "invitation a revoked"));
+    assertThat(events)
+        .extracting(AccessEvent::actor, AccessEvent::detail)
+        .containsExactly(
+            tuple("root", "invitation a created, seats 2, valid for 60 s"),
+            tuple("alice", "invitation a"),
+            tuple("bob", "invitation a"),
+            tuple("root", "invitation a revoked"));
   }
 
   @Test
@@ -74,7 +82,10 @@ class InvitationRulesTest {
     create("a", 2);
     accept("a", "alice");
 
-    for (Operation order : List.<Operation>of(new Operation.CreateInvitation("b", 1, LIFE_MILLIS), new Operation.RevokeInvitation("a"))) {
+    for (Operation order :
+        List.<Operation>of(
+            new Operation.CreateInvitation("b", 1, LIFE_MILLIS),
+            new Operation.RevokeInvitation("a"))) {
       assertThat(by("alice", order).outcome()).isEqualTo(Outcome.PERMISSION_DENIED);
       assertThat(floor.apply(order).reply().outcome()).isEqualTo(Outcome.NOT_LOGGED_IN);
     }
@@ -96,7 +107,14 @@ class InvitationRulesTest {
     floor.pass(100 * LIFE_MILLIS);
     create("late", 1);
     floor.later(1_000 - 100 * LIFE_MILLIS);
-    floor.apply(new Entry(floor.index() + 1, 1, "n1", floor.now(), List.of(new LogClock.RewindRequest()), List.of()));
+    floor.apply(
+        new Entry(
+            floor.index() + 1,
+            1,
+            "n1",
+            floor.now(),
+            List.of(new LogClock.RewindRequest()),
+            List.of()));
 
     assertThat(accept("late", "alice").body()).isEqualTo(Rejection.INVITATION_REVOKED);
     assertThat(accept("early", "alice").outcome()).isEqualTo(Outcome.OK);
@@ -114,6 +132,10 @@ class InvitationRulesTest {
     accept("i10", "alice");
     create("more", 1);
 
-    assertThat(Invitation.all(floor.state)).extracting(Invitation::id).hasSize(ChassisLimits.INVITATIONS_MAX).contains("more").doesNotContain("i9");
+    assertThat(Invitation.all(floor.state))
+        .extracting(Invitation::id)
+        .hasSize(ChassisLimits.INVITATIONS_MAX)
+        .contains("more")
+        .doesNotContain("i9");
   }
 }
