@@ -249,6 +249,33 @@ tests:
       - alertname: RialtoNodeSick
         eval_time: 3m
 
+  - name: a halt by a move is reported at once, unchecked orders after five minutes
+    interval: 1m
+    input_series:
+      - series: rialto_symbols_unchecked{job="rialto", instance="n1"}
+        values: 0 2x8
+      - series: rialto_symbols_halted_by_move{job="rialto", instance="n1"}
+        values: 0 1 0x7
+    alert_rule_test:
+      - alertname: RialtoOrdersUnchecked
+        eval_time: 4m
+      - alertname: RialtoOrdersUnchecked
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rialto, instance: n1}
+            exp_annotations:
+              summary: n1 gets no prices for open orders
+              runbook: docs/operating/metrics.md#alerts
+      - alertname: RialtoSymbolHalted
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: rialto, instance: n1}
+            exp_annotations:
+              summary: a price move has halted a symbol on n1
+              runbook: docs/operating/metrics.md#alerts
+      - alertname: RialtoSymbolHalted
+        eval_time: 3m
+
   - name: a rejected API key is reported at once, a used-up budget after five minutes
     interval: 1m
     input_series:

@@ -162,6 +162,23 @@ groups:
           summary: "the price source rejects the API key of {{ $labels.instance }}"
           runbook: docs/operating/metrics.md#alerts
 
+      - alert: RialtoOrdersUnchecked
+        expr: rialto_symbols_unchecked > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} gets no prices for open orders"
+          runbook: docs/operating/metrics.md#alerts
+
+      - alert: RialtoSymbolHalted
+        expr: rialto_symbols_halted_by_move > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "a price move has halted a symbol on {{ $labels.instance }}"
+          runbook: docs/operating/metrics.md#alerts
+
       - alert: RialtoPriceBudgetUsedUp
         expr: rialto_proxy_budget_left{window="day"} == 0 or rialto_proxy_rate_limited == 1
         for: 5m

@@ -134,8 +134,14 @@ public final class Limits {
   /** Characters in an API key. */
   public static final int API_KEY_LENGTH_MAX = 4_096;
 
-  /** How far a source's time of a price may be ahead: a date can be, east of Greenwich. */
-  public static final long SOURCE_TIME_AHEAD_MILLIS_MAX = 86_400_000;
+  /** How far a source's time of a price may be ahead of the proxy's clock. */
+  public static final long SOURCE_TIME_AHEAD_MILLIS_MAX = 60_000;
+
+  /** The same for a date, which begins up to 14 hours before its midnight UTC. */
+  public static final long SOURCE_DATE_AHEAD_MILLIS_MAX = 50_400_000;
+
+  /** Source times that stay refused because they were once in the future: the latest ones. */
+  public static final int FUTURE_TIMES_KEPT = 4_096;
 
   /** How long a source's final answer counts for commands: as long as an SDK retries one. */
   public static final long REJECTION_KEPT_MILLIS = 60_000;
@@ -154,6 +160,9 @@ public final class Limits {
 
   /** How far background requests may run ahead of an even spread over the day. */
   public static final long BUDGET_AHEAD_MILLIS = 3_600_000;
+
+  /** The same for valuations, which come in bursts. */
+  public static final long VALUATIONS_AHEAD_MILLIS = 21_600_000;
 
   /** Added at random to a background request's wait for the budget, at most. */
   public static final long BUDGET_JITTER_MILLIS = 3_000;

@@ -1,6 +1,7 @@
 package io.rialto.quoteproxy.http;
 
 import io.rialto.proto.quotes.HttpSourceStatus;
+import io.rialto.proto.shape.PriceProblems;
 import io.rialto.proto.trading.RejectionDetail;
 import io.rialto.quoteproxy.Limits;
 import io.rialto.quoteproxy.legacy.Demand;
@@ -47,6 +48,7 @@ public final class HttpSource implements Upstream {
   private final HttpClient client;
   private final ReplyReader reader;
   private final RequestBudget budget;
+  private final FutureTimes futureTimes;
 
   private boolean isKeyRejected;
   private long keyTriedAtMillis;
@@ -67,6 +69,7 @@ public final class HttpSource implements Upstream {
             .connectTimeout(Duration.ofMillis(Math.max(1, hitMillis * 3 / 4)));
     options.tls().ifPresent(builder::sslContext);
     client = builder.build();
+    futureTimes = new FutureTimes(directory);
     reader = new ReplyReader(options.api(), options.ageMax());
     budget =
         new RequestBudget(
@@ -101,6 +104,7 @@ public final class HttpSource implements Upstream {
               try {
                 LegacyQuote quote = read(request, head.get(), bytes, failure);
                 keyAccepted();
+                futureTimes.check(request.symbol(), quote.quoteServerTimeMillis(), clock.millis());
                 return quote;
               } catch (SourceException refused) {
                 learn(refused, key);
@@ -182,7 +186,7 @@ public final class HttpSource implements Upstream {
     if (isKeyRejected) {
       long leftMillis = Limits.BAD_KEY_PAUSE_MILLIS - Math.abs(clock.millis() - keyTriedAtMillis);
       if (leftMillis > 0) {
-        throw SourceException.paused(KEY_REJECTED).lasting(leftMillis);
+        throw SourceException.paused(PriceProblems.KEY_REJECTED, KEY_REJECTED).lasting(leftMillis);
       }
       keyTriedAtMillis = clock.millis();
     }
@@ -191,14 +195,14 @@ public final class HttpSource implements Upstream {
   @Override
   public CompletableFuture<LegacyQuote> admit(
       LegacyRequest request, Demand.Want want, PriceSource hits) {
-    boolean isBackground = want != Demand.Want.WAITED_FOR;
+    BudgetClaim claim = BudgetClaim.of(request.terms(), want);
     Optional<RejectionDetail> rejection = options.api().provider().rejection(request.symbol());
     try {
       if (rejection.isPresent()) {
         throw SourceException.rejected(rejection.get(), request.symbol());
       }
       requireKey();
-      budget.spend(isBackground);
+      budget.spend(claim, request.terms().ordersPerMinute());
     } catch (SourceException refused) {
       return CompletableFuture.failedFuture(refused);
     }
@@ -207,7 +211,7 @@ public final class HttpSource implements Upstream {
             (quote, failure) -> {
               if (SourceException.unwrapped(failure) instanceof SourceException known
                   && known.fault().orElse(HitFault.NO_CONNECTION) == HitFault.NO_CONNECTION) {
-                budget.refund(isBackground);
+                budget.refund(claim);
               }
             });
   }

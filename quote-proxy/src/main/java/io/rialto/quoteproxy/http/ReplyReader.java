@@ -67,7 +67,7 @@ record ReplyReader(HttpApi api, Optional<Duration> ageMax) {
     return new LegacyQuote(
         request,
         cents(symbol, price),
-        timeMillis(symbol, json, nowMillis),
+        timeMillis(request, json, nowMillis),
         QuoteText.API_PREFIX + api.provider().word());
   }
 
@@ -122,14 +122,14 @@ record ReplyReader(HttpApi api, Optional<Duration> ageMax) {
   }
 
   /** With a maximum age, a price without a time counts as too old. */
-  private long timeMillis(String symbol, JsonNode json, long nowMillis) throws SourceException {
+  private long timeMillis(LegacyRequest request, JsonNode json, long nowMillis)
+      throws SourceException {
+    String symbol = request.symbol();
     long millis =
         JsonValues.timeMillis(api.time().map(json::at).orElse(MissingNode.getInstance()))
-            .orElse(Long.MAX_VALUE);
-    if (millis > nowMillis + Limits.SOURCE_TIME_AHEAD_MILLIS_MAX) {
-      throw bad(HitFault.NO_TIME, symbol, "has a time that is unreadable or in the future");
-    }
-    if (ageMax.filter(max -> millis == 0 || nowMillis - millis > max.toMillis()).isPresent()) {
+            .orElseThrow(() -> bad(HitFault.NO_TIME, symbol, "has a time that is unreadable"));
+    if (!request.terms().isNextPrice()
+        && ageMax.filter(max -> millis == 0 || nowMillis - millis > max.toMillis()).isPresent()) {
       throw SourceException.rejected(HitFault.STALE_PRICE, symbol);
     }
     return millis;
@@ -180,7 +180,7 @@ record ReplyReader(HttpApi api, Optional<Duration> ageMax) {
     }
   }
 
-  private static SourceException bad(HitFault fault, String symbol, String what) {
+  static SourceException bad(HitFault fault, String symbol, String what) {
     return new SourceException(fault, "the price source's reply for " + symbol + " " + what);
   }
 }

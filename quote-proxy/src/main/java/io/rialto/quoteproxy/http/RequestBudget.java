@@ -1,7 +1,9 @@
 package io.rialto.quoteproxy.http;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rialto.proto.quotes.HttpSourceStatus;
+import io.rialto.proto.shape.PriceProblems;
 import io.rialto.quoteproxy.Limits;
 import io.rialto.quoteproxy.legacy.SourceException;
 import java.io.IOException;
@@ -10,7 +12,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Clock;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +22,11 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Background requests (trigger refreshes, hedges, refresh-ahead) leave a quarter of each budget
  * to commands. They are also spread over the day, because otherwise one armed symbol would use the
- * day's budget up before the US market opens. Any thread.
+ * day's budget up before the US market opens.
+ *
+ * <p>Under next-price the schedule owns those three quarters, and what commands use does not count
+ * against them. Commands get the last quarter, and borrow from the minute what open orders do not
+ * need. Valuations stop earliest. Any thread.
  */
 public final class RequestBudget {
   /** Its file in the proxy's data directory. */
@@ -40,6 +45,8 @@ public final class RequestBudget {
       long day,
       long today,
       long backgroundToday,
+      // Left out while 0, because older releases refuse a file with an unknown field.
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long valuationsToday,
       long pausedUntilMillis,
       Map<Long, Long> bySecond) {}
 
@@ -49,10 +56,13 @@ public final class RequestBudget {
   private final int perDay;
   private final Clock clock;
 
-  private final TreeMap<Long, Long> bySecond = new TreeMap<>();
+  private final MinuteWindow minute = new MinuteWindow();
+  private final MinuteWindow scheduledMinute = new MinuteWindow();
+  private final MinuteWindow unscheduledMinute = new MinuteWindow();
   private long day;
   private long today;
   private long backgroundToday;
+  private long valuationsToday;
   private long pausedUntilMillis;
   private boolean isUnsaved;
 
@@ -68,22 +78,27 @@ public final class RequestBudget {
   }
 
   /** Counts one request; throws, and counts nothing, if it may not be sent now. */
-  synchronized void spend(boolean isBackground) throws SourceException {
+  synchronized void spend(BudgetClaim claim, long ordersPerMinute) throws SourceException {
     long now = advance();
     if (pausedUntilMillis > now) {
-      throw SourceException.paused(rateLimited(pausedUntilMillis - now))
+      throw SourceException.paused(PriceProblems.RATE_LIMITED, rateLimited(pausedUntilMillis - now))
           .lasting(pausedUntilMillis - now);
     }
-    require("today's", dayWaitMillis(isBackground, now), isBackground);
-    require("this minute's", minuteWaitMillis(isBackground, now), isBackground);
-    count(now / SECOND_MILLIS, isBackground, 1);
+    boolean isBackground = claim == BudgetClaim.BACKGROUND;
+    require("today's", dayWaitMillis(claim, now), isBackground);
+    require("this minute's", minuteWaitMillis(claim, ordersPerMinute, now), isBackground);
+    minute.add(now);
+    minuteOf(claim).add(now);
+    count(claim, 1);
   }
 
   /** A request that was counted has not reached the provider. */
-  synchronized void refund(boolean isBackground) {
+  synchronized void refund(BudgetClaim claim) {
     advance();
-    if (!bySecond.isEmpty() && today > 0) {
-      count(bySecond.lastKey(), isBackground && backgroundToday > 0, -1);
+    if (minute.count() > 0 && today > 0) {
+      minute.removeLatest();
+      minuteOf(claim).removeLatest();
+      count(claim, -1);
     }
   }
 
@@ -97,7 +112,7 @@ public final class RequestBudget {
     long now = advance();
     status.setPausedMillis(Math.max(0, pausedUntilMillis - now));
     if (perMinute > 0) {
-      status.setPerMinute(perMinute).setMinuteLeft(Math.max(0, perMinute - thisMinute()));
+      status.setPerMinute(perMinute).setMinuteLeft(Math.max(0, perMinute - minute.count()));
     }
     if (perDay > 0) {
       status.setPerDay(perDay).setDayLeft(Math.max(0, perDay - today));
@@ -125,6 +140,7 @@ public final class RequestBudget {
       long jitter =
           isBackground ? ThreadLocalRandom.current().nextLong(Limits.BUDGET_JITTER_MILLIS) : 0;
       throw SourceException.paused(
+              PriceProblems.BUDGET,
               window
                   + " budget of price requests is used up; the next is possible in "
                   + duration(waitMillis))
@@ -132,59 +148,87 @@ public final class RequestBudget {
     }
   }
 
-  private long dayWaitMillis(boolean isBackground, long now) {
+  private long dayWaitMillis(BudgetClaim claim, long now) {
     if (perDay == 0) {
       return 0;
     }
-    long share = share(perDay, isBackground);
-    if (today >= share) {
+    long share = backgroundShare(perDay);
+    long quarter = quarter(perDay);
+    long valuations = Math.max(1, quarter / 2);
+    long left =
+        switch (claim) {
+          case COMMAND -> perDay - today;
+          case BACKGROUND -> share - (today - valuationsToday);
+          case VALUATION -> Math.min(valuations - valuationsToday, share - today);
+          case SCHEDULE -> share - backgroundToday;
+          case NEXT_PRICE_COMMAND -> quarter - (today - backgroundToday);
+          case NEXT_PRICE_VALUATION ->
+              Math.min(
+                  valuations - valuationsToday,
+                  backgroundShare(quarter) - (today - backgroundToday));
+        };
+    if (left <= 0 || today >= perDay) {
       return untilTomorrow(now);
     }
-    long dueMillis = backgroundToday * DAY_MILLIS / share - Limits.BUDGET_AHEAD_MILLIS;
-    return isBackground ? dueMillis - now % DAY_MILLIS : 0;
-  }
-
-  private long minuteWaitMillis(boolean isBackground, long now) {
-    long tooMany = perMinute == 0 ? 0 : thisMinute() + 1 - share(perMinute, isBackground);
-    long waitMillis = 0;
-    for (Map.Entry<Long, Long> second : bySecond.entrySet()) {
-      if (tooMany > 0) {
-        tooMany -= second.getValue();
-        waitMillis = (second.getKey() + 1) * SECOND_MILLIS + MINUTE_MILLIS - now;
-      }
+    if (claim.isValuation()) {
+      return valuationsToday * DAY_MILLIS / valuations
+          - Limits.VALUATIONS_AHEAD_MILLIS
+          - now % DAY_MILLIS;
     }
-    return waitMillis;
+    long dueMillis = backgroundToday * DAY_MILLIS / share - Limits.BUDGET_AHEAD_MILLIS;
+    return claim.isBackground() ? dueMillis - now % DAY_MILLIS : 0;
   }
 
-  private static long share(int budget, boolean isBackground) {
-    long reserve = Math.max(1, budget / Limits.BUDGET_PARTS);
-    return isBackground ? Math.max(1, budget - reserve) : budget;
+  private long minuteWaitMillis(BudgetClaim claim, long ordersPerMinute, long now) {
+    if (perMinute == 0) {
+      return 0;
+    }
+    long share = backgroundShare(perMinute);
+    // This keeps a quarter free for symbols that get their first order within the minute.
+    long spare = Math.max(quarter(perMinute), share - ordersPerMinute);
+    long waitMillis =
+        switch (claim) {
+          case COMMAND -> 0;
+          case BACKGROUND -> minute.waitMillis(share, now);
+          case VALUATION ->
+              minute.waitMillis(Math.min(perMinute / 2, share - ordersPerMinute), now);
+          case SCHEDULE -> scheduledMinute.waitMillis(share, now);
+          case NEXT_PRICE_COMMAND -> unscheduledMinute.waitMillis(spare, now);
+          case NEXT_PRICE_VALUATION -> unscheduledMinute.waitMillis(spare * 2 / 3, now);
+        };
+    return Math.max(waitMillis, minute.waitMillis(perMinute, now));
   }
 
-  private long thisMinute() {
-    return bySecond.values().stream().mapToLong(Long::longValue).sum();
+  private static long quarter(long budget) {
+    return Math.max(1, budget / Limits.BUDGET_PARTS);
   }
 
-  private void count(long second, boolean isBackground, long requests) {
-    bySecond.merge(second, requests, (had, more) -> had + more == 0 ? null : had + more);
+  private static long backgroundShare(long budget) {
+    return Math.max(1, budget - quarter(budget));
+  }
+
+  private MinuteWindow minuteOf(BudgetClaim claim) {
+    return claim == BudgetClaim.SCHEDULE ? scheduledMinute : unscheduledMinute;
+  }
+
+  private void count(BudgetClaim claim, long requests) {
     today += requests;
-    backgroundToday += isBackground ? requests : 0;
+    backgroundToday = Math.max(0, backgroundToday + (claim.isBackground() ? requests : 0));
+    valuationsToday = Math.max(0, valuationsToday + (claim.isValuation() ? requests : 0));
     save();
   }
 
   /** Forgets what has left its window, and returns the time. The clock may have been set back. */
   private long advance() {
     long now = clock.millis();
-    long second = now / SECOND_MILLIS;
-    while (!bySecond.isEmpty() && bySecond.lastKey() > second) {
-      long requests = bySecond.pollLastEntry().getValue();
-      bySecond.merge(second, requests, Long::sum);
-    }
-    bySecond.headMap(second - MINUTE_MILLIS / SECOND_MILLIS).clear();
+    minute.advance(now);
+    scheduledMinute.advance(now);
+    unscheduledMinute.advance(now);
     pausedUntilMillis = Math.min(pausedUntilMillis, now + DAY_MILLIS);
     if (now / DAY_MILLIS > day) {
       today = 0;
       backgroundToday = 0;
+      valuationsToday = 0;
     }
     day = now / DAY_MILLIS;
     return now;
@@ -204,7 +248,9 @@ public final class RequestBudget {
         today = stored.today();
         backgroundToday = stored.backgroundToday();
         pausedUntilMillis = stored.pausedUntilMillis();
-        bySecond.putAll(stored.bySecond());
+        valuationsToday = stored.valuationsToday();
+        minute.bySecond().putAll(stored.bySecond());
+        unscheduledMinute.bySecond().putAll(stored.bySecond());
       }
     } catch (IOException damaged) {
       LOG.warn(
@@ -221,7 +267,14 @@ public final class RequestBudget {
       Files.write(
           fresh,
           JSON.writeValueAsBytes(
-              new Stored(source, day, today, backgroundToday, pausedUntilMillis, bySecond)));
+              new Stored(
+                  source,
+                  day,
+                  today,
+                  backgroundToday,
+                  valuationsToday,
+                  pausedUntilMillis,
+                  minute.bySecond())));
       Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
       isUnsaved = false;
     } catch (IOException e) {

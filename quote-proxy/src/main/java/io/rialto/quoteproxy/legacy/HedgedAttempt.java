@@ -109,7 +109,8 @@ final class HedgedAttempt implements Attempt {
     }
 
     private void startSecond() {
-      if (demand.want() == Demand.Want.NOBODY || !budget.spend()) {
+      // Traders' lookups shape the hedge delay and budget, which must not move a scheduled fetch.
+      if (request.terms().isScheduled() || demand.want() == Demand.Want.NOBODY || !budget.spend()) {
         return;
       }
       limiter

@@ -8,7 +8,11 @@ import java.nio.charset.StandardCharsets;
  * @param symbol in upper case
  * @param user for whom, as the trading rules' values have it: no blank, no comma
  */
-public record LegacyRequest(String symbol, String user) {
+public record LegacyRequest(String symbol, String user, FetchTerms terms) {
+
+  public LegacyRequest(String symbol, String user) {
+    this(symbol, user, FetchTerms.DEFAULT);
+  }
 
   /** The request as it goes over the wire. */
   byte[] line() {

@@ -1,5 +1,6 @@
 package io.rialto.quoteproxy.legacy;
 
+import io.rialto.proto.shape.PriceProblems;
 import io.rialto.proto.trading.RejectionDetail;
 import java.util.Locale;
 import java.util.Optional;
@@ -34,6 +35,7 @@ public final class SourceException extends Exception {
   private final HitFault fault;
   private RejectionDetail rejection = RejectionDetail.REJECTION_DETAIL_UNSPECIFIED;
   private long lastsMillis;
+  private String pauseProblem = PriceProblems.SOURCE_DOWN;
 
   /** A hit that failed. */
   public SourceException(HitFault fault, String message, Throwable cause) {
@@ -87,6 +89,13 @@ public final class SourceException extends Exception {
     return new SourceException(Kind.PAUSED, message);
   }
 
+  /** The same for a reason out of {@link PriceProblems}. */
+  public static SourceException paused(String problem, String message) {
+    SourceException failure = paused(message);
+    failure.pauseProblem = problem;
+    return failure;
+  }
+
   static SourceException probed() {
     return new SourceException(Kind.PROBED, "the quote source is just being tried again");
   }
@@ -105,6 +114,22 @@ public final class SourceException extends Exception {
   /** The reason, if its kind is REJECTED. */
   public RejectionDetail rejection() {
     return rejection;
+  }
+
+  /** As quotes.proto's QuoteFailure has it. */
+  public String problem() {
+    if (kind == Kind.REJECTED) {
+      return "";
+    }
+    if (fault == null) {
+      return pauseProblem;
+    }
+    return switch (fault) {
+      case BAD_KEY -> PriceProblems.KEY_REJECTED;
+      case RATE_LIMITED -> PriceProblems.RATE_LIMITED;
+      case NO_CONNECTION -> PriceProblems.SOURCE_DOWN;
+      default -> PriceProblems.SOURCE_ERROR;
+    };
   }
 
   public Kind kind() {

@@ -14,7 +14,8 @@ import java.util.concurrent.TimeUnit;
  * retry on their own, and this is what keeps their retries from multiplying upstream requests.
  *
  * <p>The pause doubles with each failure in a row. For commands it ends after a minute at most, and
- * for trigger refreshes after a quarter of an hour. Any thread.
+ * for trigger refreshes after a quarter of an hour; for the schedule, only a final answer lasts
+ * that long. Any thread.
  */
 final class FailureCache {
   private static final int DOUBLINGS_MAX = 20;
@@ -75,8 +76,9 @@ final class FailureCache {
   private long millisLeft(Failed failed, QuoteQuery query) {
     long first =
         isFinal(failed.failure) ? Limits.REJECTION_KEPT_MILLIS : Limits.FAULT_PAUSE_MILLIS_MIN;
-    long longest =
-        query.forTrigger() ? Limits.REFRESH_PAUSE_MILLIS_MAX : Limits.REJECTION_KEPT_MILLIS;
+    boolean mayWaitLong =
+        query.terms().isScheduled() ? isFinal(failed.failure) : query.forTrigger();
+    long longest = mayWaitLong ? Limits.REFRESH_PAUSE_MILLIS_MAX : Limits.REJECTION_KEPT_MILLIS;
     long pause = Math.min(first << Math.min(failed.inARow - 1, DOUBLINGS_MAX), longest);
     return pause - TimeUnit.NANOSECONDS.toMillis(ticker.read() - failed.atNanos);
   }

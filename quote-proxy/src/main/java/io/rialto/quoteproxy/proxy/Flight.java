@@ -17,7 +17,7 @@ final class Flight implements Demand {
   private final CompletableFuture<SignedQuote> quote = new CompletableFuture<>();
   private int waiting;
 
-  /** Those of the waiting ones that ask for a trigger and not for a command. */
+  /** Those of the waiting ones that give way, as triggers do to commands. */
   private int waitingForTriggers;
 
   private boolean isClosed;
@@ -53,12 +53,12 @@ final class Flight implements Demand {
       return false;
     }
     waiting++;
-    waitingForTriggers += query.forTrigger() ? 1 : 0;
+    waitingForTriggers += query.givesWay() ? 1 : 0;
     return true;
   }
 
   synchronized void leave(QuoteQuery query) {
-    waitingForTriggers -= query.forTrigger() ? 1 : 0;
+    waitingForTriggers -= query.givesWay() ? 1 : 0;
     waiting--;
   }
 

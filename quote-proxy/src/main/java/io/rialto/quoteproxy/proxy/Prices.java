@@ -17,4 +17,10 @@ public record Prices(Optional<HttpOptions> http, boolean isSimulator) {
   public static Prices of(HttpOptions http) {
     return new Prices(Optional.of(http), false);
   }
+
+  /** As the proxy's status names it. */
+  String name() {
+    return http.map(options -> options.api().provider().word())
+        .orElse(isSimulator ? "simulated" : "quote-server");
+  }
 }

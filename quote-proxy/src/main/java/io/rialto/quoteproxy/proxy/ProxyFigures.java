@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 /** The figures of a proxy's life, as quotes.proto has them. Any thread. */
 record ProxyFigures(
     String proxyName,
+    String sourceName,
     Policy policy,
     Supplier<KeyRing> keys,
     SourceFront source,
@@ -24,6 +25,7 @@ record ProxyFigures(
     QuoteProxyStatus.Builder status =
         QuoteProxyStatus.newBuilder()
             .setProxyName(proxyName)
+            .setSourceName(sourceName)
             .setPolicy(of(policy))
             .setCacheHits(calls.cacheHits())
             .setJoined(calls.joined())

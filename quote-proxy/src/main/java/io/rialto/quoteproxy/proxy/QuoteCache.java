@@ -44,6 +44,7 @@ final class QuoteCache {
     SignedQuote quote = quotes.getIfPresent(query.symbol());
     boolean counts =
         quote != null
+            && !query.skipsCache()
             && clock.millis() - quote.getTimeMillis() <= Limits.QUOTE_AGE_MILLIS_MAX
             && quote.getTimeMillis() >= query.notOlderThanMillis()
             && isKeyPublished.test(quote.getKeyId());

@@ -2,6 +2,7 @@ package io.rialto.quoteproxy.proxy;
 
 import io.rialto.proto.quotes.QuoteFailure;
 import io.rialto.proto.quotes.SignedQuote;
+import io.rialto.proto.shape.PriceProblems;
 import io.rialto.quoteproxy.Limits;
 import io.rialto.quoteproxy.legacy.LegacyQuote;
 import io.rialto.quoteproxy.legacy.SourceException;
@@ -121,9 +122,10 @@ final class QuoteLookup {
 
   /** What a node is told about a lookup that has failed. */
   QuoteFailure describe(QuoteQuery query, Throwable failure) {
-    QuoteFailure.Builder told = QuoteFailure.newBuilder();
+    QuoteFailure.Builder told = QuoteFailure.newBuilder().setProblem(PriceProblems.SOURCE_ERROR);
     if (SourceException.unwrapped(failure) instanceof SourceException known) {
       told.setReason(known.rejection())
+          .setProblem(known.problem())
           .setRetryAfterMillis(Math.max(known.lastsMillis(), failures.millisLeft(query)));
     }
     return told.build();

@@ -32,6 +32,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -96,19 +98,32 @@ public final class QuoteProxy implements AutoCloseable {
     Optional<HedgeOptions> hedging =
         options.policy() == Policy.HEDGED ? Optional.of(options.hedges()) : Optional.empty();
     this.source = new SourceFront(upstream(clock), options.source(), hedging, timer, ticker::read);
-    QuoteCache cache = new QuoteCache(clock, ticker, keyId -> keys.ring().publishes(keyId));
+    Supplier<QuoteCache> caches =
+        () -> new QuoteCache(clock, ticker, keyId -> keys.ring().publishes(keyId));
+    QuoteCache cache = caches.get();
     HotSymbols hot = new HotSymbols(ticker);
-    QuoteLookup lookup =
-        new QuoteLookup(
-            cache,
-            new FailureCache(ticker, source.metered().isPresent()),
-            source,
-            new QuoteSigner(options.name(), () -> keys.ring().signing()),
-            callThreads,
-            clock,
-            calls);
+    Function<QuoteCache, QuoteLookup> lookupOf =
+        own ->
+            new QuoteLookup(
+                own,
+                new FailureCache(ticker, source.metered().isPresent()),
+                source,
+                new QuoteSigner(options.name(), () -> keys.ring().signing()),
+                callThreads,
+                clock,
+                calls);
+    QuoteLookup lookup = lookupOf.apply(cache);
+    Lookups lookups =
+        new Lookups(lookup, lookupOf.apply(caches.get()), lookupOf.apply(caches.get()));
     ProxyFigures figures =
-        new ProxyFigures(options.name(), options.policy(), keys::ring, source, calls, clock);
+        new ProxyFigures(
+            options.name(),
+            options.prices().name(),
+            options.policy(),
+            keys::ring,
+            source,
+            calls,
+            clock);
     ServerCredentials credentials =
         options
             .certificates()
@@ -120,7 +135,7 @@ public final class QuoteProxy implements AutoCloseable {
             .maxInboundMessageSize(Limits.GRPC_REQUEST_BYTES_MAX)
             .maxConcurrentCallsPerConnection(Limits.CALLS_PER_CONNECTION_MAX)
             .permitKeepAliveTime(Limits.KEEP_ALIVE_SECONDS_MIN, TimeUnit.SECONDS)
-            .addService(new QuotesService(lookup, hot, clock, figures))
+            .addService(new QuotesService(lookups, hot, clock, figures))
             .addService(health.getHealthService())
             .addService(ProtoReflectionServiceV1.newInstance())
             .build();

@@ -3,6 +3,7 @@ package io.rialto.quoteproxy.proxy;
 import io.rialto.proto.quotes.QuoteRequest;
 import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.shape.SymbolRules;
+import io.rialto.quoteproxy.legacy.FetchTerms;
 import io.rialto.quoteproxy.legacy.LegacyRequest;
 import java.util.Locale;
 import java.util.Optional;
@@ -39,10 +40,30 @@ record QuoteQuery(LegacyRequest request, long number, long notOlderThanMillis, b
       throw new IllegalArgumentException("not_older_than_millis is negative");
     }
     return new QuoteQuery(
-        new LegacyRequest(request.getSymbol(), request.getUser()),
+        new LegacyRequest(
+            request.getSymbol(),
+            request.getUser(),
+            new FetchTerms(
+                request.getPurpose(),
+                request.getNextPrice(),
+                Integer.toUnsignedLong(request.getOrdersPerMinute()))),
         request.getNumber(),
         request.getNotOlderThanMillis(),
         request.getForTrigger());
+  }
+
+  FetchTerms terms() {
+    return request.terms();
+  }
+
+  /** Commands go first, but under next-price the schedule does. */
+  boolean givesWay() {
+    return terms().isNextPrice() ? !terms().isScheduled() : forTrigger;
+  }
+
+  /** The node paces these by the price interval, which can be shorter than the cache's minute. */
+  boolean skipsCache() {
+    return terms().isScheduled() || terms().isNextPrice();
   }
 
   String symbol() {

@@ -19,13 +19,13 @@ import java.util.concurrent.TimeUnit;
 /** quotes.proto's service: checks what is asked, and passes on what the lookup says. */
 final class QuotesService extends QuotesGrpc.QuotesImplBase {
 
-  private final QuoteLookup lookup;
+  private final Lookups lookups;
   private final HotSymbols hot;
   private final Clock clock;
   private final ProxyFigures figures;
 
-  QuotesService(QuoteLookup lookup, HotSymbols hot, Clock clock, ProxyFigures figures) {
-    this.lookup = lookup;
+  QuotesService(Lookups lookups, HotSymbols hot, Clock clock, ProxyFigures figures) {
+    this.lookups = lookups;
     this.hot = hot;
     this.clock = clock;
     this.figures = figures;
@@ -47,13 +47,13 @@ final class QuotesService extends QuotesGrpc.QuotesImplBase {
       return;
     }
     long start = System.nanoTime();
-    CompletableFuture<SignedQuote> quote = lookup.lookup(query, waitMillis());
+    CompletableFuture<SignedQuote> quote = lookups.of(query).lookup(query, waitMillis());
     ((ServerCallStreamObserver<SignedQuote>) observer)
         .setOnCancelHandler(() -> quote.cancel(false));
     quote.whenComplete(
         (found, failure) -> {
           figures.calls().answered(System.nanoTime() - start);
-          if (found != null) {
+          if (found != null && !query.terms().isNextPrice() && !query.terms().isValuation()) {
             // Who got none asks again, and that is not more demand.
             hot.asked(query);
           }
@@ -90,7 +90,8 @@ final class QuotesService extends QuotesGrpc.QuotesImplBase {
     } else {
       observer.onError(
           FailureStatus.of(failure)
-              .asRuntimeException(QuoteFailures.trailers(lookup.describe(query, failure))));
+              .asRuntimeException(
+                  QuoteFailures.trailers(lookups.of(query).describe(query, failure))));
     }
   }
 

@@ -76,9 +76,7 @@ class ReplyReaderTest {
           .ifPresent(
               quote -> {
                 assertThat(quote.priceCents()).as("%s", body).isBetween(1L, 1_000_000_000_000L);
-                assertThat(quote.quoteServerTimeMillis())
-                    .as("%s", body)
-                    .isBetween(0L, NOW + 86_400_000);
+                assertThat(quote.quoteServerTimeMillis()).as("%s", body).isNotNegative();
               });
     }
   }

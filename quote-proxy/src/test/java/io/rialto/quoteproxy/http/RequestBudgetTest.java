@@ -24,8 +24,12 @@ class RequestBudgetTest {
   }
 
   private static long waitMillis(RequestBudget budget, boolean isBackground) {
+    return waitMillis(budget, isBackground ? BudgetClaim.BACKGROUND : BudgetClaim.COMMAND, 0);
+  }
+
+  private static long waitMillis(RequestBudget budget, BudgetClaim claim, int ordersPerMinute) {
     try {
-      budget.spend(isBackground);
+      budget.spend(claim, ordersPerMinute);
       return 0;
     } catch (SourceException refused) {
       return refused.lastsMillis();
@@ -81,5 +85,44 @@ class RequestBudgetTest {
     assertThat(waitMillis(budget, false)).isZero();
     time.pass(61_000);
     assertThat(waitMillis(budget, false)).isPositive();
+  }
+
+  private static int useUp(RequestBudget budget, BudgetClaim claim, int ordersPerMinute) {
+    int sent = 0;
+    while (waitMillis(budget, claim, ordersPerMinute) == 0) {
+      sent++;
+    }
+    return sent;
+  }
+
+  @Test
+  void underNextPriceCommandsBorrowOnlyWhatOrdersDoNotNeedOfTheMinute() {
+    RequestBudget budget = budget(60, 0);
+    assertThat(useUp(budget, BudgetClaim.NEXT_PRICE_VALUATION, 15)).isEqualTo(20);
+    assertThat(useUp(budget, BudgetClaim.NEXT_PRICE_COMMAND, 15)).isEqualTo(10);
+    assertThat(useUp(budget, BudgetClaim.SCHEDULE, 15)).isEqualTo(30);
+    time.pass(61_000);
+    assertThat(useUp(budget, BudgetClaim.SCHEDULE, 500)).isEqualTo(45);
+    assertThat(useUp(budget, BudgetClaim.NEXT_PRICE_COMMAND, 500)).isEqualTo(15);
+  }
+
+  @Test
+  void theScheduleKeepsItsPartOfTheDayAcrossRestarts() {
+    time.pass(23 * HOUR);
+    assertThat(useUp(budget(0, 80), BudgetClaim.NEXT_PRICE_VALUATION, 0)).isEqualTo(10);
+    assertThat(useUp(budget(0, 80), BudgetClaim.NEXT_PRICE_VALUATION, 0)).isZero();
+    assertThat(useUp(budget(0, 80), BudgetClaim.NEXT_PRICE_COMMAND, 0)).isEqualTo(10);
+    assertThat(useUp(budget(0, 80), BudgetClaim.SCHEDULE, 1)).isEqualTo(60);
+  }
+
+  @Test
+  void valuationsTakeNothingFromTriggers() {
+    time.pass(23 * HOUR);
+    assertThat(useUp(budget(8, 80), BudgetClaim.VALUATION, 6)).isZero();
+    assertThat(directory.resolve(RequestBudget.FILE)).content().doesNotContain("valuations");
+    assertThat(useUp(budget(8, 80), BudgetClaim.VALUATION, 4)).isEqualTo(2);
+    assertThat(useUp(budget(8, 80), BudgetClaim.BACKGROUND, 4)).isEqualTo(4);
+    assertThat(useUp(budget(0, 80), BudgetClaim.VALUATION, 4)).isEqualTo(8);
+    assertThat(useUp(budget(0, 80), BudgetClaim.BACKGROUND, 4)).isEqualTo(56);
   }
 }

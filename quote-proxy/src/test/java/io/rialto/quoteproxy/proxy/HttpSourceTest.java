@@ -7,6 +7,9 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.sun.net.httpserver.HttpExchange;
 import io.rialto.proto.quotes.HttpSourceStatus;
+import io.rialto.proto.quotes.QuotePurpose;
+import io.rialto.proto.quotes.QuoteRequest;
+import io.rialto.proto.shape.QuoteFailures;
 import io.rialto.proto.trading.RejectionDetail;
 import io.rialto.quoteproxy.http.RequestBudget;
 import io.rialto.quoteproxy.proxy.ImitatedProvider.Script;
@@ -14,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -176,5 +180,81 @@ class HttpSourceTest extends HttpProxyTrial {
     assertThat(cents("AAPL")).isEqualTo(261_74);
     assertThat(pauseMillis("MSFT")).isEqualTo(MINUTE);
     assertRequests(1);
+  }
+
+  private static QuoteRequest nextPrice(String symbol) {
+    return refresh(symbol).toBuilder().setForTrigger(false).setNextPrice(true).build();
+  }
+
+  private static QuoteRequest scheduled(String symbol) {
+    return refresh(symbol).toBuilder().setNextPrice(true).setPurpose(QuotePurpose.SCHEDULE).build();
+  }
+
+  private String problem(QuoteRequest request) {
+    return QuoteFailures.in(failure(request)).getProblem();
+  }
+
+  private static void date(String symbol, long millis) {
+    provider.answer(symbol, ImitatedProvider.reply(200, "{'c':5,'t':" + millis + "}"));
+  }
+
+  @Test
+  void aScheduledFetchSharesNoCachePauseOrBudgetWithLookups() throws Exception {
+    start("finnhub", "--prices-per-minute=12");
+    assertThat(proxy.status().getSourceName()).isEqualTo("finnhub");
+    provider.answer("KO", ImitatedProvider.reply(500, "{}"));
+    provider.answer("PEP", ImitatedProvider.reply(500, "{}"));
+    assertThat(problem(nextPrice("KO"))).isEqualTo("SOURCE_ERROR");
+    assertThat(problem(scheduled("PEP"))).isEqualTo("SOURCE_ERROR");
+    provider.reset();
+    proxy.quote(nextPrice("PEP"));
+    assertThat(problem(scheduled("PEP"))).as("a lookup ends no pause").isEqualTo("SOURCE_ERROR");
+    proxy.quote(nextPrice("AAPL"));
+    assertThat(problem(nextPrice("IBM").toBuilder().setOrdersPerMinute(9).build()))
+        .isEqualTo("BUDGET");
+    for (String symbol : List.of("KO", "AAPL", "AAPL")) {
+      assertThat(proxy.quote(scheduled(symbol)).getCached()).isFalse();
+    }
+    assertRequests(5);
+    provider.answer("KO", ImitatedProvider.reply(401, "{'error':'Invalid API key'}"));
+    assertThat(problem(scheduled("KO"))).isEqualTo("KEY_REJECTED");
+    assertThat(problem(refresh("IBM"))).isEqualTo("KEY_REJECTED");
+  }
+
+  @Test
+  void anOldPriceIsServedOnlyWhereItFillsNothing() throws Exception {
+    start("finnhub", "--prices-max-age=15m");
+    date("MSFT", ManualTime.START_MILLIS - 180 * MINUTE);
+    assertThat(proxy.quote(nextPrice("MSFT")).getPriceCents()).isEqualTo(5_00);
+    assertThat(rejection("MSFT")).isEqualTo(RejectionDetail.STALE_PRICE);
+    assertThat(proxy.quote(scheduled("MSFT")).getPriceCents()).isEqualTo(5_00);
+  }
+
+  @Test
+  void aTimeFromTheFutureStaysRefusedWhenTheClockHasCaughtUp() throws Exception {
+    start("finnhub");
+    long limit = ManualTime.START_MILLIS + 60_000;
+    date("KO", limit);
+    date("BRK.B", limit + 1);
+    date("BRK-B", limit + 1);
+    assertThat(cents("KO")).isEqualTo(5_00);
+    assertThat(failure(scheduled("BRK.B"))).hasMessageContaining("in the future");
+    proxy.time.pass(5 * MINUTE);
+    start("finnhub");
+    assertThat(failure(refresh("BRK-B"))).hasMessageContaining("in the future");
+    date("BRK.B", limit + 2);
+    assertThat(cents("BRK.B")).isEqualTo(5_00);
+  }
+
+  @Test
+  void aDateIsAcceptedOnceItHasBegunSomewhere() throws Exception {
+    start("finnhub");
+    long midnight = (ManualTime.START_MILLIS / 86_400_000 + 2) * 86_400_000;
+    date("KO", midnight);
+    date("PEP", midnight);
+    proxy.time.pass(midnight - 14 * 3_600_000 - 1 - ManualTime.START_MILLIS);
+    assertThat(failure(refresh("KO"))).hasMessageContaining("in the future");
+    proxy.time.pass(1);
+    assertThat(cents("PEP")).isEqualTo(5_00);
   }
 }

@@ -2,6 +2,7 @@ package io.rialto.node.metrics;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.rialto.node.ingress.Ingress;
@@ -45,6 +46,18 @@ final class QuoteMetrics implements MeterBinder {
         "clocks.apart",
         "Answers of quote proxies whose clock is far from log time.",
         QuoteFigures::getClocksApart);
+    Gauge.builder(
+            "rialto.symbols.unchecked",
+            ingress,
+            all -> all.adapter().quotes().getHealth().getUncheckedSymbols())
+        .description("Symbols with open orders for which the leader gets no price.")
+        .register(registry);
+    Gauge.builder(
+            "rialto.symbols.halted.by.move",
+            ingress,
+            all -> all.adapter().quotes().getHealth().getHaltedByMove())
+        .description("Symbols that a price move has halted; 0 unless this node leads.")
+        .register(registry);
     FunctionTimer.builder(
             "rialto.quote.age",
             ingress.sequencer().answered().counts(),

@@ -329,6 +329,24 @@ public final class Limits {
    */
   public static final int TRIGGER_REFRESH_SPREAD_MILLIS = 3_000;
 
+  /** How often the leader asks a quote proxy for its source and budget. */
+  public static final int PROXY_STATUS_MILLIS = 2_000;
+
+  /** A shorter wait for the price budget is not reported as unchecked orders. */
+  public static final int BUDGET_WAIT_REPORTED_MILLIS = 10_000;
+
+  /** With a daily budget, a scheduled symbol that is unchanged for so long is fetched hourly. */
+  public static final int PRICE_QUIET_MILLIS = 600_000;
+
+  /** Held symbols that are kept fresh at one time. */
+  public static final int VALUED_SYMBOLS_MAX = 1_024;
+
+  /** For how long one look at an account or the ranking keeps its symbols fresh. */
+  public static final int VALUATION_LOOK_MILLIS = 30_000;
+
+  /** Requests for held symbols in flight, and so begun in one refresh. */
+  public static final int VALUATIONS_OUTSTANDING_MAX = 4;
+
   // Reads.
 
   /** Threads that read single accounts. */

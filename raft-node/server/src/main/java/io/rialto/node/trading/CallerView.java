@@ -5,11 +5,13 @@ import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.trading.QueryContext;
 import io.rialto.node.machine.trading.Ranking;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
 /** Gives a typed query the state and the audit log, within its caller's rights and tier. */
-record CallerView(AskedQuery query, Semaphore archiveReaders, Rankings rankings)
+record CallerView(
+    AskedQuery query, Semaphore archiveReaders, Rankings rankings, WantedPrices wanted)
     implements QueryContext {
   @Override
   public StateReader state() {
@@ -24,6 +26,11 @@ record CallerView(AskedQuery query, Semaphore archiveReaders, Rankings rankings)
   @Override
   public boolean mayRead(String user) {
     return query.asker().mayRead(user) == null;
+  }
+
+  @Override
+  public void wantPrices(String user, Collection<String> symbols) {
+    wanted.want(user, symbols);
   }
 
   @Override

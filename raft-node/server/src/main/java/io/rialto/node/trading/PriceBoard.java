@@ -70,6 +70,11 @@ final class PriceBoard {
     return logTimeMillis - newestTime(symbol) <= Limits.QUOTE_AGE_MILLIS_MAX;
   }
 
+  /** Whether the symbol has a quote of at most this age, which is a minute or less. */
+  boolean isRecent(String symbol, long logTimeMillis, long ageMillisMax) {
+    return logTimeMillis - newestTime(symbol) <= ageMillisMax;
+  }
+
   private long newestTime(String symbol) {
     Submitted ahead = submitted.get(symbol);
     long time = appliedTimes.getOrDefault(symbol, Long.MIN_VALUE / 2);

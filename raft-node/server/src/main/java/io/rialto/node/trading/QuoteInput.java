@@ -9,10 +9,13 @@ import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.trading.DeclaredCall;
 import io.rialto.node.machine.trading.Figures;
 import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.PriceReader;
 import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
+import io.rialto.node.machine.trading.TradingStatus;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ReplicatedMachine;
+import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.EntryBuilder;
 import io.rialto.node.sequencer.ExternalInput;
 import io.rialto.node.sequencer.InputContext;
@@ -23,8 +26,10 @@ import io.rialto.node.trading.quotes.QuoteAsk;
 import io.rialto.node.trading.quotes.QuoteSource;
 import io.rialto.node.trading.quotes.QuoteUnavailableException;
 import io.rialto.node.trading.quotes.QuoteUnavailableException.Reason;
+import io.rialto.proto.calls.PlaceOrderRequest;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.log.MissingQuote;
+import io.rialto.proto.quotes.QuotePurpose;
 import io.rialto.proto.quotes.SignedQuote;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.RejectionDetail;
@@ -35,8 +40,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
-/** Gets quotes into the log, for commands and for armed triggers. The key is the symbol. */
+/**
+ * Gets quotes into the log: for commands, armed symbols and holdings. The key is the symbol. Under
+ * next-price, an armed symbol gets quotes only from {@link ScheduledFetches}.
+ */
 public final class QuoteInput implements ExternalInput {
 
   /** Of 2 to the power of 32: multiplied by it, numbers that are close lie far apart. */
@@ -54,11 +64,26 @@ public final class QuoteInput implements ExternalInput {
   private final ReplicatedMachine machine;
   private final QuoteSource source;
   private InputContext context;
+  private final OrderChecks checks = new OrderChecks();
+  private final WantedPrices wanted = new WantedPrices(() -> context.nanos());
+
+  /** Null until a term's first refresh. */
+  private ScheduledFetches scheduled;
+
+  private int ordersPerMinute;
 
   public QuoteInput(ReplicatedMachine machine, QuoteSource source) {
     this.machine = machine;
     this.source = source;
     this.priceNeed = new PriceNeed(machine);
+  }
+
+  OrderChecks checks() {
+    return checks;
+  }
+
+  WantedPrices wanted() {
+    return wanted;
   }
 
   @Override
@@ -71,15 +96,46 @@ public final class QuoteInput implements ExternalInput {
     if (command.hasCall()) {
       DeclaredCall<?> call = TypedCalls.declaration(machine, command.getCall());
       ByteString body = command.getCall().getBody();
-      return call.needsQuote(body) && !prices.valid(call.symbolOf(body), logTime)
-          ? call.symbolOf(body)
-          : null;
+      boolean isOrder =
+          command.getCall().getType().equals(PlaceOrderRequest.getDescriptor().getFullName());
+      boolean needsQuote = call.needsQuote(body) || (isOrder && isNextPrice());
+      return needsQuote && lacksQuote(call.symbolOf(body), logTime) ? call.symbolOf(body) : null;
     }
-    return switch (command.getKind()) {
-      case QUOTE, BUY, SELL ->
-          prices.valid(command.getSymbol(), logTime) ? null : command.getSymbol();
-      default -> null;
-    };
+    boolean needsQuote =
+        switch (command.getKind()) {
+          case QUOTE -> true;
+          case BUY, SELL -> !isNextPrice();
+          default -> false;
+        };
+    return needsQuote && lacksQuote(command.getSymbol(), logTime) ? command.getSymbol() : null;
+  }
+
+  private boolean lacksQuote(String symbol, long logTime) {
+    return !prices.isRecent(symbol, logTime, reuseMillis()) && !isScheduled(symbol);
+  }
+
+  private boolean isNextPrice() {
+    return TradingStatus.of(machine.standing()).fillsAtNextPrice();
+  }
+
+  /** How often an armed symbol is fetched. */
+  private long intervalMillis() {
+    TradingStatus status = TradingStatus.of(machine.standing());
+    return status.fillsAtNextPrice()
+        ? status.rules().getPriceIntervalMillis()
+        : Limits.QUOTE_AGE_MILLIS_MAX;
+  }
+
+  /** For how long commands and valuations make do with a quote. */
+  private long reuseMillis() {
+    return Math.min(intervalMillis(), Limits.QUOTE_AGE_MILLIS_MAX);
+  }
+
+  /** The state machine knows of orders that came since the last refresh. */
+  private boolean isScheduled(String symbol) {
+    return isNextPrice()
+        && (checks.isArmed(symbol)
+            || machine.withMachine(chassis -> PriceReader.isArmed(chassis, symbol)));
   }
 
   @Override
@@ -105,7 +161,15 @@ public final class QuoteInput implements ExternalInput {
   public void fetch(String symbol, Waiting operation, long logTime) {
     Command command = operation.command();
     ask(
-        new QuoteAsk(symbol, command.getUser(), command.getNumber(), logTime, false),
+        new QuoteAsk(
+            symbol,
+            command.getUser(),
+            command.getNumber(),
+            logTime,
+            false,
+            QuotePurpose.QUOTE_PURPOSE_UNSPECIFIED,
+            isNextPrice(),
+            ordersPerMinute),
         command.getNumber() == 0 ? operation : null);
   }
 
@@ -115,7 +179,12 @@ public final class QuoteInput implements ExternalInput {
       if (prices.admit(fresh, entryNumber, logTime)) {
         fresh.addTo(entry);
       }
-      context.wake(fresh.quote().getSymbol());
+      if (isNextPrice()) {
+        // A short interval may have passed already, and must not make its commands fetch again.
+        proceedWithLatestPrice(fresh.quote().getSymbol());
+      } else {
+        context.wake(fresh.quote().getSymbol());
+      }
     }
   }
 
@@ -138,6 +207,12 @@ public final class QuoteInput implements ExternalInput {
   public void forgetUnapplied() {
     asked.clear();
     pausedRefreshes.clear();
+    if (scheduled != null) {
+      scheduled.stop();
+    }
+    scheduled = null;
+    checks.follow(List.of());
+    wanted.forgetInFlight();
     prices.forgetUnapplied();
   }
 
@@ -160,8 +235,54 @@ public final class QuoteInput implements ExternalInput {
     return Figures.in(reply).quoteTimeMillis();
   }
 
-  /** Wants fresh quotes for those armed symbols whose quote ran out some while before log time. */
+  /** Fetches the armed symbols that are due, and then held ones that somebody looks at. */
   public void refresh(List<ArmedSymbol> armed, long logTime) {
+    boolean isNextPrice = isNextPrice();
+    long interval = intervalMillis();
+    checks.follow(armed);
+    ordersPerMinute = (int) ((TimeUnit.MINUTES.toMillis(armed.size()) + interval - 1) / interval);
+    // A new leader goes on where the last one stopped.
+    Map<String, Long> fetched =
+        scheduled == null && isNextPrice ? machine.withMachine(Trading::quoteTimes) : Map.of();
+    if (scheduled == null) {
+      scheduled = new ScheduledFetches(source, this::send, prices, checks);
+    }
+    scheduled.refresh(
+        isNextPrice ? armed : List.of(),
+        interval,
+        symbol -> fetched.getOrDefault(symbol, logTime),
+        logTime);
+    if (!isNextPrice) {
+      refreshTriggers(armed, logTime);
+    }
+    refreshHoldings(logTime);
+  }
+
+  private void refreshHoldings(long logTime) {
+    long reuseMillis = reuseMillis();
+    Predicate<String> needsPrice =
+        symbol ->
+            !checks.isArmed(symbol)
+                && !asked.containsKey(symbol)
+                && !prices.isFresh(symbol)
+                && !prices.isRecent(symbol, logTime, reuseMillis);
+    for (WantedPrices.Want want : wanted.take(needsPrice)) {
+      ask(
+          new QuoteAsk(
+              want.symbol(),
+              want.user(),
+              0,
+              logTime,
+              true,
+              QuotePurpose.VALUATION,
+              isNextPrice(),
+              ordersPerMinute),
+          null);
+    }
+  }
+
+  /** Wants fresh quotes for those armed symbols whose quote ran out some while before log time. */
+  private void refreshTriggers(List<ArmedSymbol> armed, long logTime) {
     long now = context.nanos();
     pausedRefreshes.values().removeIf(until -> until - now <= 0);
     armed.stream()
@@ -190,25 +311,63 @@ public final class QuoteInput implements ExternalInput {
       return;
     }
     asked.put(ask.symbol(), ask.forTrigger());
+    send(ask, (quote, failure) -> quoteSettled(ask, asker, quote, failure));
+  }
+
+  private void send(QuoteAsk ask, BiConsumer<SignedQuote, QuoteUnavailableException> then) {
     Optional<String> ahead = TimeRewind.diagnosis(ask.logTimeMillis(), context.stampMillis());
     context.whenFetched(
         ahead.isEmpty()
             ? source.fetch(ask)
             : CompletableFuture.failedFuture(QuoteUnavailableException.logTimeAhead(ahead.get())),
-        (quote, failure) -> quoteSettled(ask, asker, quote, failure));
+        (quote, failure) -> {
+          if (failure != null && !(failure instanceof QuoteUnavailableException)) {
+            throw new IllegalStateException("the quote desk failed", failure);
+          }
+
+          then.accept(quote, (QuoteUnavailableException) failure);
+        });
   }
 
-  private void quoteSettled(QuoteAsk ask, Waiting asker, SignedQuote quote, Throwable failure) {
-    asked.remove(ask.symbol());
-    if (failure == null) {
+  private void quoteSettled(
+      QuoteAsk ask, Waiting asker, SignedQuote quote, QuoteUnavailableException failure) {
+    String symbol = ask.symbol();
+    asked.remove(symbol);
+    if (ask.isValuation() && failure != null && OrderChecks.concernsAll(failure)) {
+      wanted.refused(symbol);
+    } else if (ask.isValuation()) {
+      wanted.served(symbol, reuseMillis());
+    }
+    if (isScheduled(symbol) || (ask.isValuation() && failure != null)) {
+      // Commands that joined it now need no quote, or ask for themselves.
+      context.wake(symbol);
+    } else if (failure == null) {
       boolean hitForAsker = !quote.getCached() && quote.getUser().equals(ask.user());
-      pausedRefreshes.remove(ask.symbol());
+      pausedRefreshes.remove(symbol);
+      checks.priced(symbol, "", ask.logTimeMillis());
       prices.addFresh(new FreshQuote(quote, hitForAsker ? asker : null));
-      return;
+    } else if (isNextPrice() && mayUseOldPrice(symbol, failure)) {
+      proceedWithLatestPrice(symbol);
+    } else {
+      checks.failed(symbol, failure, ask.logTimeMillis());
+      quoteFailed(ask, failure);
     }
-    if (!(failure instanceof QuoteUnavailableException unavailable)) {
-      throw new IllegalStateException("the quote desk failed", failure);
+  }
+
+  private boolean mayUseOldPrice(String symbol, QuoteUnavailableException failure) {
+    if (failure.reason() == Reason.REJECTED && failure.rejection() != RejectionDetail.STALE_PRICE) {
+      return false;
     }
+    try (StateView view = machine.briefView()) {
+      return PriceReader.hasPrice(view, symbol);
+    }
+  }
+
+  private void proceedWithLatestPrice(String symbol) {
+    context.proceedWithout(symbol, entry -> {});
+  }
+
+  private void quoteFailed(QuoteAsk ask, QuoteUnavailableException unavailable) {
     if (ask.forTrigger() && unavailable.pauseMillis() > 0) {
       pauseRefresh(ask.symbol(), unavailable.pauseMillis());
     } else if (unavailable.reason() == Reason.REJECTED && hasMissingQuotes()) {

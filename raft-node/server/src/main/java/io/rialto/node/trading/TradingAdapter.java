@@ -16,6 +16,7 @@ import io.rialto.node.machine.trading.AuditEvent;
 import io.rialto.node.machine.trading.ChangeReader;
 import io.rialto.node.machine.trading.EventCursor;
 import io.rialto.node.machine.trading.PriceHistory;
+import io.rialto.node.machine.trading.PriceReader;
 import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
 import io.rialto.node.machine.trading.TradingStatus;
@@ -28,6 +29,7 @@ import io.rialto.node.sequencer.Sequencer;
 import io.rialto.node.sequencer.SettingGate;
 import io.rialto.node.trading.quotes.QuoteDesk;
 import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.PriceHealth;
 import io.rialto.proto.cluster.QuoteFigures;
 import io.rialto.proto.cluster.Symbols;
 import io.rialto.proto.shape.CommandShape;
@@ -37,6 +39,7 @@ import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.DumpLogRequest;
 import io.rialto.proto.trading.LatestQuote;
 import io.rialto.proto.trading.MachineCall;
+import io.rialto.proto.trading.MissingPrice;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.Summary;
@@ -62,14 +65,18 @@ public final class TradingAdapter implements MachineAdapter {
   private final QuoteInput input;
   private final SymbolGate symbols;
   private final TypedCalls calls;
+  private final PriceAlarms alarms = new PriceAlarms(LOG::warn);
+
+  /** 0 unless this node leads, so that a halt raises one alert. */
+  private volatile int haltedByMove;
 
   public TradingAdapter(ReplicatedMachine machine, IngressOptions node, TradingOptions options) {
     this.machine = machine;
-    calls = new TypedCalls(machine);
     desk =
         new QuoteDesk(
             node.transport(), options.quoteProxies(), options.quoteKeys(), node.clock()::nanos);
     input = new QuoteInput(machine, desk);
+    calls = new TypedCalls(machine, input.wanted());
     symbols = new SymbolGate(machine, options.symbolsAtBootstrap());
   }
 
@@ -87,14 +94,37 @@ public final class TradingAdapter implements MachineAdapter {
   public void start(Sequencer sequencer, ScheduledExecutorService timer) {
     calls.polls().start(timer);
     timer.scheduleWithFixedDelay(
+        () -> watchPrices(sequencer), 0, Limits.PROXY_STATUS_MILLIS, TimeUnit.MILLISECONDS);
+    timer.scheduleWithFixedDelay(
         () -> refreshTriggers(sequencer),
         Limits.TRIGGER_REFRESH_MILLIS,
         Limits.TRIGGER_REFRESH_MILLIS,
         TimeUnit.MILLISECONDS);
   }
 
+  private void watchPrices(Sequencer sequencer) {
+    if (sequencer.leading()) {
+      desk.pollProxy();
+      alarms.saw(health(), System.nanoTime());
+    }
+  }
+
+  private PriceHealth health() {
+    PriceHealth.Builder health = desk.health().toBuilder().setHaltedByMove(haltedByMove);
+    input.checks().describe(health);
+    return health.build();
+  }
+
+  @Override
+  public List<MissingPrice> missingPrices(StateView view, String user) {
+    List<MissingPrice> missing = input.checks().missing();
+    Set<String> own = missing.isEmpty() ? Set.of() : PriceReader.orderSymbols(view, user);
+    return missing.stream().filter(price -> own.contains(price.getSymbol())).toList();
+  }
+
   private void refreshTriggers(Sequencer sequencer) {
     try {
+      haltedByMove = sequencer.leading() ? TradingStatus.of(machine.standing()).haltedByMove() : 0;
       if (sequencer.leading()) {
         List<ArmedSymbol> armed = machine.withMachine(Trading::armedSymbols);
         sequencer.whileLeading(logTime -> input.refresh(armed, logTime));
@@ -145,6 +175,7 @@ public final class TradingAdapter implements MachineAdapter {
         .setClocksApart(quotes.clocksApart())
         .setFetched(quotes.fetched())
         .setFailing(quotes.isFailing())
+        .setHealth(health())
         .build();
   }
 

@@ -31,14 +31,16 @@ record TypedCalls(
     CallRules rules,
     EventPolls polls,
     Semaphore archiveReaders,
-    Rankings rankings) {
-  TypedCalls(ReplicatedMachine machine) {
+    Rankings rankings,
+    WantedPrices wanted) {
+  TypedCalls(ReplicatedMachine machine, WantedPrices wanted) {
     this(
         machine,
         rulesOf(machine),
         new EventPolls(machine),
         new Semaphore(Limits.EVENT_ARCHIVE_READERS_MAX),
-        new Rankings());
+        new Rankings(),
+        wanted);
   }
 
   private static CallRules rulesOf(ReplicatedMachine machine) {
@@ -96,7 +98,7 @@ record TypedCalls(
         Rows.formOf(query.view()) < Rows.SEVENTH_FORM
             ? Refusal.overloaded("the cluster is being upgraded")
             : null);
-    return declared.answer(request, new CallerView(query, archiveReaders, rankings));
+    return declared.answer(request, new CallerView(query, archiveReaders, rankings, wanted));
   }
 
   private static <Q extends Message> Q parse(DeclaredCall<Q> declared, MachineCall call) {

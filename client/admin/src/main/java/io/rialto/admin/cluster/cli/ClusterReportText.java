@@ -7,10 +7,12 @@ import io.rialto.admin.cluster.ClusterReport;
 import io.rialto.proto.cluster.MachineStatus;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.PriceHealth;
 import io.rialto.proto.cluster.Problem;
 import io.rialto.proto.quotes.BreakerState;
 import io.rialto.proto.quotes.HttpSourceStatus;
 import io.rialto.proto.quotes.QuoteProxyStatus;
+import io.rialto.proto.shape.PriceProblems;
 import io.rialto.proto.shape.SymbolRules;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +50,10 @@ final class ClusterReportText {
     service(text, "quote proxy", report.quoteProxy());
     report.quoteFigures().ifPresent(figures -> text.append(line(figures)));
     service(text, "quote simulator", report.quoteSimulator());
+    PriceHealth prices = prices(report);
+    Stream.of(unchecked(prices), PriceProblems.halted(prices))
+        .filter(sentence -> !sentence.isEmpty())
+        .forEach(sentence -> text.append(sentence).append(System.lineSeparator()));
     text.append(builds(report));
     // Nodes that wait for the same say so in the same words.
     Stream.of(
@@ -72,6 +78,25 @@ final class ClusterReportText {
 
     text.append(verdict(report)).append(System.lineSeparator());
     return text.toString();
+  }
+
+  private static PriceHealth prices(ClusterReport report) {
+    return report.nodes().stream()
+        .filter(node -> report.leader().filter(node.id()::equals).isPresent())
+        .flatMap(node -> node.status().stream())
+        .map(status -> status.getQuotes().getHealth())
+        .findFirst()
+        .orElse(PriceHealth.getDefaultInstance());
+  }
+
+  private static String unchecked(PriceHealth prices) {
+    return prices.getUncheckedSymbols() == 0
+        ? ""
+        : (PriceProblems.unchecked(prices)
+                + " Symbols with open orders and no price: "
+                + prices.getUncheckedSymbols()
+                + ".")
+            .strip();
   }
 
   /** Names a read replica whose row does not show its role. */
@@ -219,6 +244,12 @@ final class ClusterReportText {
     addMembers(json.putArray("readReplicas"), report.readReplicas());
     ObjectNode quoteProxy = json(report.quoteProxy());
     report.quoteFigures().ifPresent(figures -> addFigures(quoteProxy, figures));
+    PriceHealth prices = prices(report);
+    json.putObject("prices")
+        .put("source", prices.getSourceName())
+        .put("uncheckedSymbols", prices.getUncheckedSymbols())
+        .put("uncheckedReason", prices.getUncheckedReason())
+        .put("haltedByMove", prices.getHaltedByMove());
     json.set("quoteProxy", quoteProxy);
     json.set("quoteSimulator", json(report.quoteSimulator()));
     return json;

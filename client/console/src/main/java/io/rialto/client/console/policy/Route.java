@@ -59,6 +59,7 @@ public enum Route {
   /** Fewer than the threads that it shares with {@link #EVENT}. */
   AUDIT_LOG("/audit-log.xml", Caller.LOGIN, 0, 6, 2, 3),
   /** A search can read every account. */
+  MISSING_PRICES("/call/missing-prices", Caller.LOGIN, CALL_BYTES_MAX, 32, 4, 8),
   ACCOUNTS("/call/accounts", Caller.LOGIN, CALL_BYTES_MAX, 1, 1, 1),
   USERS(
       "/call/users /call/put-user /call/reset-code /call/set-tier",

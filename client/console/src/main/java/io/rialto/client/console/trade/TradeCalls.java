@@ -11,15 +11,21 @@ import io.rialto.client.console.web.PageCalls.Answer;
 import io.rialto.client.console.web.PageCalls.Call;
 import io.rialto.client.console.web.PageCalls.Question;
 import io.rialto.proto.shape.Money;
+import io.rialto.proto.shape.PriceProblems;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.LatestQuote;
+import io.rialto.proto.trading.MissingPrice;
+import io.rialto.proto.trading.ResultCode;
+import io.rialto.proto.trading.SummaryReply;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.eclipse.jetty.http.HttpException;
+import org.eclipse.jetty.http.HttpStatus;
 
 /** Commands that viewers send, and what the audit log says of them. Thread-safe. */
 public final class TradeCalls {
@@ -42,7 +48,43 @@ public final class TradeCalls {
         "accounts",
         this::search,
         "prices",
-        this::prices);
+        this::prices,
+        "missing-prices",
+        this::missingPrices);
+  }
+
+  /** Why an account's open orders get no prices. The read is strict, because the leader knows. */
+  private CompletableFuture<Answer> missingPrices(Question question) {
+    return visitors
+        .begin(
+            question.token(), client -> client.summary(question.text("user"), Consistency.STRICT))
+        .thenApply(
+            reply -> {
+              if (reply.getCode() != ResultCode.OK && reply.getCode() != ResultCode.UNKNOWN_USER) {
+                throw refusal(reply);
+              }
+              ObjectNode json = JsonNodeFactory.instance.objectNode();
+              ArrayNode missing = json.putArray("missing");
+              for (MissingPrice price : reply.getMissingPricesList()) {
+                missing
+                    .addObject()
+                    .put("symbol", price.getSymbol())
+                    .put("reason", price.getReason())
+                    .put("text", PriceProblems.text(price.getReason()))
+                    .put("since", price.getSinceMillis());
+              }
+              return Answer.of(json);
+            });
+  }
+
+  private static RuntimeException refusal(SummaryReply reply) {
+    int status =
+        switch (reply.getCode()) {
+          case INVALID_ARGUMENT -> HttpStatus.BAD_REQUEST_400;
+          case PERMISSION_DENIED, NOT_LOGGED_IN -> HttpStatus.FORBIDDEN_403;
+          default -> HttpStatus.SERVICE_UNAVAILABLE_503;
+        };
+    return new HttpException.RuntimeException(status, reply.getMessage());
   }
 
   /** A symbol's quotes in the log, as pairs of time and price. */

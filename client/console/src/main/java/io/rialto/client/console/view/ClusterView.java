@@ -1,11 +1,13 @@
 package io.rialto.client.console.view;
 
 import com.google.protobuf.ByteString;
+import io.rialto.proto.cluster.PriceHealth;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A cluster at one moment.
@@ -33,6 +35,25 @@ public record ClusterView(long timeMillis, List<NodeView> nodes) {
 
   boolean hasPrices() {
     return leader().filter(node -> node.latest().getQuotes().getFailing()).isEmpty();
+  }
+
+  /** The leader's. Until it knows the source, that is named by any node that has known it. */
+  PriceHealth prices() {
+    PriceHealth health =
+        leader()
+            .map(node -> node.latest().getQuotes().getHealth())
+            .orElse(PriceHealth.getDefaultInstance());
+    Stream<String> known =
+        nodes.stream()
+            .map(NodeView::latest)
+            .flatMap(
+                node ->
+                    Stream.of(node.getPriceSource(), node.getQuotes().getHealth().getSourceName()));
+    return health.getSourceName().isEmpty()
+        ? health.toBuilder()
+            .setSourceName(known.filter(name -> !name.isEmpty()).findFirst().orElse(""))
+            .build()
+        : health;
   }
 
   long serving() {

@@ -89,6 +89,7 @@ public final class Frames {
     boolean isExchange = statuses.stream().anyMatch(node -> node.getSymbols() == Symbols.EXCHANGE);
     frame.put("symbols", isExchange ? "exchange" : "course");
     frame.put("hasPrices", cluster.hasPrices());
+    new PriceView(cluster.prices()).put(frame.putObject("prices"));
     frame.put(
         "pricesReceived",
         cluster.leader().map(node -> node.latest().getQuotes().getReceived()).orElse(0L));

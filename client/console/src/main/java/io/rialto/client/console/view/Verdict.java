@@ -126,6 +126,10 @@ record Verdict(Level level, String text, String help) {
               "Not healthy: " + sick + ".",
               "Runbook: docs/operating/sick-nodes.md"));
     }
+    Optional<Verdict> prices = new PriceView(cluster.prices()).trouble();
+    if (prices.isPresent()) {
+      return prices;
+    }
     if (!cluster.hasPrices()) {
       return Optional.of(
           new Verdict(

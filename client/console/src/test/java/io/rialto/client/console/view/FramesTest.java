@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rialto.proto.cluster.HostFigures;
 import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.PriceHealth;
 import io.rialto.proto.cluster.Role;
 import io.rialto.proto.cluster.ServiceFigures;
 import io.rialto.proto.cluster.SuccessionFigures;
 import io.rialto.proto.shape.AnswerTimes;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Sums of two answers, a second apart, become figures. */
@@ -106,5 +108,24 @@ class FramesTest {
     assertThat(events.at("/0/text").asText()).isEqualTo("n1 is unreachable");
     assertThat(events.at("/1/text").asText())
         .isEqualTo("n2 became leader, 420 ms after the previous one was lost");
+  }
+
+  @Test
+  void uncheckedOrdersAndHaltsAreWarningsBesideTheSourceAndItsBudget() {
+    NodeStatus.Builder status = status("n1", Role.LEADER, 1);
+    PriceHealth.Builder health =
+        status.getQuotesBuilder().getHealthBuilder().setSourceName("twelvedata");
+    health.getHttpSourceBuilder().setPerDay(16).setDayLeft(4);
+    Supplier<JsonNode> frame =
+        () -> frame(NodeView.unheard("n1", "n1:7000").answered(status.build(), 1_000, 3));
+    assertThat(frame.get().at("/verdict/level").asText()).isEqualTo("good");
+    assertThat(frame.get().get("prices").toString())
+        .contains("twelvedata", "\"dayLeft\":4", "\"perMinute\":null");
+    health.setHaltedByMove(2);
+    assertThat(frame.get().at("/verdict/text").asText()).endsWith("halted 2 symbols.");
+    health.setHaltedByMove(0).setUncheckedReason("BUDGET");
+    assertThat(frame.get().at("/verdict/level").asText()).isEqualTo("warning");
+    assertThat(frame.get().at("/prices/uncheckedText").asText())
+        .contains("not being checked", "budget");
   }
 }

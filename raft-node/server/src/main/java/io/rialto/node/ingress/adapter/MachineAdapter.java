@@ -17,6 +17,7 @@ import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.DumpLogRequest;
 import io.rialto.proto.trading.LatestQuote;
 import io.rialto.proto.trading.MachineCall;
+import io.rialto.proto.trading.MissingPrice;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.Summary;
@@ -96,6 +97,11 @@ public interface MachineAdapter {
 
   default Optional<Summary> summary(StateView view, String user) {
     return Optional.empty();
+  }
+
+  /** Why a user's open orders get no prices, as far as this node knows. */
+  default List<MissingPrice> missingPrices(StateView view, String user) {
+    return List.of();
   }
 
   /** Where the event feed goes on after summaries out of this view; empty if there is none. */

@@ -321,6 +321,7 @@ public final class Reads {
         reply.setCode(ResultCode.UNKNOWN_USER).setMessage("there is no user " + user);
       } else {
         reply.setSummary(summary).setEventCursor(adapter.eventCursor(view));
+        reply.addAllMissingPrices(adapter.missingPrices(view, user));
       }
       out.onNext(reply.build());
     }

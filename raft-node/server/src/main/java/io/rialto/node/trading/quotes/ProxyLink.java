@@ -4,6 +4,8 @@ import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Transport;
+import io.rialto.proto.quotes.QuoteProxyStatus;
+import io.rialto.proto.quotes.QuoteProxyStatusRequest;
 import io.rialto.proto.quotes.QuoteRequest;
 import io.rialto.proto.quotes.QuotesGrpc;
 import io.rialto.proto.quotes.SignedQuote;
@@ -39,6 +41,12 @@ final class ProxyLink {
 
   void ask(QuoteRequest request, long deadlineMillis, StreamObserver<SignedQuote> answer) {
     quotes.withDeadlineAfter(deadlineMillis, TimeUnit.MILLISECONDS).getQuote(request, answer);
+  }
+
+  void status(StreamObserver<QuoteProxyStatus> answer) {
+    quotes
+        .withDeadlineAfter(Limits.QUOTE_CALL_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        .status(QuoteProxyStatusRequest.getDefaultInstance(), answer);
   }
 
   /** Left alone, a channel that could not connect tries again after up to two minutes. */

@@ -1,6 +1,8 @@
 package io.rialto.node.trading.quotes;
 
 import io.rialto.node.ops.Limits;
+import io.rialto.proto.quotes.QuotePurpose;
+import io.rialto.proto.quotes.QuoteRequest;
 
 /**
  * A wish for a price.
@@ -10,9 +12,56 @@ import io.rialto.node.ops.Limits;
  * @param number the transaction that needs it, 0 if unnumbered
  * @param logTimeMillis log time now, as the leader knows it
  * @param forTrigger whether it is for an armed trigger and no command waits for it
+ * @param purpose this and the next two as in quotes.proto's QuoteRequest
  */
 public record QuoteAsk(
-    String symbol, String user, long number, long logTimeMillis, boolean forTrigger) {
+    String symbol,
+    String user,
+    long number,
+    long logTimeMillis,
+    boolean forTrigger,
+    QuotePurpose purpose,
+    boolean isNextPrice,
+    int ordersPerMinute) {
+
+  /** For a command or a trigger under the default rules. */
+  public QuoteAsk(String symbol, String user, long number, long logTimeMillis, boolean forTrigger) {
+    this(
+        symbol,
+        user,
+        number,
+        logTimeMillis,
+        forTrigger,
+        QuotePurpose.QUOTE_PURPOSE_UNSPECIFIED,
+        false,
+        0);
+  }
+
+  public boolean isScheduled() {
+    return purpose == QuotePurpose.SCHEDULE;
+  }
+
+  public boolean isValuation() {
+    return purpose == QuotePurpose.VALUATION;
+  }
+
+  /** Asks with the same key may share a request. */
+  String key() {
+    return isScheduled() ? "scheduled " + symbol : symbol;
+  }
+
+  QuoteRequest request(boolean givesWay) {
+    return QuoteRequest.newBuilder()
+        .setSymbol(symbol)
+        .setUser(user)
+        .setNumber(number)
+        .setForTrigger(givesWay)
+        .setNotOlderThanMillis(notOlderThanMillis())
+        .setPurpose(purpose)
+        .setNextPrice(isNextPrice)
+        .setOrdersPerMinute(ordersPerMinute)
+        .build();
+  }
 
   /** A quote from before this is of no use. */
   public long notOlderThanMillis() {

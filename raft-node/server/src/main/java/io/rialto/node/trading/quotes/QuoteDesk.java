@@ -5,9 +5,11 @@ import io.grpc.stub.StreamObserver;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.trading.quotes.QuoteUnavailableException.Reason;
+import io.rialto.proto.cluster.PriceHealth;
 import io.rialto.proto.quotes.QuoteFailure;
 import io.rialto.proto.quotes.QuoteRequest;
 import io.rialto.proto.quotes.SignedQuote;
+import io.rialto.proto.shape.PriceProblems;
 import io.rialto.proto.shape.QuoteFailures;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -34,6 +36,7 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(QuoteDesk.class);
 
   private final List<ProxyLink> proxies;
+  private final ProxyWatch watch;
   private final QuoteCheck check;
   private final LongSupplier nanos;
   private final ClockAlarm clockAlarm;
@@ -96,6 +99,7 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
     long pauseMillis;
 
     String lastFault = "no quote proxy has answered";
+    String lastProblem = PriceProblems.PROXY_DOWN;
 
     Flight(QuoteAsk ask) {
       this.ask = ask;
@@ -122,6 +126,7 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
 
   QuoteDesk(List<ProxyLink> proxies, QuoteKeys keys, LongSupplier nanos) {
     this.proxies = proxies;
+    this.watch = new ProxyWatch(proxies);
     this.nanos = nanos;
     this.clockAlarm = new ClockAlarm(nanos, LOG::warn);
     this.check = new QuoteCheck(keys);
@@ -158,6 +163,21 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
         });
   }
 
+  /** Brings {@link #health} up to date, in the background. */
+  public void pollProxy() {
+    onDeskThread(() -> watch.poll(preferredPlace));
+  }
+
+  /** The fields that describe the proxy and its source. */
+  public PriceHealth health() {
+    return watch.health();
+  }
+
+  @Override
+  public boolean hasDailyBudget() {
+    return health().getHttpSource().hasPerDay();
+  }
+
   public Figures figures() {
     return new Figures(
         received.sum(),
@@ -180,7 +200,7 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
   }
 
   private void join(QuoteAsk ask, CompletableFuture<SignedQuote> quote) {
-    Flight flight = flights.get(ask.symbol());
+    Flight flight = flights.get(ask.key());
     boolean isNew = flight == null;
     if (isNew) {
       flight = new Flight(ask);
@@ -199,9 +219,12 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
   }
 
   private void begin(Flight flight) {
-    flights.put(flight.ask.symbol(), flight);
+    flights.put(flight.ask.key(), flight);
     if (proxies.isEmpty()) {
       giveUp(flight, "this node has no quote proxy", Reason.NOBODY_TO_ASK);
+    } else if (flight.ask.isScheduled()) {
+      // The schedule bounds its own requests, and waits for no place that traders can occupy.
+      depart(flight);
     } else if (mayTakeTurn(flight)) {
       takeTurn(flight);
     } else if (line(flight).size() < Limits.QUOTES_WAITING_MAX) {
@@ -235,6 +258,10 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
     outstanding++;
     refreshesOutstanding += flight.isRefresh ? 1 : 0;
     flight.hasTurn = true;
+    depart(flight);
+  }
+
+  private void depart(Flight flight) {
     flight.firstPlace = preferredPlace;
     flight.deadlineNanos =
         nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(Limits.QUOTE_DEADLINE_MILLIS);
@@ -255,14 +282,7 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
     if (flight.tries > 0) {
       proxy.connectAtOnce();
     }
-    QuoteRequest request =
-        QuoteRequest.newBuilder()
-            .setSymbol(flight.ask.symbol())
-            .setUser(flight.ask.user())
-            .setNumber(flight.ask.number())
-            .setForTrigger(flight.isRefresh)
-            .setNotOlderThanMillis(flight.ask.notOlderThanMillis())
-            .build();
+    QuoteRequest request = flight.ask.request(flight.isRefresh);
     long deadlineMillis = Math.min(leftMillis, Limits.QUOTE_CALL_MILLIS_MAX);
     proxy.ask(request, deadlineMillis, new Answer(flight, place));
   }
@@ -313,6 +333,7 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
         LOG.warn("refused a quote for {}: {}", flight.ask.symbol(), fault.get());
       }
       flight.wasRefused = true;
+      flight.lastProblem = PriceProblems.QUOTE_REFUSED;
       tryNext(flight, "a quote was refused: " + fault.get(), 0);
       return;
     }
@@ -338,17 +359,36 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
       clockAlarm.refusedToAsk(
           proxies.get(place).endpoint(), description, flight.ask, flight.waitedMillis());
     }
+    flight.lastProblem = said.getProblem().isEmpty() ? problemOf(status, said) : said.getProblem();
     tryNext(
         flight,
         status.getCode() + (description == null ? "" : ": " + description),
         said.getRetryAfterMillis());
   }
 
-  private void tryNext(Flight flight, String fault, long pauseMillis) {
-    // A refresh that has to wait for the budget says nothing about commands' prices.
-    if (!flight.isRefresh || pauseMillis == 0) {
+  /** For a call that got no answer, or one from an older proxy. */
+  private String problemOf(Status status, QuoteFailure said) {
+    return switch (status.getCode()) {
+      case FAILED_PRECONDITION -> PriceProblems.CLOCK_SKEW;
+      case DEADLINE_EXCEEDED ->
+          watch.isSilent() ? PriceProblems.PROXY_DOWN : PriceProblems.SOURCE_ERROR;
+      default ->
+          said.getRetryAfterMillis() > 0 ? PriceProblems.SOURCE_ERROR : PriceProblems.PROXY_DOWN;
+    };
+  }
+
+  private void countFailure(Flight flight) {
+    // One that may use only a part of the budget says nothing about the rest.
+    boolean isRationed = flight.isRefresh || flight.ask.isNextPrice();
+    if (flight.lastProblem.equals(PriceProblems.SOURCE_ERROR)) {
+      outage.symbolFailed(flight.ask.symbol(), nanos.getAsLong());
+    } else if (!isRationed || !flight.lastProblem.equals(PriceProblems.BUDGET)) {
       outage.failed(nanos.getAsLong());
     }
+  }
+
+  private void tryNext(Flight flight, String fault, long pauseMillis) {
+    countFailure(flight);
     boolean beginsRound = flight.tries % proxies.size() == 0;
     flight.pauseMillis = beginsRound ? pauseMillis : Math.min(pauseMillis, flight.pauseMillis);
     flight.lastFault = fault;
@@ -359,10 +399,9 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
       return;
     }
     // A command that waited out the pause here could pass its client's deadline, and end unknown.
-    if (flight.pauseMillis > 0 && (!flight.isRefresh || flight.pauseMillis >= leftMillis(flight))) {
-      QuoteFailure paused =
-          QuoteFailure.newBuilder().setRetryAfterMillis(flight.pauseMillis).build();
-      giveUp(flight, new QuoteUnavailableException(fault, Reason.PAUSED, paused));
+    boolean mayWait = flight.isRefresh && !flight.ask.isScheduled() && !flight.ask.isValuation();
+    if (flight.pauseMillis > 0 && (!mayWait || flight.pauseMillis >= leftMillis(flight))) {
+      giveUp(flight, fault, Reason.PAUSED);
       return;
     }
     long backoff =
@@ -381,7 +420,12 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
     if (reason == Reason.NOT_IN_TIME) {
       LOG.warn("no quote for {}: {}", flight.ask.symbol(), why);
     }
-    giveUp(flight, new QuoteUnavailableException(why, reason));
+    QuoteFailure said =
+        QuoteFailure.newBuilder()
+            .setProblem(flight.lastProblem)
+            .setRetryAfterMillis(reason == Reason.PAUSED ? flight.pauseMillis : 0)
+            .build();
+    giveUp(flight, new QuoteUnavailableException(why, reason, said));
   }
 
   private void giveUp(Flight flight, QuoteUnavailableException failure) {
@@ -393,7 +437,7 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
 
   /** The flight is over: the symbol may be asked for again, and the next one has its turn. */
   private void land(Flight flight) {
-    flights.remove(flight.ask.symbol());
+    flights.remove(flight.ask.key());
     if (!flight.hasTurn) {
       line(flight).remove(flight);
       return;

@@ -11,4 +11,9 @@ public interface QuoteSource {
 
   /** A command now waits for a symbol that was requested for a trigger. */
   void hurry(String symbol);
+
+  /** Whether the price source is known to have a limit per day. */
+  default boolean hasDailyBudget() {
+    return false;
+  }
 }

@@ -2,6 +2,7 @@ package io.rialto.node.trading.quotes;
 
 import io.rialto.node.ops.Limits;
 import io.rialto.proto.quotes.QuoteFailure;
+import io.rialto.proto.shape.PriceProblems;
 import io.rialto.proto.trading.RejectionDetail;
 
 /** No quote could be had. The message says why, for the sender of the command. */
@@ -41,7 +42,10 @@ public final class QuoteUnavailableException extends Exception {
     return new QuoteUnavailableException(
         message,
         Reason.PAUSED,
-        QuoteFailure.newBuilder().setRetryAfterMillis(Limits.RETRY_QUOTE_MILLIS_MAX).build());
+        QuoteFailure.newBuilder()
+            .setProblem(PriceProblems.CLOCK_SKEW)
+            .setRetryAfterMillis(Limits.RETRY_QUOTE_MILLIS_MAX)
+            .build());
   }
 
   /** For how long the same request would fail again; 0 if that is not known. */
@@ -52,6 +56,14 @@ public final class QuoteUnavailableException extends Exception {
   /** Why the source has no price, if it is {@link Reason#REJECTED}. */
   public RejectionDetail rejection() {
     return failure.getReason();
+  }
+
+  /** As trading.proto's MissingPrice has it. */
+  public String problem() {
+    if (reason == Reason.REJECTED) {
+      return rejection().name();
+    }
+    return failure.getProblem().isEmpty() ? PriceProblems.PROXY_DOWN : failure.getProblem();
   }
 
   public Reason reason() {

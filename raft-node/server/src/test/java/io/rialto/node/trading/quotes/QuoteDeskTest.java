@@ -7,7 +7,11 @@ import static org.awaitility.Awaitility.await;
 import io.grpc.Status;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Transport;
+import io.rialto.proto.cluster.PriceHealth;
+import io.rialto.proto.quotes.QuoteFailure;
+import io.rialto.proto.quotes.QuotePurpose;
 import io.rialto.proto.quotes.SignedQuote;
+import io.rialto.proto.shape.PriceProblems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -390,5 +394,56 @@ class QuoteDeskTest {
     assertThatThrownBy(() -> QuoteKeys.ofFile(keys))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("key1 not-base64!");
+  }
+
+  @Test
+  void aScheduledFetchNeitherJoinsALookupNorWaitsForItsPlace() {
+    for (int symbol = 0; symbol <= Limits.QUOTES_OUTSTANDING_MAX; symbol++) {
+      proxy.hold(name(symbol));
+      assertThat(desk.fetch(ask(name(symbol)))).isNotDone();
+    }
+    String waiting = name(Limits.QUOTES_OUTSTANDING_MAX);
+    proxy.release(waiting);
+    assertThat(
+            desk.fetch(
+                new QuoteAsk(
+                    waiting,
+                    "bob",
+                    1,
+                    System.currentTimeMillis(),
+                    true,
+                    QuotePurpose.SCHEDULE,
+                    true,
+                    0)))
+        .succeedsWithin(PATIENCE);
+    assertThat(proxy.requestsFor(waiting)).isEqualTo(1);
+  }
+
+  @Test
+  void errorsForOneSymbolAreNoOutageButThoseForThreeAre() {
+    proxy.fail(
+        Status.UNAVAILABLE,
+        QuoteFailure.newBuilder()
+            .setProblem(PriceProblems.SOURCE_ERROR)
+            .setRetryAfterMillis(2_000)
+            .build());
+    for (String symbol : List.of("A", "A", "A", "A", "B", "C")) {
+      assertThat(desk.figures().isFailing()).isFalse();
+      assertThat(desk.fetch(ask(symbol))).failsWithin(PATIENCE);
+    }
+    assertThat(desk.figures().isFailing()).isTrue();
+  }
+
+  @Test
+  void theSourceAndASilentProxyAreKnownWithoutAQuote() throws InterruptedException {
+    await().atMost(PATIENCE).until(() -> polled().getSourceName().equals("simulated"));
+    proxy.stop();
+    await().atMost(PATIENCE).until(() -> polled().getProxySilent());
+    assertThat(desk.health().getSourceName()).isEqualTo("simulated");
+  }
+
+  private PriceHealth polled() {
+    desk.pollProxy();
+    return desk.health();
   }
 }

@@ -6,6 +6,8 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.ops.Transport;
 import io.rialto.proto.quotes.QuoteFailure;
+import io.rialto.proto.quotes.QuoteProxyStatus;
+import io.rialto.proto.quotes.QuoteProxyStatusRequest;
 import io.rialto.proto.quotes.QuoteRequest;
 import io.rialto.proto.quotes.QuotesGrpc;
 import io.rialto.proto.quotes.SignedQuote;
@@ -194,6 +196,12 @@ public final class ScriptedQuoteProxy extends QuotesGrpc.QuotesImplBase implemen
     if (waiting == null) {
       answer(request, out);
     }
+  }
+
+  @Override
+  public void status(QuoteProxyStatusRequest request, StreamObserver<QuoteProxyStatus> out) {
+    out.onNext(QuoteProxyStatus.newBuilder().setSourceName("simulated").build());
+    out.onCompleted();
   }
 
   private void answer(QuoteRequest request, StreamObserver<SignedQuote> out) {

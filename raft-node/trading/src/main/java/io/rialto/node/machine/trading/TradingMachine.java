@@ -185,6 +185,10 @@ public final class TradingMachine implements Machine {
     return quotes.times();
   }
 
+  boolean isArmed(String symbol) {
+    return triggers.isArmed(symbol);
+  }
+
   List<ArmedSymbol> armedSymbols() {
     List<ArmedSymbol> symbols = new ArrayList<>();
     for (ArmedTrigger first : triggers.firsts()) {

@@ -1,0 +1,63 @@
+package io.rialto.client.console.view;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.proto.cluster.PriceHealth;
+import io.rialto.proto.quotes.HttpSourceStatus;
+import io.rialto.proto.shape.PriceProblems;
+import java.util.Optional;
+
+/** What every visitor is told about the price source. */
+record PriceView(PriceHealth health) {
+  private static final String HELP =
+      "Check the quote proxy and its source: ./rialto cluster status";
+
+  void put(ObjectNode json) {
+    HttpSourceStatus source = health.getHttpSource();
+    json.put("source", health.getSourceName())
+        .put("proxyAnswers", !health.getProxySilent())
+        .put("keyRejected", source.getKeyRejected())
+        .put("pausedMillis", source.getPausedMillis())
+        .put("perMinute", source.hasPerMinute() ? Long.valueOf(source.getPerMinute()) : null)
+        .put("minuteLeft", source.hasPerMinute() ? Long.valueOf(source.getMinuteLeft()) : null)
+        .put("perDay", source.hasPerDay() ? Long.valueOf(source.getPerDay()) : null)
+        .put("dayLeft", source.hasPerDay() ? Long.valueOf(source.getDayLeft()) : null)
+        .put("uncheckedReason", health.getUncheckedReason())
+        .put("uncheckedText", PriceProblems.unchecked(health))
+        .put("uncheckedSymbols", health.getUncheckedSymbols())
+        .put("haltedByMove", health.getHaltedByMove());
+  }
+
+  Optional<Verdict> trouble() {
+    return warning(PriceProblems.unchecked(health), HELP)
+        .or(
+            () ->
+                warning(
+                    health.getProxySilent() ? "No prices arrive. No quote proxy answers." : "",
+                    HELP))
+        .or(
+            () ->
+                warning(
+                    health.getHttpSource().getKeyRejected()
+                        ? "The price source rejects the API key."
+                        : "",
+                    HELP))
+        .or(
+            () ->
+                warning(
+                    PriceProblems.halted(health),
+                    "See ./rialto halts, then enter the split or resume."))
+        .or(
+            () ->
+                warning(
+                    health.getUncheckedSymbols() > 0
+                        ? "Some symbols with open orders get no price."
+                        : "",
+                    HELP));
+  }
+
+  private static Optional<Verdict> warning(String text, String help) {
+    return text.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Verdict(Verdict.Level.WARNING, text, help));
+  }
+}

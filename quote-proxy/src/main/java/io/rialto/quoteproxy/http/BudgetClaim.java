@@ -1,0 +1,36 @@
+package io.rialto.quoteproxy.http;
+
+import io.rialto.quoteproxy.legacy.Demand;
+import io.rialto.quoteproxy.legacy.FetchTerms;
+
+/** Which part of a {@link RequestBudget} a request may use. */
+enum BudgetClaim {
+  COMMAND,
+  /** A trigger refresh, a hedge or a refresh-ahead. */
+  BACKGROUND,
+  VALUATION,
+  SCHEDULE,
+  NEXT_PRICE_COMMAND,
+  NEXT_PRICE_VALUATION;
+
+  static BudgetClaim of(FetchTerms terms, Demand.Want want) {
+    if (terms.isScheduled()) {
+      return SCHEDULE;
+    }
+    if (terms.isNextPrice()) {
+      return terms.isValuation() ? NEXT_PRICE_VALUATION : NEXT_PRICE_COMMAND;
+    }
+    if (want == Demand.Want.WAITED_FOR) {
+      return COMMAND;
+    }
+    return terms.isValuation() ? VALUATION : BACKGROUND;
+  }
+
+  boolean isBackground() {
+    return this == BACKGROUND || this == SCHEDULE;
+  }
+
+  boolean isValuation() {
+    return this == VALUATION || this == NEXT_PRICE_VALUATION;
+  }
+}

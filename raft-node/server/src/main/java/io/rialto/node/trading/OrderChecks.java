@@ -1,0 +1,112 @@
+package io.rialto.node.trading;
+
+import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.trading.quotes.QuoteUnavailableException;
+import io.rialto.proto.cluster.PriceHealth;
+import io.rialto.proto.shape.PriceProblems;
+import io.rialto.proto.trading.MissingPrice;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Which symbols have open orders, which of them get no price, and why. Thread-safe. */
+final class OrderChecks {
+  /** Reasons that can concern one symbol while others have prices. */
+  private static final Set<String> OF_ONE_SYMBOL =
+      Set.of(
+          PriceProblems.SOURCE_ERROR,
+          PriceProblems.NO_SOURCE_TIME,
+          PriceProblems.SOURCE_TIME_AHEAD);
+
+  private record Failure(String reason, long sinceMillis, boolean isFinal, boolean isReported) {}
+
+  private final Map<String, Failure> failures = new TreeMap<>();
+  private Set<String> armed = Set.of();
+
+  /** Whether other symbols would have failed in the same way. */
+  static boolean concernsAll(QuoteUnavailableException failure) {
+    return !isFinal(failure) && !OF_ONE_SYMBOL.contains(failure.problem());
+  }
+
+  private static boolean isFinal(QuoteUnavailableException failure) {
+    return failure.reason() == QuoteUnavailableException.Reason.REJECTED;
+  }
+
+  synchronized void follow(List<ArmedSymbol> symbols) {
+    armed = symbols.stream().map(ArmedSymbol::symbol).collect(Collectors.toSet());
+    failures.keySet().retainAll(armed);
+  }
+
+  synchronized boolean isArmed(String symbol) {
+    return armed.contains(symbol);
+  }
+
+  /**
+   * A quote has arrived.
+   *
+   * @param unusableReason why it can fill nothing, or empty
+   */
+  synchronized void priced(String symbol, String unusableReason, long now) {
+    if (unusableReason.isEmpty()) {
+      failures.remove(symbol);
+    } else if (isArmed(symbol)) {
+      failures.put(symbol, new Failure(unusableReason, since(symbol, now), false, true));
+    }
+  }
+
+  synchronized void failed(String symbol, QuoteUnavailableException failure, long now) {
+    // At a full desk, symbols take turns.
+    if (isArmed(symbol) && failure.reason() != QuoteUnavailableException.Reason.DESK_FULL) {
+      long since = since(symbol, now);
+      boolean isBrief =
+          failure.problem().equals(PriceProblems.BUDGET)
+              && now + failure.pauseMillis() - since < Limits.BUDGET_WAIT_REPORTED_MILLIS;
+      failures.put(symbol, new Failure(failure.problem(), since, isFinal(failure), !isBrief));
+    }
+  }
+
+  private long since(String symbol, long now) {
+    Failure earlier = failures.get(symbol);
+    return earlier == null ? now : earlier.sinceMillis();
+  }
+
+  /** By symbol. */
+  synchronized List<MissingPrice> missing() {
+    return failures.entrySet().stream()
+        .filter(entry -> entry.getValue().isReported())
+        .map(
+            entry ->
+                MissingPrice.newBuilder()
+                    .setSymbol(entry.getKey())
+                    .setReason(entry.getValue().reason())
+                    .setSinceMillis(entry.getValue().sinceMillis())
+                    .build())
+        .toList();
+  }
+
+  /** Adds the unchecked symbols to what is known of the proxy. */
+  synchronized void describe(PriceHealth.Builder health) {
+    if (!armed.isEmpty() && (health.getProxySilent() || health.getHttpSource().getKeyRejected())) {
+      health
+          .setUncheckedSymbols(armed.size())
+          .setUncheckedReason(
+              health.getProxySilent() ? PriceProblems.PROXY_DOWN : PriceProblems.KEY_REJECTED);
+      return;
+    }
+    List<String> reasons =
+        failures.values().stream()
+            .filter(failure -> failure.isReported() && !failure.isFinal())
+            .map(Failure::reason)
+            .toList();
+    boolean allFail = failures.size() == armed.size();
+    health.setUncheckedSymbols(reasons.size());
+    reasons.stream()
+        .filter(reason -> !OF_ONE_SYMBOL.contains(reason))
+        .findFirst()
+        .or(() -> reasons.stream().filter(reason -> allFail).findFirst())
+        .ifPresent(health::setUncheckedReason);
+  }
+}

@@ -1,0 +1,94 @@
+package io.rialto.node.trading;
+
+import io.rialto.node.ops.Limits;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/** Held symbols that somebody looks at, which take turns at being refreshed. Thread-safe. */
+final class WantedPrices {
+  /** The name under which the audit log has the quotes for a ranking. */
+  private static final String EVERYBODY = "ranking";
+
+  /** A symbol, and the user under whose name its quote is audited. */
+  record Want(String symbol, String user, long lookedNanos) {}
+
+  /** In the order of their turns. */
+  private final Map<String, Want> wants = new LinkedHashMap<>();
+
+  /** Until when a symbol has no further turn. */
+  private final Map<String, Long> restingNanos = new HashMap<>();
+
+  private final Set<String> inFlight = new HashSet<>();
+  private final LongSupplier nanos;
+  private Long pausedUntilNanos;
+
+  WantedPrices(LongSupplier nanos) {
+    this.nanos = nanos;
+  }
+
+  /** As {@code QueryContext.wantPrices}. */
+  synchronized void want(String user, Collection<String> symbols) {
+    long now = expire();
+    for (String symbol : symbols) {
+      if (wants.size() < Limits.VALUED_SYMBOLS_MAX || wants.containsKey(symbol)) {
+        wants.put(symbol, new Want(symbol, user.isEmpty() ? EVERYBODY : user, now));
+      }
+    }
+  }
+
+  /**
+   * Those to fetch now. Each must be {@linkplain #served served} or {@linkplain #refused refused}.
+   */
+  synchronized List<Want> take(Predicate<String> needsPrice) {
+    long now = expire();
+    if (pausedUntilNanos != null && pausedUntilNanos - now > 0) {
+      return List.of();
+    }
+    List<Want> taken =
+        wants.values().stream()
+            .filter(
+                want -> !restingNanos.containsKey(want.symbol()) && needsPrice.test(want.symbol()))
+            .limit(Limits.VALUATIONS_OUTSTANDING_MAX - inFlight.size())
+            .toList();
+    taken.forEach(want -> inFlight.add(want.symbol()));
+    return taken;
+  }
+
+  /** The symbol has had its turn, with a quote or without, and goes behind all others. */
+  synchronized void served(String symbol, long restMillis) {
+    inFlight.remove(symbol);
+    restingNanos.put(symbol, nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(restMillis));
+    Want want = wants.remove(symbol);
+    if (want != null) {
+      wants.put(symbol, want);
+    }
+  }
+
+  /** No symbol can be fetched at present. This one keeps its place. */
+  synchronized void refused(String symbol) {
+    inFlight.remove(symbol);
+    pausedUntilNanos =
+        nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(Limits.RETRY_QUOTE_MILLIS_MAX);
+  }
+
+  /** This node leads no more, and will not hear of its requests. */
+  synchronized void forgetInFlight() {
+    inFlight.clear();
+  }
+
+  private long expire() {
+    long now = nanos.getAsLong();
+    long keptNanos = TimeUnit.MILLISECONDS.toNanos(Limits.VALUATION_LOOK_MILLIS);
+    wants.values().removeIf(want -> now - want.lookedNanos() > keptNanos);
+    restingNanos.values().removeIf(until -> until - now <= 0);
+    return now;
+  }
+}

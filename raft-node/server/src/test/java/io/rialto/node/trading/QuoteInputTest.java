@@ -1,0 +1,196 @@
+package io.rialto.node.trading;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.Message;
+import io.grpc.Status;
+import io.rialto.node.ingress.TestNode;
+import io.rialto.node.ops.NodeClock;
+import io.rialto.proto.calls.GetPortfolioRequest;
+import io.rialto.proto.calls.GetRankingRequest;
+import io.rialto.proto.calls.PlaceOrderRequest;
+import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.quotes.QuoteFailure;
+import io.rialto.proto.quotes.QuotePurpose;
+import io.rialto.proto.quotes.QuoteRequest;
+import io.rialto.proto.shape.MachineCalls;
+import io.rialto.proto.shape.PriceProblems;
+import io.rialto.proto.trading.Command;
+import io.rialto.proto.trading.MissingPrice;
+import io.rialto.proto.trading.QueryRequest;
+import io.rialto.proto.trading.RejectionDetail;
+import io.rialto.proto.trading.Reply;
+import io.rialto.proto.trading.ResultCode;
+import io.rialto.proto.trading.SummaryRequest;
+import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Which prices a leader fetches. Its wall clock moves only when a test says so. */
+class QuoteInputTest {
+  private final AtomicLong millis = new AtomicLong(System.currentTimeMillis());
+  private final TestNode node =
+      new TestNode(
+          "n1",
+          new ConcurrentHashMap<>(),
+          new NodeClock() {
+            @Override
+            public long millis() {
+              return millis.get();
+            }
+
+            @Override
+            public long nanos() {
+              return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis.get());
+            }
+          });
+  private int orders;
+
+  @BeforeEach
+  void open() {
+    node.proxy.beforeSigning(
+        quote ->
+            quote.toBuilder()
+                .setTimeMillis(millis.get())
+                .setQuoteServerTimeMillis(millis.get())
+                .build());
+    done(node.execute(TestNode.add("alice", 1000_00)));
+  }
+
+  @AfterEach
+  void close() {
+    node.close();
+    assertThat(node.halts).isEmpty();
+  }
+
+  private static void done(Reply reply) {
+    assertThat(reply.getCode()).as(reply.getMessage()).isEqualTo(ResultCode.OK);
+  }
+
+  private Reply call(Message request) {
+    return node.execute(
+        Command.newBuilder().setUser("alice").setCall(MachineCalls.of(request)).build());
+  }
+
+  private void fillAtNextPrice() {
+    done(
+        call(
+            SetRulesRequest.newBuilder()
+                .setFills("next-price")
+                .setPriceIntervalMillis(1_000)
+                .build()));
+  }
+
+  private Reply buy(String symbol, long limitCents) {
+    return call(
+        PlaceOrderRequest.newBuilder()
+            .setClientId("o" + orders++)
+            .setSymbol(symbol)
+            .setSide("buy")
+            .setShares(1)
+            .setType(limitCents == 0 ? "market" : "limit")
+            .setPriceCents(limitCents)
+            .build());
+  }
+
+  private Reply quote(String symbol) {
+    return node.execute(TestNode.quote("alice", symbol));
+  }
+
+  private void look(Message query) {
+    assertThat(
+            node.calls()
+                .query(QueryRequest.newBuilder().setCall(MachineCalls.of(query)).build())
+                .getCode())
+        .isEqualTo(ResultCode.OK);
+  }
+
+  private List<String> fetched(QuotePurpose purpose) {
+    return node.proxy.requests().stream()
+        .filter(request -> request.getPurpose() == purpose)
+        .map(QuoteRequest::getSymbol)
+        .toList();
+  }
+
+  private List<MissingPrice> missing(String user) {
+    return node.calls()
+        .summary(SummaryRequest.newBuilder().setUser(user).build())
+        .getMissingPricesList();
+  }
+
+  private void failWith(String problem) {
+    node.proxy.fail(
+        Status.UNAVAILABLE,
+        QuoteFailure.newBuilder().setProblem(problem).setRetryAfterMillis(300_000).build());
+  }
+
+  @Test
+  void underNextPriceOnlyTheScheduleFetchesASymbolWithOrders() {
+    done(buy("KO", 0));
+    done(buy("PEP", 0));
+    fillAtNextPrice();
+    done(buy("KO", 1_00));
+    node.proxy.hold("KO");
+    millis.addAndGet(2_000);
+    done(quote("KO"));
+    done(buy("KO", 0));
+    assertThat(node.execute(TestNode.buy("alice", "IBM", 50_00)).getCode())
+        .isEqualTo(ResultCode.RULE_FAILED);
+    look(GetPortfolioRequest.newBuilder().setUser("alice").build());
+    await().atMost(TestNode.PATIENCE).until(() -> fetched(QuotePurpose.VALUATION).contains("PEP"));
+    millis.addAndGet(1_000);
+    await().atMost(TestNode.PATIENCE).until(() -> fetched(QuotePurpose.SCHEDULE).contains("KO"));
+    assertThat(fetched(QuotePurpose.VALUATION)).containsOnly("PEP");
+    assertThat(fetched(QuotePurpose.QUOTE_PURPOSE_UNSPECIFIED)).containsExactly("KO", "PEP");
+  }
+
+  @Test
+  void underNextPriceAnOldPriceServesUnlessTheSourcesAnswerIsFinal() {
+    fillAtNextPrice();
+    done(quote("KO"));
+    done(quote("PEP"));
+    millis.addAndGet(61_000);
+    failWith(PriceProblems.BUDGET);
+    done(quote("KO"));
+    done(buy("KO", 1_00));
+    assertThat(buy("IBM", 1_00).getCode()).isEqualTo(ResultCode.QUOTE_UNAVAILABLE);
+    node.proxy.fail(
+        Status.NOT_FOUND,
+        QuoteFailure.newBuilder().setReason(RejectionDetail.UNKNOWN_SYMBOL).build());
+    assertThat(buy("PEP", 1_00).getCode()).isEqualTo(ResultCode.NO_VALID_QUOTE);
+    assertThat(node.proxy.requests()).allMatch(QuoteRequest::getNextPrice);
+  }
+
+  @Test
+  void aLookAtTheRankingRefreshesHoldingsUnderTheDefaultRules() {
+    done(buy("KO", 0));
+    millis.addAndGet(61_000);
+    look(GetRankingRequest.getDefaultInstance());
+    await()
+        .atMost(TestNode.PATIENCE)
+        .until(
+            () ->
+                node.machine.log().stream().filter(entry -> entry.getQuotesCount() > 0).count()
+                    == 2);
+    assertThat(fetched(QuotePurpose.VALUATION)).containsExactly("KO");
+  }
+
+  @Test
+  void anOrderWithoutPricesIsCountedForAllAndNamedOnlyToItsOwner() {
+    done(node.execute(TestNode.add("bob", 1)));
+    failWith(PriceProblems.KEY_REJECTED);
+    done(buy("KO", 1_00));
+    await().atMost(TestNode.PATIENCE).until(() -> !missing("alice").isEmpty());
+    assertThat(missing("alice"))
+        .extracting(price -> price.getSymbol() + " " + price.getReason())
+        .containsExactly("KO KEY_REJECTED");
+    assertThat(missing("bob")).isEmpty();
+    assertThat(node.ingress.adapter().quotes().getHealth().getUncheckedReason())
+        .isEqualTo(PriceProblems.KEY_REJECTED);
+  }
+}

@@ -1,0 +1,45 @@
+package io.rialto.node.machine.trading;
+
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.rows.RowSink;
+import io.rialto.node.machine.rows.StateReader;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** What a leader needs to know of the state when it fetches prices. */
+public final class PriceReader {
+  private PriceReader() {}
+
+  /** Whether the symbol has an open order or an armed trigger. */
+  public static boolean isArmed(Chassis chassis, String symbol) {
+    return ((TradingMachine) chassis.machine()).isArmed(symbol);
+  }
+
+  /** Whether the symbol has a quote of any age, from after its last split. */
+  public static boolean hasPrice(StateReader state, String symbol) {
+    HeldQuote quote = QuoteBoard.newest(state, symbol);
+    return quote != null && new Listings(state).counts(quote);
+  }
+
+  /** The symbols of a user's open orders and triggers. */
+  public static Set<String> orderSymbols(StateReader state, String user) {
+    Set<String> symbols = new TreeSet<>();
+    Account account = Account.load(new UserRows(user, state, RowSink.NOWHERE));
+    if (account != null) {
+      OrderRules.open(state, user).forEach(order -> symbols.add(order.symbol()));
+      for (Side side : Side.values()) {
+        account.standing(side).forEach(trigger -> symbols.add(trigger.symbol()));
+      }
+    }
+    return symbols;
+  }
+
+  /** Why a quote with these times can fill no next-price order; empty if it can. */
+  public static String timeFault(long fetchedMillis, long sourceMillis) {
+    HeldQuote quote = new HeldQuote("", 0, fetchedMillis, "", sourceMillis);
+    if (quote.isDated()) {
+      return "";
+    }
+    return quote.hasTimeOfDay() ? "SOURCE_TIME_AHEAD" : HeldQuote.NO_SOURCE_TIME;
+  }
+}
