@@ -105,6 +105,7 @@ paths:
     post:
       operationId: placeOrder
       summary: Places an order once for its `clientId`. A repeat returns the order as it is now.
+      description: Under next-price fills, even a market order is `open` at first.
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: "#/components/schemas/NewOrder"}}}
@@ -148,6 +149,7 @@ paths:
     delete:
       operationId: cancelOrder
       summary: Cancels an order. If it has filled or ended otherwise, 409 has the `order` and the `detail` ORDER_FILLED or ORDER_ENDED.
+      description: A next-price order stays `open` with `cancelRequested`. Its cancel is pending, and an earlier price can still fill it.
       parameters:
         - $ref: "#/components/parameters/OrderId"
       responses:
@@ -248,6 +250,117 @@ paths:
         "200":
           description: Done.
           content: {application/json: {schema: {$ref: "#/components/schemas/RulesResult"}}}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        "504": {$ref: "#/components/responses/ResourceUnknown"}
+        default: {$ref: "#/components/responses/ResourceOther"}
+  /portfolio:
+    get:
+      operationId: readPortfolio
+      summary: Reads an account's value, profit and positions at the latest replicated prices.
+      parameters:
+        - $ref: "#/components/parameters/Account"
+        - $ref: "#/components/parameters/Consistency"
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/PortfolioReply"}}}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        default: {$ref: "#/components/responses/ResourceOther"}
+  /ranking:
+    get:
+      operationId: readRanking
+      summary: Ranks accounts by return. All pages show one log index. Traders get 403 unless the rules admit them.
+      parameters:
+        - $ref: "#/components/parameters/After"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Consistency"
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/RankingPage"}}}
+        "410":
+          description: RANKING_EXPIRED. The node does not have the ranking of `after`; begin again without it.
+          content: {application/json: {schema: {$ref: "#/components/schemas/ResourceFailure"}}}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        default: {$ref: "#/components/responses/ResourceOther"}
+  /ranking.csv:
+    get:
+      operationId: downloadRanking
+      summary: Streams the whole ranking as CSV. If it fails midway, the connection is aborted.
+      parameters:
+        - $ref: "#/components/parameters/Consistency"
+      responses:
+        "200":
+          description: Done.
+          headers: {Rialto-Total: {required: true, description: The lines after the first., schema: {type: integer, format: int64}}}
+          content: {text/csv: {schema: {type: string}}}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        default: {$ref: "#/components/responses/ResourceOther"}
+  /halts:
+    get:
+      operationId: listHalts
+      summary: Lists the halted symbols in alphabetical order.
+      parameters:
+        - $ref: "#/components/parameters/After"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Consistency"
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/HaltPage"}}}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        default: {$ref: "#/components/responses/ResourceOther"}
+    post:
+      operationId: haltSymbol
+      summary: Stops trading in a symbol. An existing halt stays as it is. For administrators.
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/NewHalt"}}}
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/HaltResult"}}}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        "504": {$ref: "#/components/responses/ResourceUnknown"}
+        default: {$ref: "#/components/responses/ResourceOther"}
+  /halts/{symbol}:
+    delete:
+      operationId: resumeSymbol
+      summary: Ends a halt and returns it, or gives 404 with the `detail` NOT_HALTED. For administrators.
+      description: After an unknown outcome, read `/halts` first, because a repeat would also end a newer halt.
+      parameters:
+        - {name: symbol, in: path, required: true, schema: {type: string}}
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/HaltResult"}}}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        "504": {$ref: "#/components/responses/ResourceUnknown"}
+        default: {$ref: "#/components/responses/ResourceOther"}
+  /actions:
+    get:
+      operationId: listActions
+      summary: Lists resets, splits and settlements, newest first. For administrators.
+      parameters:
+        - $ref: "#/components/parameters/After"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Consistency"
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/ActionPage"}}}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        default: {$ref: "#/components/responses/ResourceOther"}
+    post:
+      operationId: beginAction
+      summary: Begins a reset, split or settlement once for its `clientId`. Repeat it until it is not `running`. For administrators.
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/NewAction"}}}
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/ActionResult"}}}
         "503": {$ref: "#/components/responses/ResourceRetry"}
         "504": {$ref: "#/components/responses/ResourceUnknown"}
         default: {$ref: "#/components/responses/ResourceOther"}
@@ -425,6 +538,7 @@ components:
         name: {type: string, example: INSUFFICIENT_FUNDS}
         message: {type: string}
         detail: {$ref: "#/components/schemas/TextOrNull"}
+        warning: {type: string, description: "Of a deposit that is done, but to a name without a user."}
     Login:
       allOf:
         - $ref: "#/components/schemas/Outcome"
@@ -620,8 +734,9 @@ components:
     ClientId:
       type: string
       pattern: "^[ -~]{1,128}$"
-      description: Unique among an account's orders, or among its transfers, and compared byte for byte.
+      description: Unique among an account's orders, among its transfers, or among the cluster's actions, and compared byte for byte.
     SignedMoney: {type: string, pattern: '^-?[0-9]+\.[0-9]{2}$'}
+    SignedMoneyOrNull: {type: string, pattern: '^-?[0-9]+\.[0-9]{2}$', nullable: true}
     OrderSide: {type: string, enum: [buy, sell]}
     OrderType: {type: string, enum: [market, limit, stop]}
     OrderStatus: {type: string, enum: [open, filled, canceled, expired, rejected]}
@@ -637,7 +752,7 @@ components:
             needed: {$ref: "#/components/schemas/Shortage"}
             available: {$ref: "#/components/schemas/Shortage"}
     ResourceFailure:
-      description: Any answer but 200, with the order or transfer that it concerns, or the cursor after a gap.
+      description: Any answer but 200, with the order, transfer, action or halt that it concerns, or the cursor after a gap.
       allOf:
         - $ref: "#/components/schemas/Outcome"
         - type: object
@@ -648,6 +763,8 @@ components:
             available: {$ref: "#/components/schemas/Shortage"}
             order: {$ref: "#/components/schemas/Order"}
             transfer: {$ref: "#/components/schemas/Transfer"}
+            action: {$ref: "#/components/schemas/Action"}
+            halt: {$ref: "#/components/schemas/Halt"}
             cursor: {type: string}
     NewOrder:
       description: A limit or stop order needs a `price`, and a market order has none.
@@ -664,10 +781,14 @@ components:
         price: {$ref: "#/components/schemas/Money"}
         expires: {oneOf: [{type: integer, format: int64, minimum: 1}, {type: string, format: date-time}]}
     Order:
-      description: Prices are per share. `reserved` is the cash that an open buy holds, and `reason` says why it was rejected.
+      description: |
+        Prices are per share. `reserved` is the cash that an open buy holds, and `reason` says why the cluster rejected or canceled it.
+        A `nextPrice` order fills at a price dated after `createdAt` and up to `fillsUntil`; `fillPriceTime` is that date. While it is
+        `open` with `cancelRequested`, its cancel is pending.
       type: object
       required: &orderRequired
-        [id, clientId, user, symbol, side, shares, type, price, expires, status, createdAt, endedAt, fillPrice, filledAt, reserved, reason]
+        [id, clientId, user, symbol, side, shares, type, price, expires, status, createdAt, endedAt, fillPrice, filledAt, reserved, reason,
+         nextPrice, fillsUntil, cancelRequested, fillPriceTime]
       properties: &orderFields
         id: {type: string, description: Unique in the cluster.}
         clientId: {$ref: "#/components/schemas/ClientId"}
@@ -685,6 +806,10 @@ components:
         filledAt: {$ref: "#/components/schemas/CountOrNull"}
         reserved: {$ref: "#/components/schemas/Money"}
         reason: {$ref: "#/components/schemas/TextOrNull"}
+        nextPrice: {type: boolean}
+        fillsUntil: {$ref: "#/components/schemas/CountOrNull"}
+        cancelRequested: {$ref: "#/components/schemas/CountOrNull"}
+        fillPriceTime: {$ref: "#/components/schemas/CountOrNull"}
     OrderOrNull:
       type: object
       nullable: true
@@ -757,12 +882,15 @@ components:
             next: {type: string, nullable: true, description: "The next page's `after`, or null on the last page."}
     Event:
       description: |
-        The types `order_placed`, `order_filled`, `order_canceled`, `order_expired` and `order_rejected` have an `order`; `transfer` has
-        a `transfer`; `deposit`, `trade` and `reserve` have a `command`. Later versions may add types. The four changes add to the
+        The types `order_placed`, `order_filled`, `order_cancel_requested`, `order_canceled`, `order_expired` and `order_rejected`
+        have an `order`; `transfer` has
+        a `transfer`; `deposit`, `trade` and `reserve` have a `command`; `split`, `settlement` and `reset` have an `action`; `halt`
+        and `resume` have a `halt` and an empty `user`. Later versions may add types. The four changes add to the
         summary's `cash` and `reserved`, and to the holding's `shares` and `reserved`.
       type: object
       required:
-        [cursor, type, user, logIndex, logTime, number, command, symbol, price, cashChange, reservedChange, sharesChange, reservedSharesChange, order, transfer]
+        [cursor, type, user, logIndex, logTime, number, command, symbol, price, cashChange, reservedChange, sharesChange, reservedSharesChange, order, transfer,
+         action, halt]
       properties:
         cursor: {type: string, description: The feed continues after this event from here.}
         type: {type: string}
@@ -779,6 +907,8 @@ components:
         reservedSharesChange: {$ref: "#/components/schemas/Count"}
         order: {$ref: "#/components/schemas/OrderOrNull"}
         transfer: {$ref: "#/components/schemas/TransferOrNull"}
+        action: {$ref: "#/components/schemas/ActionOrNull"}
+        halt: {$ref: "#/components/schemas/HaltOrNull"}
     EventPage:
       allOf:
         - $ref: "#/components/schemas/Outcome"
@@ -791,7 +921,7 @@ components:
     Quote:
       description: It was fetched at `quoteTime`, and orders fill at it up to `validUntil`. `sourceTime` is the source's own time of the price.
       type: object
-      required: [symbol, price, source, quoteTime, sourceTime, validUntil]
+      required: [symbol, price, source, quoteTime, sourceTime, validUntil, unusableReason]
       properties:
         symbol: {type: string}
         price: {$ref: "#/components/schemas/Money"}
@@ -799,6 +929,7 @@ components:
         quoteTime: {$ref: "#/components/schemas/Count"}
         sourceTime: {$ref: "#/components/schemas/CountOrNull"}
         validUntil: {$ref: "#/components/schemas/Count"}
+        unusableReason: {type: string, nullable: true, description: "Why it fills no order: SYMBOL_HALTED, NO_SOURCE_TIME or SOURCE_TIME_AHEAD."}
     QuoteReply:
       allOf:
         - $ref: "#/components/schemas/Outcome"
@@ -808,12 +939,23 @@ components:
             quote: {$ref: "#/components/schemas/Quote"}
     Rules:
       type: object
-      required: [clientIdRetentionMillis]
+      required:
+        [clientIdRetentionMillis, deposits, startingCash, fills, minimumPrice, haltOnMovePercent, ranking,
+         marketOrderWaitMillis, sourceDelayMillis, priceIntervalMillis]
       properties: &rulesFields
         clientIdRetentionMillis:
           type: integer
           format: int64
           description: How long a transfer or an ended order is kept with its `clientId`, from 10 minutes to 3,650 days.
+        deposits: {type: string, enum: [anyone, administrators]}
+        startingCash: {$ref: "#/components/schemas/Money"}
+        fills: {type: string, enum: [latest-price, next-price]}
+        minimumPrice: {$ref: "#/components/schemas/Money"}
+        haltOnMovePercent: {type: integer, minimum: 0, maximum: 1000, description: 0 is off.}
+        ranking: {type: string, enum: [staff, everyone]}
+        marketOrderWaitMillis: {type: integer, format: int64, description: "How long a next-price market order waits: 1 minute to 30 days."}
+        sourceDelayMillis: {type: integer, format: int64, description: "The longest that a cancel is pending: the price interval to 7 days."}
+        priceIntervalMillis: {type: integer, format: int64, description: "How often a symbol with next-price orders is fetched: 1 second to 1 day."}
     RulesChange:
       type: object
       additionalProperties: false
@@ -832,6 +974,168 @@ components:
           required: [rules]
           properties:
             rules: {$ref: "#/components/schemas/Rules"}
+    AccountFigures:
+      description: An unknown figure is null. `cash` includes reserves, and `priceTime` is the time of the oldest price in `value`.
+      type: object
+      required: [user, cash, value, priceTime, grossDeposits, netDeposits, realized, unrealized, profit, returnPercent]
+      properties:
+        user: {type: string}
+        cash: {$ref: "#/components/schemas/Money"}
+        value: {$ref: "#/components/schemas/MoneyOrNull"}
+        priceTime: {$ref: "#/components/schemas/CountOrNull"}
+        grossDeposits: {$ref: "#/components/schemas/MoneyOrNull"}
+        netDeposits: {$ref: "#/components/schemas/SignedMoneyOrNull"}
+        realized: {$ref: "#/components/schemas/SignedMoneyOrNull"}
+        unrealized: {$ref: "#/components/schemas/SignedMoneyOrNull"}
+        profit: {$ref: "#/components/schemas/SignedMoneyOrNull"}
+        returnPercent: {type: string, pattern: '^-?[0-9]+\.[0-9]{4}$', nullable: true, example: "1.2500"}
+    Position:
+      description: Its shares include those that are reserved.
+      type: object
+      required: [symbol, shares, cost, price, priceTime, value, unrealized, halted]
+      properties:
+        symbol: {type: string}
+        shares: {$ref: "#/components/schemas/Count"}
+        cost: {$ref: "#/components/schemas/MoneyOrNull"}
+        price: {$ref: "#/components/schemas/MoneyOrNull"}
+        priceTime: {$ref: "#/components/schemas/CountOrNull"}
+        value: {$ref: "#/components/schemas/MoneyOrNull"}
+        unrealized: {$ref: "#/components/schemas/SignedMoneyOrNull"}
+        halted: {type: boolean}
+    Portfolio:
+      description: It lists the first 10,000 positions by symbol; its figures cover all.
+      allOf:
+        - $ref: "#/components/schemas/AccountFigures"
+        - type: object
+          required: [priceSource, positions]
+          properties:
+            priceSource: {$ref: "#/components/schemas/TextOrNull"}
+            positions: {type: array, items: {$ref: "#/components/schemas/Position"}}
+    PortfolioReply:
+      allOf:
+        - $ref: "#/components/schemas/Outcome"
+        - type: object
+          required: [portfolio]
+          properties:
+            portfolio: {$ref: "#/components/schemas/Portfolio"}
+    RankedAccount:
+      description: Equal returns share a rank. An account with an unknown return has none, and comes last.
+      allOf:
+        - $ref: "#/components/schemas/AccountFigures"
+        - type: object
+          required: [rank]
+          properties:
+            rank: {$ref: "#/components/schemas/CountOrNull"}
+    RankingPage:
+      allOf:
+        - $ref: "#/components/schemas/Outcome"
+        - type: object
+          required: [accounts, next, logIndex, logTime, total, priceSource]
+          properties:
+            accounts: {type: array, items: {$ref: "#/components/schemas/RankedAccount"}}
+            next: {type: string, nullable: true, description: "The next page's `after`, or null on the last page."}
+            logIndex: {$ref: "#/components/schemas/Count"}
+            logTime: {$ref: "#/components/schemas/Count"}
+            total: {$ref: "#/components/schemas/Count"}
+            priceSource: {$ref: "#/components/schemas/TextOrNull"}
+    NewHalt:
+      additionalProperties: false
+      type: object
+      required: [symbol]
+      properties:
+        symbol: {type: string}
+    Halt:
+      description: The `reason` is administrator, move (with both prices), split or delisted. `actionId` names a running action.
+      type: object
+      required: &haltRequired
+        [symbol, reason, since, fromPrice, toPrice, actionId]
+      properties: &haltFields
+        symbol: {type: string}
+        reason: {type: string}
+        since: {$ref: "#/components/schemas/Count"}
+        fromPrice: {$ref: "#/components/schemas/MoneyOrNull"}
+        toPrice: {$ref: "#/components/schemas/MoneyOrNull"}
+        actionId: {$ref: "#/components/schemas/TextOrNull"}
+    HaltOrNull:
+      type: object
+      nullable: true
+      required: *haltRequired
+      properties: *haltFields
+    HaltResult:
+      allOf:
+        - $ref: "#/components/schemas/Result"
+        - type: object
+          required: [halt]
+          properties:
+            halt: {$ref: "#/components/schemas/Halt"}
+    HaltPage:
+      allOf:
+        - $ref: "#/components/schemas/Outcome"
+        - type: object
+          required: [halts, next]
+          properties:
+            halts: {type: array, items: {$ref: "#/components/schemas/Halt"}}
+            next: {type: string, nullable: true, description: "The next page's `after`, or null on the last page."}
+    ActionType: {type: string, enum: [reset, split, settlement]}
+    NewAction:
+      description: |
+        A reset needs `user`. A split needs `symbol`, `newShares` and `oldShares`, and takes the `price` of a new share for fractions.
+        A settlement needs `symbol` and `price`, which may be 0. Other fields must be absent.
+      additionalProperties: false
+      type: object
+      required: [clientId, type]
+      properties:
+        clientId: {$ref: "#/components/schemas/ClientId"}
+        type: {$ref: "#/components/schemas/ActionType"}
+        user: {type: string}
+        symbol: {type: string}
+        newShares: {type: integer, minimum: 1, maximum: 10000}
+        oldShares: {type: integer, minimum: 1, maximum: 10000}
+        price: {$ref: "#/components/schemas/Money"}
+    Action:
+      description: |
+        Shares become cash at `cashPrice`. `holdings` counts those changed so far, `orders` the canceled orders and triggers, and
+        `cappedHoldings` those that were not paid in full because of the cap on balances.
+      type: object
+      required: &actionRequired
+        [id, clientId, type, user, symbol, newShares, oldShares, price, status, reason, createdAt, endedAt, cashPrice, holdings, orders, cappedHoldings]
+      properties: &actionFields
+        id: {type: string}
+        clientId: {$ref: "#/components/schemas/ClientId"}
+        type: {$ref: "#/components/schemas/ActionType"}
+        user: {$ref: "#/components/schemas/TextOrNull"}
+        symbol: {$ref: "#/components/schemas/TextOrNull"}
+        newShares: {$ref: "#/components/schemas/CountOrNull"}
+        oldShares: {$ref: "#/components/schemas/CountOrNull"}
+        price: {$ref: "#/components/schemas/MoneyOrNull"}
+        status: {type: string, enum: [running, completed, rejected]}
+        reason: {$ref: "#/components/schemas/TextOrNull"}
+        createdAt: {$ref: "#/components/schemas/Count"}
+        endedAt: {$ref: "#/components/schemas/CountOrNull"}
+        cashPrice: {$ref: "#/components/schemas/MoneyOrNull"}
+        holdings: {$ref: "#/components/schemas/Count"}
+        orders: {$ref: "#/components/schemas/Count"}
+        cappedHoldings: {$ref: "#/components/schemas/Count"}
+    ActionOrNull:
+      type: object
+      nullable: true
+      required: *actionRequired
+      properties: *actionFields
+    ActionResult:
+      allOf:
+        - $ref: "#/components/schemas/Result"
+        - type: object
+          required: [action]
+          properties:
+            action: {$ref: "#/components/schemas/Action"}
+    ActionPage:
+      allOf:
+        - $ref: "#/components/schemas/Outcome"
+        - type: object
+          required: [actions, next]
+          properties:
+            actions: {type: array, items: {$ref: "#/components/schemas/Action"}}
+            next: {type: string, nullable: true, description: "The next page's `after`, or null on the last page."}
     MethodReply:
       allOf:
         - $ref: "#/components/schemas/Outcome"

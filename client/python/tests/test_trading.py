@@ -3,16 +3,17 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import Any
 
 import pytest
 from conftest import Connect, StartNode
 from real_cluster import CHECKOUT, Cluster
 
-from rialto import Client, EventGapError, RejectedError, ResultCode, UnknownCallOutcomeError
+from rialto import Client, EventGapError, RejectedError, ResultCode, RetryError, UnknownCallOutcomeError
 from rialto._contract import calls_pb2 as calls
 from rialto._contract import trading_pb2 as trading
+from rialto.resources import Action
 
 
 @pytest.fixture
@@ -123,3 +124,63 @@ def test_values_that_would_be_misread_are_refused(start_node: StartNode, connect
         client.trading.deposit("ann", dollars, client_id="p-1")
     with pytest.raises(ValueError, match="empty"):
         client.trading.transfers("ann", client_id="")
+
+
+@pytest.mark.cluster
+def test_a_symbol_is_halted_split_and_settled_and_an_account_reset(client: Client) -> None:
+    group = client.trading
+    group.deposit("holder", 100_000_00, client_id="p-1")
+    cost = group.place_order("holder", "buy", "PYS", 1, client_id="o-1").fill_price_cents
+    assert [group.halt("admin", "PYS")] == list(group.halts())
+    with pytest.raises(RejectedError) as halted:
+        client.buy("holder", "PYS", 10_000_00)
+    assert halted.value.detail == group.latest_quote("PYS").unusable_reason == "SYMBOL_HALTED"
+    assert group.resume("admin", "PYS").reason == "administrator"
+    with pytest.raises(RejectedError) as fractions:
+        group.split("admin", "PYS", new_shares=1, old_shares=2, client_id="a-0")
+    assert fractions.value.detail == "PRICE_NEEDED"
+
+    split = completed(lambda: group.split("admin", "PYS", new_shares=10, old_shares=1, client_id="a-1"))
+    assert [(each.shares, each.cost_cents) for each in group.portfolio("holder").positions] == [(10, cost)]
+    settlement = completed(lambda: group.settle("admin", "PYS", 0, client_id="a-2"))
+    assert {each.portfolio.user: each.portfolio.profit_cents for each in group.ranking().accounts}["holder"] == -cost
+    reset = completed(lambda: group.reset_account("holder", client_id="a-3"))
+    emptied = group.portfolio("holder")
+    assert (emptied.value_cents, emptied.return_ppm) == (0, None)
+    assert list(group.actions())[:3] == [reset, settlement, split]
+    assert {each.action.id for each in group.events("holder") if each.action} == {split.id, settlement.id, reset.id}
+
+
+def completed(call: Callable[[], Action]) -> Action:
+    """Each repeat is a log entry, which advances the action."""
+    return next(action for action in (call() for _ in range(1000)) if action.status == "completed")
+
+
+def test_an_expired_ranking_is_read_again(start_node: StartNode, connect: Connect) -> None:
+    def page(user: str, log_index: int, after: str) -> trading.QueryReply:
+        account = calls.RankedAccount(portfolio=calls.Portfolio(user=user))
+        return answer(calls.RankingPage(accounts=[account], log_index=log_index, next=after))
+
+    node = start_node()
+    expiry = [page("old", 7, "a"), answer(calls.RankingPage(), "RANKING_EXPIRED")]
+    node.answers.extend([*expiry, page("ann", 9, "b"), page("bob", 9, ""), *expiry * 5])
+    group = connect(node).trading
+    ranking = group.ranking()
+    assert [(each.rank, each.portfolio.user) for each in ranking.accounts] == [(None, "ann"), (None, "bob")]
+    assert ranking.log_index == 9
+    with pytest.raises(RetryError, match="expiring"):
+        group.ranking()
+
+
+def test_a_cancel_is_pending_only_while_the_order_is_open(start_node: StartNode, connect: Connect) -> None:
+    orders = [calls.Order(status=status, cancel_requested_millis=5) for status in ("open", "filled")]
+    node = start_node(*(trading.Reply(body=calls.OrderReply(order=each).SerializeToString()) for each in orders))
+    group = connect(node).trading
+    assert [group.cancel_order("ann", "o").cancel_pending for _ in orders] == [True, False]
+
+
+def test_only_the_given_rules_are_sent(start_node: StartNode, connect: Connect) -> None:
+    node = start_node(trading.Reply())
+    connect(node).trading.set_rules("admin", fills="next-price", minimum_price_cents=0)
+    sent = calls.SetRulesRequest.FromString(node.requests[0].command.call.body)
+    assert [field.name for field, _ in sent.ListFields()] == ["fills", "minimum_price_cents"]

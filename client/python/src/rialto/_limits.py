@@ -49,3 +49,7 @@ END_SESSION_SECONDS = 1.0
 """How long a client that closes tries to end its session."""
 DEADLINE_SECONDS_MAX = 100 * 365 * 86_400.0
 """What "for ever" comes to: clocks and locks take it."""
+RANKING_PAGE_MAX = 1_000
+"""Accounts in one reply (calls.proto)."""
+RANKING_ATTEMPTS_MAX = 5
+"""How often a ranking is begun, if nodes lose it before its last page."""

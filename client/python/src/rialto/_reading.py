@@ -63,6 +63,7 @@ def _transaction(read: trading.Transaction) -> replies.Transaction:
         symbol=read.symbol,
         amount_cents=read.amount_cents,
         result=read.result,
+        shares=read.shares,
     )
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .codes import CommandKind, ResultCode, name_of
-from .resources import Order, Transfer
+from .resources import Action, Order, Transfer
 
 
 @dataclass(frozen=True)
@@ -46,6 +46,8 @@ class RejectedError(RialtoError):
     """The order that a rejection by `Client.trading` concerns, if any."""
     transfer: Transfer | None = None
     """Likewise, the transfer."""
+    action: Action | None = None
+    """Likewise, the reset, split or settlement."""
 
     def __init__(self, code: int, message: str, needed: int = 0, available: int = 0, log_index: int = 0) -> None:
         super().__init__(code, message)

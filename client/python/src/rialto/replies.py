@@ -122,6 +122,8 @@ class Transaction:
     amount_cents: int
     result: int
     """A `ResultCode`, or the number of one that this version does not know."""
+    shares: int = 0
+    """Of an order in shares, since storage format 7."""
 
 
 @dataclass(frozen=True)

@@ -1,5 +1,5 @@
 """What `Client.trading` returns; calls.proto describes each field. Money is whole cents, and times are milliseconds
-since 1970 UTC. A field that does not apply is 0 or empty."""
+since 1970 UTC. A field that does not apply is 0 or empty, and an unknown figure is None."""
 
 from __future__ import annotations
 
@@ -26,8 +26,17 @@ class Order:
     fill_price_cents: int
     reserved_cents: int
     reason: str
+    next_price: bool
+    fills_until_millis: int
+    cancel_requested_millis: int
+    fill_price_time_millis: int
     duplicate: bool = field(default=False, compare=False)
     """Whether the command that returned it had been applied before."""
+
+    @property
+    def cancel_pending(self) -> bool:
+        """Whether it is still open after a cancel: a price from before the cancel can fill it."""
+        return self.status == "open" and self.cancel_requested_millis != 0
 
 
 @dataclass(frozen=True)
@@ -46,11 +55,13 @@ class Transfer:
     reason: str
     duplicate: bool = field(default=False, compare=False)
     """Whether the command that returned it had been applied before."""
+    warning: str = field(default="", compare=False)
+    """Set by `deposit` if authentication is enabled and no user has the account's name."""
 
 
 @dataclass(frozen=True)
 class Event:
-    """A change of an order, or of an account's cash or shares."""
+    """A change of an order, or of an account's cash or shares; or a halt."""
 
     cursor: str
     """Pass it as `after` to continue after this event."""
@@ -68,6 +79,8 @@ class Event:
     reserved_change_cents: int
     shares_change: int
     reserved_shares_change: int
+    action: Action | None
+    halt: Halt | None
 
 
 @dataclass(frozen=True)
@@ -80,6 +93,7 @@ class LatestQuote:
     quote_time_millis: int
     source_time_millis: int
     valid_until_millis: int
+    unusable_reason: str
 
 
 @dataclass(frozen=True)
@@ -87,3 +101,98 @@ class Rules:
     """The cluster's settings."""
 
     client_id_retention_millis: int
+    deposits: str
+    starting_cash_cents: int
+    fills: str
+    minimum_price_cents: int
+    halt_on_move_percent: int
+    ranking: str
+    market_order_wait_millis: int
+    source_delay_millis: int
+    price_interval_millis: int
+
+
+@dataclass(frozen=True)
+class Action:
+    """A reset, split or settlement. Its status is running, completed or rejected."""
+
+    id: str
+    client_id: str
+    type: str
+    user: str
+    symbol: str
+    new_shares: int
+    old_shares: int
+    price_cents: int
+    status: str
+    reason: str
+    created_millis: int
+    ended_millis: int
+    cash_price_cents: int
+    holdings: int
+    orders: int
+    capped_holdings: int
+    duplicate: bool = field(default=False, compare=False)
+    """Whether the command that returned it had been applied before."""
+
+
+@dataclass(frozen=True)
+class Halt:
+    """A symbol that does not trade. The reason is administrator, move, split or delisted."""
+
+    symbol: str
+    reason: str
+    since_millis: int
+    from_price_cents: int
+    to_price_cents: int
+    action_id: str
+
+
+@dataclass(frozen=True)
+class Position:
+    """A holding, reserved shares included, at the latest replicated price."""
+
+    symbol: str
+    shares: int
+    cost_cents: int | None
+    price_cents: int | None
+    price_time_millis: int
+    value_cents: int | None
+    unrealized_cents: int | None
+    halted: bool
+
+
+@dataclass(frozen=True)
+class Portfolio:
+    """An account's value and profit. A `return_ppm` of 12,500 is 1.25 %."""
+
+    user: str
+    cash_cents: int
+    value_cents: int | None
+    price_time_millis: int
+    gross_deposits_cents: int | None
+    net_deposits_cents: int | None
+    realized_cents: int | None
+    unrealized_cents: int | None
+    profit_cents: int | None
+    return_ppm: int | None
+    positions: tuple[Position, ...]
+    price_source: str
+
+
+@dataclass(frozen=True)
+class RankedAccount:
+    """A portfolio without its positions. Equal returns share a rank, and an unknown one has none."""
+
+    rank: int | None
+    portfolio: Portfolio
+
+
+@dataclass(frozen=True)
+class Ranking:
+    """All accounts by return, at one log index."""
+
+    accounts: tuple[RankedAccount, ...]
+    log_index: int
+    time_millis: int
+    price_source: str

@@ -1,4 +1,4 @@
-"""Orders, transfers, events, the latest quotes and the cluster's rules."""
+"""Orders, transfers, events, quotes, portfolios and the rules for a group."""
 
 from __future__ import annotations
 
@@ -8,11 +8,23 @@ from typing import Any, Literal, TypeVar
 
 from . import _limits
 from ._contract import calls_pb2 as calls
-from ._contract.trading_pb2 import OK
+from ._contract.trading_pb2 import OK, UNAVAILABLE
 from ._desk import rejection
 from ._typed_calls import TypedCalls
 from .errors import EventGapError, RejectedError, RetryError
-from .resources import Event, LatestQuote, Order, Rules, Transfer
+from .resources import (
+    Action,
+    Event,
+    Halt,
+    LatestQuote,
+    Order,
+    Portfolio,
+    Position,
+    RankedAccount,
+    Ranking,
+    Rules,
+    Transfer,
+)
 
 T = TypeVar("T")
 
@@ -39,7 +51,10 @@ class Trading:
         price_cents: int = 0,
         expires_millis: int = 0,
     ) -> Order:
-        """Places an order, once per client id. A repeat returns the order in its current state."""
+        """Places an order, once per client id. A repeat returns the order in its current state.
+
+        Under next-price fills, even a market order is open at first.
+        """
         request = calls.PlaceOrderRequest(
             client_id=client_id,
             symbol=symbol,
@@ -52,7 +67,10 @@ class Trading:
         return self._change_order(user, request)
 
     def cancel_order(self, user: str, order_id: str) -> Order:
-        """Cancels an open order. If it has filled, the RejectedError has the detail ORDER_FILLED and the order."""
+        """Cancels an open order. If it has filled, the RejectedError has the detail ORDER_FILLED and the order.
+
+        A next-price order stays open with `cancel_pending`, and can still fill at a price from before the cancel.
+        """
         return self._change_order(user, calls.CancelOrderRequest(id=order_id))
 
     def order(self, order_id: str) -> Order:
@@ -107,13 +125,110 @@ class Trading:
         """The cluster's settings."""
         return _read(Rules, self._query(calls.GetRulesRequest(), calls.Rules))
 
-    def set_rules(self, user: str, *, client_id_retention_millis: int) -> Rules:
-        """Changes the cluster's settings; for administrators. The audit log records it under the name `user`."""
-        request = calls.SetRulesRequest(client_id_retention_millis=_whole(client_id_retention_millis))
+    def set_rules(
+        self,
+        user: str,
+        *,
+        client_id_retention_millis: int | None = None,
+        deposits: Literal["anyone", "administrators"] | None = None,
+        starting_cash_cents: int | None = None,
+        fills: Literal["latest-price", "next-price"] | None = None,
+        minimum_price_cents: int | None = None,
+        halt_on_move_percent: int | None = None,
+        ranking: Literal["staff", "everyone"] | None = None,
+        market_order_wait_millis: int | None = None,
+        source_delay_millis: int | None = None,
+        price_interval_millis: int | None = None,
+    ) -> Rules:
+        """Changes the given settings; for administrators. The audit log records it under the name `user`."""
+        request = calls.SetRulesRequest(
+            client_id_retention_millis=_whole_or_none(client_id_retention_millis),
+            deposits=deposits,
+            starting_cash_cents=_whole_or_none(starting_cash_cents),
+            fills=fills,
+            minimum_price_cents=_whole_or_none(minimum_price_cents),
+            halt_on_move_percent=_whole_or_none(halt_on_move_percent),
+            ranking=ranking,
+            market_order_wait_millis=_whole_or_none(market_order_wait_millis),
+            source_delay_millis=_whole_or_none(source_delay_millis),
+            price_interval_millis=_whole_or_none(price_interval_millis),
+        )
+        return _read(Rules, self._command_once(user, request, calls.Rules))
+
+    def portfolio(self, user: str) -> Portfolio:
+        """An account's value and profit at the latest replicated prices."""
+        return _portfolio(self._query(calls.GetPortfolioRequest(user=user), calls.Portfolio))
+
+    def ranking(self) -> Ranking:
+        """All accounts by return. If the ranking expires between two pages, as in a failover, it is read again."""
+        for _ in range(_limits.RANKING_ATTEMPTS_MAX):
+            try:
+                pages = list(self._pages(calls.GetRankingRequest(limit=_limits.RANKING_PAGE_MAX), calls.RankingPage))
+            except RejectedError as rejected:
+                if rejected.detail != "RANKING_EXPIRED":
+                    raise
+                continue
+            accounts = tuple(
+                RankedAccount(each.rank or None, _portfolio(each.portfolio)) for page in pages for each in page.accounts
+            )
+            return Ranking(accounts, pages[0].log_index, pages[0].time_millis, pages[0].price_source)
+        raise RetryError(UNAVAILABLE, "the ranking kept expiring before its last page")
+
+    def halts(self) -> Iterator[Halt]:
+        """The halted symbols, in alphabetical order."""
+        pages = self._pages(calls.ListHaltsRequest(), calls.HaltPage)
+        return (_read(Halt, each) for page in pages for each in page.halts)
+
+    def halt(self, user: str, symbol: str) -> Halt:
+        """Stops trading in a symbol; for administrators. `user` is as for `set_rules`."""
+        return _read(Halt, self._command_once(user, calls.HaltSymbolRequest(symbol=symbol), calls.HaltReply).halt)
+
+    def resume(self, user: str, symbol: str) -> Halt:
+        """Ends a halt and returns it. After an unknown outcome, read `halts`: a repeat would also end a newer halt."""
+        return _read(Halt, self._command_once(user, calls.ResumeSymbolRequest(symbol=symbol), calls.HaltReply).halt)
+
+    def reset_account(self, user: str, *, client_id: str) -> Action:
+        """Begins a reset, once per client id; for administrators. Repeat the call until it is no longer running."""
+        return self._act(user, calls.ResetAccountRequest(client_id=client_id))
+
+    def split(
+        self, user: str, symbol: str, *, new_shares: int, old_shares: int, client_id: str, price_cents: int = 0
+    ) -> Action:
+        """Begins a split, like `reset_account`. `user` is as for `set_rules`, and the price is that of a new share."""
+        request = calls.SplitSymbolRequest(
+            client_id=client_id,
+            symbol=symbol,
+            new_shares=_whole(new_shares),
+            old_shares=_whole(old_shares),
+            price_cents=_whole(price_cents),
+        )
+        return self._act(user, request)
+
+    def settle(self, user: str, symbol: str, price_cents: int, *, client_id: str) -> Action:
+        """Begins to turn a delisted symbol's shares into cash, like `split`. The price may be 0."""
+        request = calls.SettleSymbolRequest(client_id=client_id, symbol=symbol, price_cents=_whole(price_cents))
+        return self._act(user, request)
+
+    def actions(self) -> Iterator[Action]:
+        """Resets, splits and settlements, newest first; for administrators."""
+        pages = self._pages(calls.ListActionsRequest(), calls.ActionPage)
+        return (_read(Action, each) for page in pages for each in page.actions)
+
+    def _act(self, user: str, request: Any) -> Action:
+        reply = self._calls.command(user, request)
+        action = _read(Action, calls.ActionReply.FromString(reply.body).action, duplicate=reply.duplicate)
+        if reply.code == OK:
+            return action
+        rejected = rejection(reply)
+        rejected.action = action if reply.body else None
+        raise rejected
+
+    def _command_once(self, user: str, request: Any, body_type: Any) -> Any:
+        """For a command without a client id: a request id keeps retries from applying it twice."""
         reply = self._calls.command(user, request, str(uuid.uuid4()))
         if reply.code != OK:
             raise rejection(reply)
-        return _read(Rules, calls.Rules.FromString(reply.body))
+        return body_type.FromString(reply.body)
 
     def _change_order(self, user: str, request: Any) -> Order:
         reply = self._calls.command(user, request)
@@ -127,7 +242,8 @@ class Trading:
     def _transfer(self, user: str, kind: str, cents: int, client_id: str, memo: str) -> Transfer:
         request = calls.MakeTransferRequest(client_id=client_id, type=kind, amount_cents=_whole(cents), memo=memo)
         reply = self._calls.command(user, request)
-        transfer = _read(Transfer, calls.TransferReply.FromString(reply.body).transfer, duplicate=reply.duplicate)
+        made = calls.TransferReply.FromString(reply.body).transfer
+        transfer = _read(Transfer, made, duplicate=reply.duplicate, warning=reply.warning)
         if reply.code == OK:
             return transfer
         rejected = rejection(reply)
@@ -161,6 +277,10 @@ def _whole(value: int) -> int:
     return value
 
 
+def _whole_or_none(value: int | None) -> int | None:
+    return None if value is None else _whole(value)
+
+
 def _filter(value: str | None) -> str:
     if value == "":
         raise ValueError("a filter must not be empty: it would match everything")
@@ -168,11 +288,21 @@ def _filter(value: str | None) -> str:
 
 
 def _read(resource: type[T], message: Any, **others: Any) -> T:
-    """A resource has the field names of its message."""
-    return resource(**{name: getattr(message, name) for name in message.DESCRIPTOR.fields_by_name} | others)
+    """A resource has the field names of its message. An absent optional field, which is a oneof, becomes None."""
+    fields = {
+        name: None if field.containing_oneof and not message.HasField(name) else getattr(message, name)
+        for name, field in message.DESCRIPTOR.fields_by_name.items()
+    }
+    return resource(**fields | others)
+
+
+def _portfolio(read: calls.Portfolio) -> Portfolio:
+    return _read(Portfolio, read, positions=tuple(_read(Position, each) for each in read.positions))
 
 
 def _event(read: calls.Event) -> Event:
     order = _read(Order, read.order) if read.HasField("order") else None
     transfer = _read(Transfer, read.transfer) if read.HasField("transfer") else None
-    return _read(Event, read, order=order, transfer=transfer)
+    action = _read(Action, read.action) if read.HasField("action") else None
+    halt = _read(Halt, read.halt) if read.HasField("halt") else None
+    return _read(Event, read, order=order, transfer=transfer, action=action, halt=halt)

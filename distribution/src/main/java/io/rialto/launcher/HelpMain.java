@@ -29,7 +29,16 @@ public final class HelpMain {
           "list-events",
           "get-quote",
           "set-rules",
-          "get-rules");
+          "get-rules",
+          "reset-account",
+          "split-symbol",
+          "settle-symbol",
+          "halt-symbol",
+          "resume-symbol",
+          "list-actions",
+          "list-halts",
+          "get-portfolio",
+          "get-ranking");
 
   private HelpMain() {}
 

@@ -27,6 +27,17 @@ final class Overview {
           new Section(
               "Run a cluster", "cluster", "console", "backup", "restore", "archive", "inspect"),
           new Section(
+              "Run a contest",
+              "rules",
+              "ranking",
+              "halt",
+              "resume",
+              "halts",
+              "split",
+              "settle",
+              "reset",
+              "actions"),
+          new Section(
               "Authentication and TLS",
               "access",
               "users",

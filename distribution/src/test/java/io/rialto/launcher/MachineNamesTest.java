@@ -137,7 +137,9 @@ public class MachineNamesTest {
   void everyNameThatNoReleaseHasReservedReachesTheStateMachine() throws IOException {
     String jar = jar().toString();
     CommandLine whole = RialtoMain.commandLine();
-    assertThat(NAMES).contains("orders", "transfers", "events", "price", "rules", "get-order");
+    assertThat(NAMES)
+        .contains("orders", "transfers", "events", "price", "rules", "get-order")
+        .contains("portfolio", "ranking", "halt", "resume", "split", "settle", "reset");
 
     for (String name : NAMES) {
       StringWriter help = new StringWriter();

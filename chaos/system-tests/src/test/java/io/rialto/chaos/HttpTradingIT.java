@@ -69,7 +69,7 @@ class HttpTradingIT {
     checkout.ok("rialto", "cluster", "down");
   }
 
-  private static Answer expect(int status, Answer answer) {
+  static Answer expect(int status, Answer answer) {
     assertThat(answer.status()).as("%s", answer.body()).isEqualTo(status);
     return answer;
   }
@@ -182,6 +182,8 @@ class HttpTradingIT {
   @Test
   @Order(4)
   void theUserIsTheCallerAndRevokingAKeyEndsItsStream() throws Exception {
+    assertThat(cli.ok("rules", "set", "--deposits=administrators")).contains("has no effect");
+    assertThat(cli.ok("rules", "set", "--deposits=anyone")).doesNotContain("warning");
     String password = checkout.write("password.txt", PASSWORD).toString();
     cli.ok("access", "close", "root", "--password-file", password);
     cli.ok("login", "root", "--password-file", password);
@@ -288,6 +290,18 @@ class HttpTradingIT {
         .map(event -> "data: " + event)
         .isEqualTo(streamed);
     assertThat(unbroken.get()).anyMatch(line -> line.contains("NOT_LOGGED_IN"));
+  }
+
+  @Test
+  @Order(6)
+  void anAdministratorRunsAGroupOverHttpAndOnTheCommandLine() throws Exception {
+    GroupSteps steps = new GroupSteps(cli, api.loggedIn("root", PASSWORD), bob);
+
+    steps.depositsToANameWithoutAUserWarn();
+    steps.aHaltRejectsCommandsWithItsReason();
+    steps.badActionsChangeNothing();
+    steps.actionsChangeThePortfolioAndTheRanking();
+    steps.aNextPriceCancelIsPending();
   }
 
   private static void tradeThroughKills(Process bot, Process itsGateway) throws Exception {

@@ -39,6 +39,11 @@ public final class Money {
     return cents;
   }
 
+  /** As {@link #parseCents}, for a setting or a price that may also be 0. */
+  public static long parseCentsOrZero(String text) {
+    return text.matches("0+(\\.00?)?") ? 0 : parseCents(text);
+  }
+
   /**
    * Whole cents as text with two decimals: {@code 12345} is {@code 123.45}. Balances and
    * differences are formatted too, so any {@code long} is taken; only {@link #parseCents} has

@@ -32,11 +32,30 @@ final class CallText {
             "expires",
             "status",
             "fill",
+            "price as of",
             "ended",
             "reason",
             "client id"),
         orders.stream().map(CallText::cells).toList(),
         next);
+  }
+
+  /** With what an open next-price order waits for. */
+  static List<String> order(Order order) {
+    List<String> lines = new ArrayList<>(orders(List.of(order), ""));
+    if (order.getNextPrice() && order.getStatus().equals("open")) {
+      lines.add(
+          (isCancelPending(order)
+                  ? "not canceled yet: it keeps its reserve, and can still fill at"
+                  : "not filled yet: it waits for")
+              + " a price dated after "
+              + time(order.getCreatedMillis())
+              + (order.getFillsUntilMillis() == 0
+                  ? ""
+                  : " and up to " + time(order.getFillsUntilMillis())));
+      lines.add("next: ./rialto orders show " + order.getId());
+    }
+    return lines;
   }
 
   static List<String> transfers(List<Transfer> transfers, String next) {
@@ -54,9 +73,10 @@ final class CallText {
             quote.getSource(),
             time(quote.getSourceTimeMillis()),
             time(quote.getQuoteTimeMillis()),
-            time(quote.getValidUntilMillis()));
+            time(quote.getValidUntilMillis()),
+            quote.getUnusableReason());
     return table(
-        List.of("symbol", "price", "source", "as of", "fetched", "valid until"),
+        List.of("symbol", "price", "source", "as of", "fetched", "valid until", "unusable"),
         List.of(cells),
         "");
   }
@@ -69,6 +89,8 @@ final class CallText {
                 event.hasTransfer()
                     ? event.getTransfer().getType() + " " + event.getTransfer().getId()
                     : "",
+                event.hasAction() ? GroupText.title(event.getAction()) : "",
+                event.hasHalt() ? GroupText.cause(event.getHalt()) : "",
                 event.getOrder().getReason(),
                 event.getTransfer().getReason(),
                 event.getCommand(),
@@ -101,8 +123,9 @@ final class CallText {
         order.getType(),
         money(order.getPriceCents()),
         time(order.getExpiresMillis()),
-        order.getStatus(),
+        isCancelPending(order) ? "cancel pending" : order.getStatus(),
         money(order.getFillPriceCents()),
+        time(order.getFillPriceTimeMillis()),
         time(order.getEndedMillis()),
         order.getReason(),
         order.getClientId());
@@ -122,15 +145,21 @@ final class CallText {
   }
 
   /** Columns that are empty in every row are left out. */
-  private static List<String> table(List<String> headings, List<List<String>> rows, String next) {
-    int[] widths =
-        IntStream.range(0, headings.size()).map(column -> width(column, headings, rows)).toArray();
-    List<String> lines = new ArrayList<>();
-    lines.add(rows.isEmpty() ? "none" : line(headings, widths));
-    rows.forEach(row -> lines.add(line(row, widths)));
+  static List<String> table(List<String> headings, List<List<String>> rows, String next) {
+    List<String> lines = figures(headings, rows, headings.size());
     if (!next.isEmpty()) {
       lines.add("to continue: --after " + next);
     }
+    return lines;
+  }
+
+  /** A table that is aligned to the right after its first {@code textColumns}. */
+  static List<String> figures(List<String> headings, List<List<String>> rows, int textColumns) {
+    int[] widths =
+        IntStream.range(0, headings.size()).map(column -> width(column, headings, rows)).toArray();
+    List<String> lines = new ArrayList<>();
+    lines.add(rows.isEmpty() ? "none" : line(headings, widths, textColumns));
+    rows.forEach(row -> lines.add(line(row, widths, textColumns)));
     return lines;
   }
 
@@ -139,13 +168,21 @@ final class CallText {
     return widest == 0 ? 0 : Math.max(widest, headings.get(column).length());
   }
 
-  private static String line(List<String> cells, int[] widths) {
+  private static String line(List<String> cells, int[] widths, int textColumns) {
     return IntStream.range(0, widths.length)
         .filter(column -> widths[column] > 0)
-        .mapToObj(
-            column -> cells.get(column) + " ".repeat(widths[column] - cells.get(column).length()))
+        .mapToObj(column -> pad(cells.get(column), widths[column], column < textColumns))
         .collect(Collectors.joining("  "))
         .stripTrailing();
+  }
+
+  private static String pad(String cell, int width, boolean isText) {
+    String spaces = " ".repeat(width - cell.length());
+    return isText ? cell + spaces : spaces + cell;
+  }
+
+  private static boolean isCancelPending(Order order) {
+    return order.getStatus().equals("open") && order.getCancelRequestedMillis() != 0;
   }
 
   private static String change(String name, long change, LongFunction<String> format) {

@@ -4,15 +4,20 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.client.sdk.CallResult;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.proto.access.AccessGrpc;
+import io.rialto.proto.access.WhoAmIReply;
+import io.rialto.proto.access.WhoAmIRequest;
 import io.rialto.proto.shape.Money;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
@@ -74,6 +79,9 @@ abstract class CallVerb implements Callable<Integer> {
         console().print("duplicate: this repeats an earlier command and changed nothing");
       }
     }
+    if (!reply.getWarning().isEmpty()) {
+      warn(reply.getWarning());
+    }
     explain(result.kind(), ReplyText.why(reply));
     if (System.out.checkError()) {
       complain("standard output cannot be written");
@@ -94,12 +102,47 @@ abstract class CallVerb implements Callable<Integer> {
       case RETRY -> complain(console().doubtful("nothing happened") + ", try again: " + why);
       case UNKNOWN -> {
         complain(console().doubtful("outcome unknown") + ", " + why);
-        console()
-            .complain(
-                "to settle it, run the same command again"
-                    + clientId().map(id -> " with --client-id " + id).orElse(""));
+        console().complain(adviceIfUnknown());
       }
     }
+  }
+
+  String adviceIfUnknown() {
+    return "to settle it, run the same command again"
+        + clientId().map(id -> " with --client-id " + id).orElse("");
+  }
+
+  /** Reports a call that is not done, and returns its exit code. */
+  final int fail(Reply reply) {
+    return show(new CallResult<>(reply, Optional.empty()), (object, body) -> {}, body -> List.of());
+  }
+
+  /** Goes on once a node has said who calls, and returns the exit code. */
+  final int withCaller(RialtoClient client, ToIntFunction<WhoAmIReply> next) {
+    WhoAmIReply who =
+        client.access().call(AccessGrpc.getWhoAmIMethod(), WhoAmIRequest.getDefaultInstance());
+    if (who.getCode() == ResultCode.OK) {
+      return next.applyAsInt(who);
+    }
+    boolean isRejected = CommandResult.Kind.of(who.getCodeValue()) == CommandResult.Kind.REJECTED;
+    return fail(
+        Reply.newBuilder()
+            .setCodeValue(isRejected ? who.getCodeValue() : ResultCode.UNAVAILABLE_VALUE)
+            .setMessage(who.getMessage())
+            .build());
+  }
+
+  /** The name under which the audit log records an administrator's command. */
+  static String auditName(WhoAmIReply caller) {
+    return caller.getUser().isEmpty() ? "admin" : caller.getUser();
+  }
+
+  final Duration deadline() {
+    return cluster.deadline();
+  }
+
+  final void warn(String text) {
+    complain(console().doubtful("warning") + ": " + text);
   }
 
   final Console console() {
@@ -143,7 +186,7 @@ abstract class CallVerb implements Callable<Integer> {
   }
 
   /** A query for a page of an account's orders or transfers. */
-  abstract static class Listing extends CallVerb {
+  abstract static class Listing extends Paged {
     @Parameters(paramLabel = "USER", description = "The account's user.")
     String user;
 
@@ -152,7 +195,10 @@ abstract class CallVerb implements Callable<Integer> {
         paramLabel = "ID",
         description = "Only the one with this client id.")
     String wantedClientId;
+  }
 
+  /** A query for one page of a list. */
+  abstract static class Paged extends CallVerb {
     @Option(names = "--after", paramLabel = "CURSOR", description = "Continue an earlier list.")
     String after = "";
 
@@ -161,6 +207,18 @@ abstract class CallVerb implements Callable<Integer> {
         paramLabel = "N",
         description = "At most so many, 1 to 1000 (default: 100).")
     int count;
+  }
+
+  /** Reads decimal money that may be 0. */
+  static final class CentsOrZero implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String text) {
+      try {
+        return Money.parseCentsOrZero(text);
+      } catch (IllegalArgumentException fault) {
+        throw new TypeConversionException(fault.getMessage());
+      }
+    }
   }
 
   /** Reads decimal money. */

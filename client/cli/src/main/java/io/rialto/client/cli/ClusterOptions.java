@@ -42,11 +42,14 @@ final class ClusterOptions {
           "--deadline must be 1 to " + DEADLINE_SECONDS_MAX + " seconds, not " + deadlineSeconds);
     }
     try {
-      return Connector.of(spec)
-          .connect(place.options(user).withDeadline(Duration.ofSeconds(deadlineSeconds)));
+      return Connector.of(spec).connect(place.options(user).withDeadline(deadline()));
     } catch (IOException | IllegalArgumentException fault) {
       throw new NoClusterException(fault.getMessage(), fault);
     }
+  }
+
+  Duration deadline() {
+    return Duration.ofSeconds(deadlineSeconds);
   }
 
   /** Whether its file names another machine than trading. */

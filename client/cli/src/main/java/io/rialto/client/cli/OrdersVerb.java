@@ -8,7 +8,6 @@ import io.rialto.proto.calls.OrderPage;
 import io.rialto.proto.calls.PlaceOrderRequest;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -29,9 +28,7 @@ final class OrdersVerb {
 
   private static int showOrder(CallVerb verb, CallResult<Order> result) {
     return verb.show(
-        result,
-        (object, order) -> object.set("order", ResourceJson.of(order)),
-        order -> CallText.orders(List.of(order), ""));
+        result, (object, order) -> object.set("order", ResourceJson.of(order)), CallText::order);
   }
 
   @Command(
@@ -151,7 +148,8 @@ final class OrdersVerb {
   @Command(
       name = "cancel",
       description =
-          "Cancels an open order. If it has filled, the cancel is rejected and shows the fill.")
+          "Cancels an open order. If it has filled, the cancel is rejected and shows the fill."
+              + " Under next-price fills, the cancel is pending until a later price arrives.")
   static final class Cancel extends CallVerb {
     @Parameters(paramLabel = "ID", description = "The order's id.")
     private String id;

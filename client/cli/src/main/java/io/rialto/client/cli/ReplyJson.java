@@ -12,8 +12,8 @@ import java.util.Locale;
 
 /**
  * A command's reply as JSON, for programs: fields are added, never renamed or removed. Every field
- * is always there; a figure that the reply does not have is null. Amounts are decimal strings,
- * times milliseconds since 1970 UTC.
+ * but {@code warning} is always there; a figure that the reply does not have is null. Amounts are
+ * decimal strings, times milliseconds since 1970 UTC.
  */
 public final class ReplyJson {
 
@@ -46,6 +46,9 @@ public final class ReplyJson {
     putCount(json, "sourceTime", reply.getSourceTimeMillis());
     putText(json, "cryptokey", reply.getCryptokey());
     putShortage(json, reply);
+    if (!reply.getWarning().isEmpty()) {
+      json.put("warning", reply.getWarning());
+    }
     json.set(
         "summary",
         reply.hasSummary()
@@ -65,6 +68,7 @@ public final class ReplyJson {
             "name",
             "message",
             "detail",
+            "warning",
             "logIndex",
             "duplicate",
             "needed",

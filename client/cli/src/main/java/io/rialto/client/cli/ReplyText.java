@@ -23,7 +23,13 @@ final class ReplyText {
     String verb = TradingCommands.verbOf(command.getKind());
     switch (result.kind()) {
       case DONE -> printDone(command, reply);
-      case REJECTED -> console.complain(verb + ": " + console.bad("rejected") + ", " + why(reply));
+      case REJECTED -> {
+        console.complain(verb + ": " + console.bad("rejected") + ", " + why(reply));
+        if (reply.getReason().equals("USE_ORDERS")) {
+          console.complain(
+              "next: ./rialto orders place " + command.getUser() + " buy|sell SYMBOL SHARES");
+        }
+      }
       case RETRY -> {
         console.complain(
             verb + ": " + console.doubtful("nothing happened") + ", try again: " + why(reply));
@@ -40,6 +46,11 @@ final class ReplyText {
   }
 
   static String why(Reply reply) {
+    String text = codeAndMessage(reply);
+    return text.contains(reply.getReason()) ? text : text + " (" + reply.getReason() + ")";
+  }
+
+  private static String codeAndMessage(Reply reply) {
     String name = ReplyJson.name(reply);
     String message = reply.getMessage();
     if (message.isEmpty() || message.startsWith(name)) {

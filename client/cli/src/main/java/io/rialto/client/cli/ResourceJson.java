@@ -56,12 +56,25 @@ public final class ResourceJson {
                 .put("source", quote.getSource())
                 .put("quoteTime", quote.getQuoteTimeMillis())
                 .put("sourceTime", time(quote.getSourceTimeMillis()))
-                .put("validUntil", quote.getValidUntilMillis()));
+                .put("validUntil", quote.getValidUntilMillis())
+                .put("unusableReason", text(quote.getUnusableReason())));
   }
 
   public static ObjectNode of(Rules rules) {
     return object()
-        .set("rules", object().put("clientIdRetentionMillis", rules.getClientIdRetentionMillis()));
+        .set(
+            "rules",
+            object()
+                .put("clientIdRetentionMillis", rules.getClientIdRetentionMillis())
+                .put("deposits", rules.getDeposits())
+                .put("startingCash", Money.format(rules.getStartingCashCents()))
+                .put("fills", rules.getFills())
+                .put("minimumPrice", Money.format(rules.getMinimumPriceCents()))
+                .put("haltOnMovePercent", rules.getHaltOnMovePercent())
+                .put("ranking", rules.getRanking())
+                .put("marketOrderWaitMillis", rules.getMarketOrderWaitMillis())
+                .put("sourceDelayMillis", rules.getSourceDelayMillis())
+                .put("priceIntervalMillis", rules.getPriceIntervalMillis()));
   }
 
   public static ObjectNode of(Order order) {
@@ -81,7 +94,11 @@ public final class ResourceJson {
         .put("fillPrice", price(order.getFillPriceCents()))
         .put("filledAt", time(order.getFillPriceCents() == 0 ? 0 : order.getEndedMillis()))
         .put("reserved", Money.format(order.getReservedCents()))
-        .put("reason", text(order.getReason()));
+        .put("reason", text(order.getReason()))
+        .put("nextPrice", order.getNextPrice())
+        .put("fillsUntil", time(order.getFillsUntilMillis()))
+        .put("cancelRequested", time(order.getCancelRequestedMillis()))
+        .put("fillPriceTime", time(order.getFillPriceTimeMillis()));
   }
 
   public static ObjectNode of(Transfer transfer) {
@@ -114,28 +131,30 @@ public final class ResourceJson {
             .put("sharesChange", event.getSharesChange())
             .put("reservedSharesChange", event.getReservedSharesChange());
     json.set("order", event.hasOrder() ? of(event.getOrder()) : null);
+    json.set("action", event.hasAction() ? GroupJson.of(event.getAction()) : null);
+    json.set("halt", event.hasHalt() ? GroupJson.of(event.getHalt()) : null);
     return json.set("transfer", event.hasTransfer() ? of(event.getTransfer()) : null);
   }
 
-  private static <T> ObjectNode list(String name, List<T> items, Function<T, ObjectNode> toJson) {
+  static <T> ObjectNode list(String name, List<T> items, Function<T, ObjectNode> toJson) {
     ObjectNode json = object();
     json.putArray(name).addAll(items.stream().map(toJson).toList());
     return json;
   }
 
-  private static ObjectNode object() {
+  static ObjectNode object() {
     return JsonNodeFactory.instance.objectNode();
   }
 
-  private static String text(String text) {
+  static String text(String text) {
     return text.isEmpty() ? null : text;
   }
 
-  private static String price(long cents) {
+  static String price(long cents) {
     return cents == 0 ? null : Money.format(cents);
   }
 
-  private static Long time(long millis) {
+  static Long time(long millis) {
     return millis == 0 ? null : Long.valueOf(millis);
   }
 }

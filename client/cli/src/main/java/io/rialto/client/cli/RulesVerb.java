@@ -1,21 +1,16 @@
 package io.rialto.client.cli;
 
 import io.rialto.client.sdk.CallResult;
-import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.RialtoClient;
-import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.WhoAmIReply;
-import io.rialto.proto.access.WhoAmIRequest;
 import io.rialto.proto.calls.Rules;
 import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.shape.DurationText;
-import io.rialto.proto.trading.Reply;
-import io.rialto.proto.trading.ResultCode;
-import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** {@code rules}. */
 @Command(
@@ -27,12 +22,7 @@ final class RulesVerb {
 
   private static int showRules(CallVerb verb, CallResult<Rules> result) {
     return verb.show(
-        result,
-        (object, rules) -> object.setAll(ResourceJson.of(rules)),
-        rules ->
-            List.of(
-                "client id retention: "
-                    + DurationText.of(Duration.ofMillis(rules.getClientIdRetentionMillis()))));
+        result, (object, rules) -> object.setAll(ResourceJson.of(rules)), GroupText::rules);
   }
 
   @Command(name = "show", description = "Shows the cluster's trading settings.")
@@ -48,35 +38,143 @@ final class RulesVerb {
       description = "Changes the cluster's trading settings. Requires the administrator role.")
   static final class SetRules extends CallVerb {
     @Option(
+        names = "--deposits",
+        paramLabel = "anyone|administrators",
+        description = "Who may deposit and withdraw.")
+    private String deposits;
+
+    @Option(
+        names = "--starting-cash",
+        paramLabel = "AMOUNT",
+        converter = CentsOrZero.class,
+        description = "What a new or reset account begins with; 0 for nothing.")
+    private Long startingCashCents;
+
+    @Option(
+        names = "--fills",
+        paramLabel = "latest-price|next-price",
+        description =
+            "With next-price, an order fills only at a price dated after it, and"
+                + " buy, sell and triggers are rejected.")
+    private String fills;
+
+    @Option(
+        names = "--minimum-price",
+        paramLabel = "AMOUNT",
+        converter = CentsOrZero.class,
+        description = "Nothing is bought below this price; 0 for no minimum.")
+    private Long minimumPriceCents;
+
+    @Option(
+        names = "--halt-on-move",
+        paramLabel = "PERCENT",
+        description = "Halt a symbol whose price jumps by this much, 1 to 1000; 0 for never.")
+    private Integer haltOnMovePercent;
+
+    @Option(
+        names = "--ranking",
+        paramLabel = "staff|everyone",
+        description = "Who sees the ranking. Staff is every role but traders.")
+    private String ranking;
+
+    @Option(
+        names = "--market-order-wait",
+        paramLabel = "TIME",
+        converter = Millis.class,
+        description = "How long a next-price market order waits, 1m to 30d.")
+    private Long marketOrderWaitMillis;
+
+    @Option(
+        names = "--price-interval",
+        paramLabel = "TIME",
+        converter = Millis.class,
+        description = "How often a symbol with next-price orders is fetched, 1s to 1d.")
+    private Long priceIntervalMillis;
+
+    @Option(
+        names = "--source-delay",
+        paramLabel = "TIME",
+        converter = Millis.class,
+        description =
+            "The longest that a cancel or an expiry is pending, the price interval to 7d.")
+    private Long sourceDelayMillis;
+
+    @Option(
         names = "--client-id-retention",
         paramLabel = "TIME",
-        required = true,
+        converter = Millis.class,
         description =
             "How long ended orders and transfers are kept with their client ids, 10m to 3650d.")
-    private String retention;
+    private Long clientIdRetentionMillis;
+
+    private SetRulesRequest request() {
+      SetRulesRequest.Builder request = SetRulesRequest.newBuilder();
+      Optional.ofNullable(deposits).ifPresent(request::setDeposits);
+      Optional.ofNullable(startingCashCents).ifPresent(request::setStartingCashCents);
+      Optional.ofNullable(fills).ifPresent(request::setFills);
+      Optional.ofNullable(minimumPriceCents).ifPresent(request::setMinimumPriceCents);
+      Optional.ofNullable(haltOnMovePercent).ifPresent(request::setHaltOnMovePercent);
+      Optional.ofNullable(ranking).ifPresent(request::setRanking);
+      Optional.ofNullable(marketOrderWaitMillis).ifPresent(request::setMarketOrderWaitMillis);
+      Optional.ofNullable(priceIntervalMillis).ifPresent(request::setPriceIntervalMillis);
+      Optional.ofNullable(sourceDelayMillis).ifPresent(request::setSourceDelayMillis);
+      Optional.ofNullable(clientIdRetentionMillis).ifPresent(request::setClientIdRetentionMillis);
+      return request.build();
+    }
 
     @Override
     int run(RialtoClient client) {
-      Optional<Duration> kept = DurationText.parse(retention);
-      require(kept.isPresent(), "--client-id-retention must be a time such as 12h or 30d");
-      WhoAmIReply who =
-          client.access().call(AccessGrpc.getWhoAmIMethod(), WhoAmIRequest.getDefaultInstance());
-      if (who.getCode() != ResultCode.OK) {
-        boolean isRejected =
-            CommandResult.Kind.of(who.getCodeValue()) == CommandResult.Kind.REJECTED;
-        Reply refusal =
-            Reply.newBuilder()
-                .setCodeValue(isRejected ? who.getCodeValue() : ResultCode.UNAVAILABLE_VALUE)
-                .setMessage(who.getMessage())
-                .build();
-        return showRules(this, new CallResult<>(refusal, Optional.empty()));
+      require(request().getSerializedSize() > 0, "give at least one setting to change");
+      return withCaller(client, caller -> change(client, caller));
+    }
+
+    private int change(RialtoClient client, WhoAmIReply caller) {
+      CallResult<Rules> before = client.trading().rules().join();
+      if (!before.isDone()) {
+        return fail(before.reply());
       }
-      SetRulesRequest request =
-          SetRulesRequest.newBuilder()
-              .setClientIdRetentionMillis(kept.orElseThrow().toMillis())
-              .build();
-      String user = who.getUser().isEmpty() ? "admin" : who.getUser();
-      return showRules(this, client.trading().setRules(user, request).join());
+      CallResult<Rules> after = client.trading().setRules(auditName(caller), request()).join();
+      int exitCode = showRules(this, after);
+      if (after.isDone()) {
+        explainChange(before.orElseThrow(), caller.getIsClosed());
+      }
+      return exitCode;
+    }
+
+    private void explainChange(Rules before, boolean hasAuthentication) {
+      if (!hasAuthentication && "administrators".equals(deposits)) {
+        warnOfNoEffect("--deposits administrators");
+      }
+      if (!hasAuthentication && "staff".equals(ranking)) {
+        warnOfNoEffect("--ranking staff");
+      }
+      if (fills != null && !fills.equals(before.getFills())) {
+        complain(
+            fills.equals("next-price")
+                ? "orders and armed triggers from latest-price are canceled at their symbol's next"
+                    + " quote, and pending buys and sells can no longer be committed"
+                : "nothing is canceled: open next-price orders keep their terms");
+      }
+      if (startingCashCents != null && startingCashCents != before.getStartingCashCents()) {
+        complain("an existing account gets the starting cash only by ./rialto reset USER");
+      }
+    }
+
+    private void warnOfNoEffect(String setting) {
+      warn(
+          setting
+              + " has no effect while authentication is disabled, because every caller is an"
+              + " administrator. To enable it: ./rialto access close USER");
+    }
+  }
+
+  /** Reads a duration. */
+  static final class Millis implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String text) {
+      return DurationText.parse(text)
+          .orElseThrow(() -> new TypeConversionException("must be a time such as 12h or 30d"))
+          .toMillis();
     }
   }
 }

@@ -9,7 +9,10 @@ import io.rialto.proto.trading.Transaction;
 import java.util.List;
 import java.util.Locale;
 
-/** A user's account for people. Parts that are empty are left out. */
+/**
+ * A user's account for people. Cash and shares include reserves, as in the console. Parts that are
+ * empty are left out.
+ */
 final class SummaryText {
 
   private final Console console;
@@ -28,7 +31,7 @@ final class SummaryText {
             Locale.ROOT,
             "  %-10s %16s   available %s, reserved %s",
             "cash",
-            Money.format(summary.getCashCents()),
+            Money.format(summary.getCashCents() + summary.getReservedCents()),
             Money.format(summary.getAvailableCents()),
             Money.format(summary.getReservedCents())));
     summary
@@ -40,7 +43,7 @@ final class SummaryText {
                         Locale.ROOT,
                         "  %-10s %16d   available %d, reserved %d%s",
                         holding.getSymbol(),
-                        holding.getShares(),
+                        holding.getShares() + holding.getReserved(),
                         holding.getAvailable(),
                         holding.getReserved(),
                         holding.hasCostCents()
@@ -92,12 +95,19 @@ final class SummaryText {
     }
   }
 
+  private static String size(Transaction command) {
+    if (command.getShares() != 0) {
+      return command.getShares() + (command.getShares() == 1 ? " share" : " shares");
+    }
+    return command.getAmountCents() == 0 ? "" : Money.format(command.getAmountCents());
+  }
+
   private void printTransactions(List<Transaction> transactions) {
     if (!transactions.isEmpty()) {
       console.print("  latest commands");
     }
     for (Transaction each : transactions) {
-      String amount = each.getAmountCents() == 0 ? "" : Money.format(each.getAmountCents());
+      String amount = size(each);
       String result = each.getResult() == ResultCode.OK ? "" : console.bad(each.getResult().name());
       String line =
           String.format(

@@ -14,7 +14,22 @@ import picocli.CommandLine.Model.CommandSpec;
 public final class TradingCommands {
 
   private static final Set<String> OF_TRADING =
-      Set.of("summary", "orders", "transfers", "events", "price", "rules");
+      Set.of(
+          "summary",
+          "orders",
+          "transfers",
+          "events",
+          "price",
+          "rules",
+          "portfolio",
+          "ranking",
+          "halt",
+          "resume",
+          "halts",
+          "split",
+          "settle",
+          "reset",
+          "actions");
 
   private TradingCommands() {}
 
@@ -29,6 +44,15 @@ public final class TradingCommands {
     verbs.add(spec(EventsVerb::new));
     verbs.add(spec(PriceVerb::new));
     verbs.add(spec(RulesVerb::new));
+    verbs.add(spec(PortfolioVerb::new));
+    verbs.add(spec(RankingVerb::new));
+    verbs.add(spec(HaltVerb.Begin::new));
+    verbs.add(spec(HaltVerb.Resume::new));
+    verbs.add(spec(HaltVerb.ListHalts::new));
+    verbs.add(spec(ActionVerb.Split::new));
+    verbs.add(spec(ActionVerb.Settle::new));
+    verbs.add(spec(ActionVerb.Reset::new));
+    verbs.add(spec(ActionVerb.ListActions::new));
     verbs.add(spec(SummaryVerb::new));
     verbs.add(spec(WatchVerb::new));
     verbs.add(spec(DumplogVerb::new));

@@ -216,6 +216,10 @@ final class TradingVerb implements Callable<Integer> {
       } else {
         new ReplyText(console).print(command, result, RepeatAdvice.of(client, requestId));
       }
+      if (!result.reply().getWarning().isEmpty()) {
+        console.complain(
+            spec.name() + ": " + console.doubtful("warning") + ": " + result.reply().getWarning());
+      }
       return ExitCodes.of(result.kind());
     } catch (NoClusterException fault) {
       console.complain(spec.name() + ": " + fault.getMessage());

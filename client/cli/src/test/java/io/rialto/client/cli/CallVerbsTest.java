@@ -60,6 +60,19 @@ class CallVerbsTest {
     "events ann --after=, must not be empty",
     "events, either a user or --all",
     "events ann --all, either a user or --all",
+    "add ann 12 50, Unmatched argument",
+    "add ann 12\u00a050, not an amount of money",
+    "buy ann ABC 12 50, Unmatched argument",
+    "transfers deposit ann 12 50, Unmatched argument",
+    "settle ABC 12 50, Unmatched argument",
+    "'settle ABC 12,50', not an amount of money",
+    "settle ABC, PRICE",
+    "split ABC 10, NEW:OLD",
+    "split ABC 1.5:1, NEW:OLD",
+    "ranking --csv --json, exclude each other",
+    "rules set, at least one setting",
+    "rules set --starting-cash 100 000, Unmatched argument",
+    "rules set --starting-cash=, not an amount of money",
     "rules set --client-id-retention 30, such as 12h"
   })
   void aBadValueIsRefusedUnsent(String line, String why) {

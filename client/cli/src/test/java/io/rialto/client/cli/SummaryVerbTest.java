@@ -142,4 +142,22 @@ class SummaryVerbTest {
         .containsPattern("XY +789   at 0.00")
         .matches("\\p{ASCII}+");
   }
+
+  @Test
+  void cashAndSharesIncludeReservesExceptInJson() {
+    StringWriter out = new StringWriter();
+    CommandLine line = new CommandLine(CommandSpec.create()).setOut(new PrintWriter(out));
+    Summary.Builder summary = Summary.newBuilder().setCashCents(5_00).setReservedCents(2_00);
+    summary.addHoldingsBuilder().setSymbol("KO").setReserved(100);
+    summary.addTransactionsBuilder().setCommand(CommandKind.BUY).setSymbol("KO").setShares(100);
+
+    new SummaryText(new Console(line)).print(summary.build(), 9, 1_000);
+
+    assertThat(out.toString())
+        .containsPattern("cash +7.00 ")
+        .containsPattern("KO +100   available 0, reserved 100")
+        .containsPattern("BUY +KO +100 shares");
+    assertThat(SummaryJson.of(summary.build(), 9, 1_000).toString())
+        .contains("\"cash\":\"5.00\"", "\"shares\":0");
+  }
 }

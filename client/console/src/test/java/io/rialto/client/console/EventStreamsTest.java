@@ -3,6 +3,7 @@ package io.rialto.client.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -17,6 +18,7 @@ import io.rialto.proto.access.Role;
 import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.calls.EventPage;
 import io.rialto.proto.calls.ListEventsRequest;
+import io.rialto.proto.calls.RankingPage;
 import io.rialto.proto.shape.Throttling;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.QueryReply;
@@ -132,6 +134,34 @@ class EventStreamsTest {
         .lines()
         .dropWhile(line -> !line.isEmpty())
         .filter(line -> !line.isEmpty());
+  }
+
+  @Test
+  void aRankingFileIsWholeOrFails() throws Exception {
+    RankingPage.Builder page = RankingPage.newBuilder();
+    page.addAccountsBuilder().getPortfolioBuilder().setUser("ann");
+    QueryReply last = QueryReply.newBuilder().setBody(page.build().toByteString()).build();
+    QueryReply first =
+        QueryReply.newBuilder().setBody(page.setNext("a").build().toByteString()).build();
+    QueryReply expired =
+        QueryReply.newBuilder()
+            .setCode(ResultCode.RULE_FAILED)
+            .setReason("RANKING_EXPIRED")
+            .build();
+    HttpRequest file = to("/ranking.csv").build();
+
+    // Only a request for a later page contains its cursor.
+    node.queries =
+        query ->
+            completedFuture(query.getCall().getBody().toStringUtf8().contains("a") ? last : first);
+    assertThat(HTTP.send(file, HttpResponse.BodyHandlers.ofLines()).body()).hasSize(3);
+    node.queries =
+        query ->
+            completedFuture(
+                query.getCall().getBody().toStringUtf8().contains("a") ? expired : first);
+    assertThatThrownBy(() -> HTTP.send(file, HttpResponse.BodyHandlers.ofString()))
+        .isInstanceOf(IOException.class);
+    assertThat(send(to("/ranking?after=a")).statusCode()).isEqualTo(410);
   }
 
   @Test

@@ -52,6 +52,12 @@ final class ClientLimits {
   /** Events in one reply (calls.proto). */
   static final int EVENT_PAGE_MAX = 1_000;
 
+  /** Accounts in one reply (calls.proto). */
+  static final int RANKING_PAGE_MAX = 1_000;
+
+  /** How often a whole ranking is begun, if nodes lose it before its last page. */
+  static final int RANKING_ATTEMPTS_MAX = 5;
+
   /** How long a node holds a request for events while there are none (calls.proto). */
   static final int EVENT_WAIT_MILLIS_MAX = 3_000;
 

@@ -3,6 +3,7 @@ package io.rialto.client.sdk;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.rialto.proto.shape.Throttling;
+import io.rialto.proto.trading.QueryRequest;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.TradingGrpc;
 import java.util.Optional;
@@ -136,7 +137,8 @@ final class RetryingCall<Q, R> {
     }
     underWay = true;
     begunNanos = wires.now();
-    String endpoint = isRead() ? wires.ring().forRead() : wires.ring().preferred();
+    String endpoint =
+        isRead() && !isRanking(asked) ? wires.ring().forRead() : wires.ring().preferred();
     attempts++;
     UnaryCall<R> call =
         UnaryCall.start(
@@ -148,6 +150,12 @@ final class RetryingCall<Q, R> {
                 reading.mayRepeat() ? Math.min(left, wires.pace().attempt()) : left),
             answer -> wires.loop().guarded(() -> answered(endpoint, answer)).run());
     wires.loop().after(wires.pace().dial(), () -> call.cancelUnlessSent(wires.pace().dial()));
+  }
+
+  /** Only the node that began a ranking has its later pages, and read replicas take turns. */
+  private static boolean isRanking(Object request) {
+    return request instanceof QueryRequest query
+        && query.getCall().getType().equals("rialto.calls.v1.GetRankingRequest");
   }
 
   private boolean isRead() {

@@ -3,13 +3,24 @@ package io.rialto.client.sdk;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
+import io.rialto.proto.calls.Action;
+import io.rialto.proto.calls.ActionPage;
+import io.rialto.proto.calls.ActionReply;
 import io.rialto.proto.calls.CancelOrderRequest;
 import io.rialto.proto.calls.Event;
 import io.rialto.proto.calls.EventPage;
 import io.rialto.proto.calls.GetOrderRequest;
+import io.rialto.proto.calls.GetPortfolioRequest;
 import io.rialto.proto.calls.GetQuoteRequest;
+import io.rialto.proto.calls.GetRankingRequest;
 import io.rialto.proto.calls.GetRulesRequest;
+import io.rialto.proto.calls.Halt;
+import io.rialto.proto.calls.HaltPage;
+import io.rialto.proto.calls.HaltReply;
+import io.rialto.proto.calls.HaltSymbolRequest;
+import io.rialto.proto.calls.ListActionsRequest;
 import io.rialto.proto.calls.ListEventsRequest;
+import io.rialto.proto.calls.ListHaltsRequest;
 import io.rialto.proto.calls.ListOrdersRequest;
 import io.rialto.proto.calls.ListTransfersRequest;
 import io.rialto.proto.calls.MakeTransferRequest;
@@ -17,9 +28,15 @@ import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.OrderPage;
 import io.rialto.proto.calls.OrderReply;
 import io.rialto.proto.calls.PlaceOrderRequest;
+import io.rialto.proto.calls.Portfolio;
 import io.rialto.proto.calls.QuoteReply;
+import io.rialto.proto.calls.RankingPage;
+import io.rialto.proto.calls.ResetAccountRequest;
+import io.rialto.proto.calls.ResumeSymbolRequest;
 import io.rialto.proto.calls.Rules;
 import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.calls.SettleSymbolRequest;
+import io.rialto.proto.calls.SplitSymbolRequest;
 import io.rialto.proto.calls.Transfer;
 import io.rialto.proto.calls.TransferPage;
 import io.rialto.proto.calls.TransferReply;
@@ -37,13 +54,13 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Orders, transfers, events, the latest quotes and the cluster's rules, as {@code calls.proto}
+ * Orders, transfers, events, quotes, portfolios and the rules for a group, as {@code calls.proto}
  * describes them. They need storage format 7. Thread-safe.
  *
  * <p>Futures complete as those of {@link RialtoClient} do: a rejection or an unknown outcome is a
  * result. Commands use no session, so concurrent ones are applied in any order, and the caller
  * bounds how many are in flight. To settle an unknown outcome, make the same call again, from any
- * client. Queries are linearizable.
+ * client. Queries are linearizable, except that a node shares a large ranking for some seconds.
  */
 public final class TradingClient {
   private final RialtoClient client;
@@ -54,12 +71,19 @@ public final class TradingClient {
     this.waitMillisMax = Math.min(ClientLimits.EVENT_WAIT_MILLIS_MAX, options.deadlineMillis() / 2);
   }
 
-  /** Places an order, once per client id. A repeat returns the order in its current state. */
+  /**
+   * Places an order, once per client id. A repeat returns the order in its current state. Under
+   * next-price fills even a market order is {@code open} at first.
+   */
   public CompletableFuture<CallResult<Order>> placeOrder(String user, PlaceOrderRequest request) {
     return command(user, request, OrderReply.parser(), OrderReply::getOrder);
   }
 
-  /** Cancels an open order. If it has filled, the rejection has the reason {@code ORDER_FILLED}. */
+  /**
+   * Cancels an open order. If it has filled, the rejection has the reason {@code ORDER_FILLED}. A
+   * next-price order stays {@code open} with {@code getCancelRequestedMillis()} set: its cancel is
+   * pending, and a price from before that time can still fill it.
+   */
   public CompletableFuture<CallResult<Order>> cancelOrder(String user, String id) {
     return command(
         user,
@@ -172,9 +196,121 @@ public final class TradingClient {
    * @param user the name under which the audit log records it
    */
   public CompletableFuture<CallResult<Rules>> setRules(String user, SetRulesRequest request) {
+    return commandOnce(user, request, Rules.parser(), rules -> rules);
+  }
+
+  /**
+   * An account's value and profit. A figure is unknown, not 0, unless its {@code has} method is
+   * true.
+   */
+  public CompletableFuture<CallResult<Portfolio>> portfolio(String user) {
+    return query(
+        GetPortfolioRequest.newBuilder().setUser(user).build(),
+        Portfolio.parser(),
+        portfolio -> portfolio);
+  }
+
+  /** One page of the ranking. After the reason {@code RANKING_EXPIRED}, begin again. */
+  public CompletableFuture<CallResult<RankingPage>> ranking(GetRankingRequest request) {
+    return query(request, RankingPage.parser(), page -> page);
+  }
+
+  /**
+   * The whole ranking at one log index, as one page in memory. If it expires between two pages, as
+   * in a failover, it is read again from the start; the fifth expiry ends the call as a retry.
+   */
+  public CompletableFuture<CallResult<RankingPage>> ranking() {
+    return restOfRanking(RankingPage.newBuilder(), 1);
+  }
+
+  private CompletableFuture<CallResult<RankingPage>> restOfRanking(
+      RankingPage.Builder all, int attempt) {
+    GetRankingRequest request =
+        GetRankingRequest.newBuilder()
+            .setAfter(all.getNext())
+            .setLimit(ClientLimits.RANKING_PAGE_MAX)
+            .build();
+    return ranking(request)
+        .thenCompose(
+            page -> {
+              Reply.Builder reply = page.reply().toBuilder().clearBody();
+              if (page.isDone()) {
+                all.clearNext().mergeFrom(page.orElseThrow());
+                return all.getNext().isEmpty()
+                    ? CompletableFuture.completedFuture(
+                        new CallResult<>(reply.build(), Optional.of(all.build())))
+                    : restOfRanking(all, attempt);
+              }
+              if (reply.getReason().equals("RANKING_EXPIRED")) {
+                if (attempt < ClientLimits.RANKING_ATTEMPTS_MAX) {
+                  return restOfRanking(all.clear(), attempt + 1);
+                }
+                reply.setCode(ResultCode.UNAVAILABLE);
+              }
+              return CompletableFuture.completedFuture(
+                  new CallResult<>(reply.build(), Optional.empty()));
+            });
+  }
+
+  /** One page of the halted symbols, in alphabetical order. */
+  public CompletableFuture<CallResult<HaltPage>> halts(ListHaltsRequest request) {
+    return query(request, HaltPage.parser(), page -> page);
+  }
+
+  /** Stops trading in a symbol; for administrators. {@code user} is as for {@link #setRules}. */
+  public CompletableFuture<CallResult<Halt>> halt(String user, String symbol) {
+    return commandOnce(
+        user,
+        HaltSymbolRequest.newBuilder().setSymbol(symbol).build(),
+        HaltReply.parser(),
+        HaltReply::getHalt);
+  }
+
+  /**
+   * Ends a halt and returns it; otherwise as {@link #halt}. After an unknown outcome, read {@link
+   * #halts} first, because a second call would also end a newer halt.
+   */
+  public CompletableFuture<CallResult<Halt>> resume(String user, String symbol) {
+    return commandOnce(
+        user,
+        ResumeSymbolRequest.newBuilder().setSymbol(symbol).build(),
+        HaltReply.parser(),
+        HaltReply::getHalt);
+  }
+
+  /**
+   * Begins to reset an account, once per client id; for administrators. Repeat the call until the
+   * action is no longer {@code running}.
+   */
+  public CompletableFuture<CallResult<Action>> resetAccount(String user, String clientId) {
+    return action(user, ResetAccountRequest.newBuilder().setClientId(clientId).build());
+  }
+
+  /** Begins a split, like {@link #resetAccount}. {@code user} is as for {@link #setRules}. */
+  public CompletableFuture<CallResult<Action>> split(String user, SplitSymbolRequest request) {
+    return action(user, request);
+  }
+
+  /** Begins to turn a delisted symbol's shares into cash, like {@link #split}. */
+  public CompletableFuture<CallResult<Action>> settle(String user, SettleSymbolRequest request) {
+    return action(user, request);
+  }
+
+  /** One page of resets, splits and settlements, newest first; for administrators. */
+  public CompletableFuture<CallResult<ActionPage>> actions(ListActionsRequest request) {
+    return query(request, ActionPage.parser(), page -> page);
+  }
+
+  private CompletableFuture<CallResult<Action>> action(String user, Message request) {
+    return command(user, request, ActionReply.parser(), ActionReply::getAction);
+  }
+
+  /** For a command without a client id: a request id keeps retries from applying it twice. */
+  private <R, T> CompletableFuture<CallResult<T>> commandOnce(
+      String user, Message request, Parser<R> parser, Function<R, T> part) {
     return client
         .request("", Commands.call(user, request))
-        .thenApply(result -> read(result.reply(), Rules.parser(), rules -> rules));
+        .thenApply(result -> read(result.reply(), parser, part));
   }
 
   private <R, T> CompletableFuture<CallResult<T>> command(

@@ -8,6 +8,7 @@ import io.rialto.proto.calls.Event;
 import io.rialto.proto.calls.EventPage;
 import io.rialto.proto.calls.ListEventsRequest;
 import io.rialto.proto.calls.MakeTransferRequest;
+import io.rialto.proto.calls.RankingPage;
 import io.rialto.proto.calls.Transfer;
 import io.rialto.proto.calls.TransferReply;
 import io.rialto.proto.trading.ExecuteRequest;
@@ -68,6 +69,23 @@ class TradingClientTest {
 
       assertThat(client.trading().transfer("ann", DEPOSIT).join().orElseThrow()).isEqualTo(made);
       assertThat(node.requests).extracting(ExecuteRequest::getRequestId).containsOnly("");
+    }
+  }
+
+  @Test
+  void aRankingStaysWithOneNodeWhileOtherReadsGoToReplicas() {
+    node.answer(RankingPage.newBuilder().setNext("a"));
+    node.answer(RankingPage.newBuilder());
+    ClientOptions options = ClientOptions.of(List.of(node.endpoint()));
+    Wires wires = clients.wires(options);
+    String replica = "absent.invalid:1";
+    wires.ring().replicaIs(replica, true);
+
+    try (RialtoClient client = new RialtoClient(options, wires)) {
+      assertThat(client.trading().ranking().join().isDone()).isTrue();
+      assertThat(wires.ring().forRead())
+          .as("a replica that was tried and failed is dropped")
+          .isEqualTo(replica);
     }
   }
 

@@ -45,6 +45,7 @@ import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ReplyBatch;
 import io.rialto.proto.trading.ResolveReply;
 import io.rialto.proto.trading.ResolveRequest;
+import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummariesRequest;
 import io.rialto.proto.trading.SummaryReply;
 import io.rialto.proto.trading.SummaryRequest;
@@ -155,11 +156,15 @@ final class TradingService extends TradingGrpc.TradingImplBase {
 
   @Override
   public void execute(ExecuteRequest request, StreamObserver<Reply> out) {
-    ReplyTo replyTo = new UnaryReply<>(out, adapter::reply, Replies::reply);
     Refusal fault = Operations.fault(request);
     if (fault == null) {
       fault = adapter.fault(request.getCommand());
     }
+    String warning =
+        fault == null ? adapter.warning(request.getCommand(), Authentication.identity()) : "";
+    ReplyTo replyTo =
+        new UnaryReply<>(
+            out, result -> withWarning(adapter.reply(result), warning), Replies::reply);
     if (fault != null) {
       replyTo.refused(fault);
       return;
@@ -168,6 +173,12 @@ final class TradingService extends TradingGrpc.TradingImplBase {
     if (admitted != null) {
       sequencer.accept(List.of(admitted));
     }
+  }
+
+  private static Reply withWarning(Reply reply, String warning) {
+    return warning.isEmpty() || reply.getCode() != ResultCode.OK
+        ? reply
+        : reply.toBuilder().setWarning(warning).build();
   }
 
   @Override

@@ -188,6 +188,13 @@ public final class TradingAdapter implements MachineAdapter {
   }
 
   @Override
+  public String warning(Command command, Identity sender) {
+    return sender.user() != null && sender.isAdministrator()
+        ? DepositWarning.of(command, machine)
+        : "";
+  }
+
+  @Override
   public Optional<String> fault(WatchRequest request) {
     if (request.getUsersCount() > Limits.WATCH_USERS_MAX) {
       return Optional.of(

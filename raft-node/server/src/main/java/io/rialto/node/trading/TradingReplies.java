@@ -100,6 +100,7 @@ public final class TradingReplies {
   private static Transaction transaction(
       io.rialto.node.machine.trading.Summary.TransactionLine line) {
     return Transaction.newBuilder()
+        .setShares(line.shares())
         .setLogIndex(line.index())
         .setLogTimeMillis(line.logTimeMillis())
         .setNumber(line.number())

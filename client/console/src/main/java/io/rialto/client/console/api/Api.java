@@ -58,6 +58,7 @@ public final class Api implements AutoCloseable {
   private final AccessCalls access;
   private final TokenOwners owners;
   private final Contract machine;
+  private final PageBudget budget = new PageBudget(ConsoleLimits.API_PAGED_ITEMS_MAX);
   private final Map<CommandResult.Kind, Long> answered = new ConcurrentHashMap<>();
   private final LongAdder rateLimited = new LongAdder();
 
@@ -110,11 +111,12 @@ public final class Api implements AutoCloseable {
             route(HttpMethod.GET, commands::summary),
             V1 + "history",
             route(HttpMethod.GET, history::page)));
+    routes.putAll(group());
     return routes;
   }
 
   private Map<String, Request.Handler> resources(BooleanSupplier isDraining) {
-    ResourceOperations all = new ResourceOperations(cluster);
+    ResourceOperations all = new ResourceOperations(cluster, budget);
     return Map.of(
         V1 + "orders",
             route(Map.of(HttpMethod.GET, all::listOrders, HttpMethod.POST, all::placeOrder)),
@@ -123,35 +125,59 @@ public final class Api implements AutoCloseable {
         V1 + "transfers",
             route(Map.of(HttpMethod.GET, all::listTransfers, HttpMethod.POST, all::makeTransfer)),
         V1 + "events", streamOr(route(HttpMethod.GET, all::listEvents), isDraining),
-        V1 + "quotes/*", route(HttpMethod.GET, all::readQuote),
+        V1 + "quotes/*", route(HttpMethod.GET, all::readQuote));
+  }
+
+  private Map<String, Request.Handler> group() {
+    GroupOperations all = new GroupOperations(cluster, budget);
+    return Map.of(
         V1 + "rules",
-            route(Map.of(HttpMethod.GET, all::readRules, HttpMethod.PATCH, all::changeRules)));
+            route(Map.of(HttpMethod.GET, all::readRules, HttpMethod.PATCH, all::changeRules)),
+        V1 + "portfolio", route(HttpMethod.GET, all::readPortfolio),
+        V1 + "ranking", route(HttpMethod.GET, all::readRanking),
+        V1 + "ranking.csv", this::rankingFile,
+        V1 + "halts", route(Map.of(HttpMethod.GET, all::listHalts, HttpMethod.POST, all::halt)),
+        V1 + "halts/*", route(HttpMethod.DELETE, all::resume),
+        V1 + "actions",
+            route(Map.of(HttpMethod.GET, all::listActions, HttpMethod.POST, all::beginAction)));
+  }
+
+  private boolean rankingFile(Request request, Response response, Callback callback) {
+    if (!HttpMethod.GET.is(request.getMethod())) {
+      response.getHeaders().put(HttpHeader.ALLOW, "GET");
+      return PlainText.refuse(HttpStatus.METHOD_NOT_ALLOWED_405, "use GET", response, callback);
+    }
+    return stream(
+        asked -> new RankingFile(cluster, asked, response).serve(), request, response, callback);
   }
 
   private Request.Handler streamOr(Request.Handler page, BooleanSupplier isDraining) {
-    return (request, response, callback) -> {
-      if (!EventStreams.isWantedBy(request)) {
-        return page.handle(request, response, callback);
-      }
-      answer(
-              asked -> streams.serve(asked, response, isDraining),
-              new ApiRequest(request, ByteString.EMPTY))
-          .thenAccept(
-              last -> {
-                if (response.isCommitted()) {
-                  callback.succeeded();
-                } else {
-                  write(last, request, response, callback);
-                }
-              })
-          .exceptionally(
-              failure -> {
-                // Jetty does not log the cause if it is a follower that has left.
-                callback.failed(failure.getCause());
-                return null;
-              });
-      return true;
-    };
+    return (request, response, callback) ->
+        EventStreams.isWantedBy(request)
+            ? stream(
+                asked -> streams.serve(asked, response, isDraining), request, response, callback)
+            : page.handle(request, response, callback);
+  }
+
+  /** For an operation that writes the response itself, unless it is refused. */
+  private boolean stream(
+      Operation operation, Request request, Response response, Callback callback) {
+    answer(operation, new ApiRequest(request, ByteString.EMPTY))
+        .thenAccept(
+            last -> {
+              if (response.isCommitted()) {
+                callback.succeeded();
+              } else {
+                write(last, request, response, callback);
+              }
+            })
+        .exceptionally(
+            failure -> {
+              // Jetty does not log the cause if it is a follower that has left.
+              callback.failed(failure.getCause());
+              return null;
+            });
+    return true;
   }
 
   /** The typed calls for the console's own page, whose token is in a cookie. */

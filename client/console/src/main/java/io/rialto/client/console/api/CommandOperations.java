@@ -217,6 +217,9 @@ record CommandOperations(GatewayClient cluster, Contract machine) {
         JsonAnswer.of(reply.getCodeValue(), reply.getMessage())
             .retryAfter(reply.getRetryAfterMillis());
     answer.body().put("logIndex", reply.getLogIndex()).put("duplicate", reply.getDuplicate());
+    if (!reply.getWarning().isEmpty()) {
+      answer.body().put("warning", reply.getWarning());
+    }
     if (!reply.getReason().isEmpty()) {
       answer.body().put("detail", reply.getReason());
     }

@@ -164,6 +164,18 @@ record JsonBody(ObjectNode json) {
     return json.has(name) ? Money.parseCents(text(name)) : 0;
   }
 
+  long centsOrZero(String name) {
+    return Money.parseCentsOrZero(text(name));
+  }
+
+  /** A number that must be there, and may be 0. */
+  int int32(String name) {
+    if (!json.path(name).isInt()) {
+      throw new IllegalArgumentException(name + " must be a whole number of 32 bits");
+    }
+    return json.get(name).intValue();
+  }
+
   long count(String name) {
     return json.has(name) ? ApiRequest.number(name, json.get(name).toString()) : 0;
   }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.rialto.client.cli.ResourceJson;
-import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.console.web.JsonAnswer;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.GatewayClient;
@@ -12,7 +11,6 @@ import io.rialto.proto.calls.CancelOrderRequest;
 import io.rialto.proto.calls.EventPage;
 import io.rialto.proto.calls.GetOrderRequest;
 import io.rialto.proto.calls.GetQuoteRequest;
-import io.rialto.proto.calls.GetRulesRequest;
 import io.rialto.proto.calls.ListEventsRequest;
 import io.rialto.proto.calls.ListOrdersRequest;
 import io.rialto.proto.calls.ListTransfersRequest;
@@ -21,8 +19,6 @@ import io.rialto.proto.calls.OrderPage;
 import io.rialto.proto.calls.OrderReply;
 import io.rialto.proto.calls.PlaceOrderRequest;
 import io.rialto.proto.calls.QuoteReply;
-import io.rialto.proto.calls.Rules;
-import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.calls.TransferPage;
 import io.rialto.proto.calls.TransferReply;
 import io.rialto.proto.trading.Consistency;
@@ -34,18 +30,14 @@ import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.util.URIUtil;
 
-/** Orders, transfers, pages of events, quotes and rules. Nodes check the values. Thread-safe. */
+/** Orders, transfers, pages of events and quotes. Nodes check the values. Thread-safe. */
 final class ResourceOperations {
-  /** In the audit log while authentication is disabled. */
-  private static final String ADMINISTRATOR = "admin";
-
-  private static final String RETENTION = "clientIdRetentionMillis";
-
   private final GatewayClient cluster;
-  private final PageBudget budget = new PageBudget(ConsoleLimits.API_PAGED_ITEMS_MAX);
+  private final PageBudget budget;
 
-  ResourceOperations(GatewayClient cluster) {
+  ResourceOperations(GatewayClient cluster, PageBudget budget) {
     this.cluster = cluster;
+    this.budget = budget;
   }
 
   CompletableFuture<JsonAnswer> placeOrder(ApiRequest request) {
@@ -100,7 +92,7 @@ final class ResourceOperations {
             .setStatus(filter(given, "status"))
             .setClientId(filter(given, "clientId"))
             .setAfter(given.getOrDefault("after", ""))
-            .setLimit(limit(request, given));
+            .setLimit(budget.limit(request, given));
     TypedCalls calls = new TypedCalls(cluster, request);
     return calls.withUser(
         given.get("user"),
@@ -138,7 +130,7 @@ final class ResourceOperations {
         ListTransfersRequest.newBuilder()
             .setClientId(filter(given, "clientId"))
             .setAfter(given.getOrDefault("after", ""))
-            .setLimit(limit(request, given));
+            .setLimit(budget.limit(request, given));
     TypedCalls calls = new TypedCalls(cluster, request);
     return calls.withUser(
         given.get("user"),
@@ -154,7 +146,7 @@ final class ResourceOperations {
     ListEventsRequest.Builder list =
         ListEventsRequest.newBuilder()
             .setAfter(filter(given, "after"))
-            .setLimit(limit(request, given));
+            .setLimit(budget.limit(request, given));
     TypedCalls calls = new TypedCalls(cluster, request);
     return calls.withUserOrAll(
         given.get("user"),
@@ -182,38 +174,11 @@ final class ResourceOperations {
             body -> ResourceJson.of(QuoteReply.parseFrom(body)));
   }
 
-  CompletableFuture<JsonAnswer> readRules(ApiRequest request) {
-    return new TypedCalls(cluster, request)
-        .query(
-            GetRulesRequest.getDefaultInstance(),
-            ApiRequest.consistency(request.parameters("consistency")),
-            ResourceOperations::rules);
-  }
-
-  CompletableFuture<JsonAnswer> changeRules(ApiRequest request) {
-    JsonBody body = body(request, RETENTION);
-    SetRulesRequest.Builder change = SetRulesRequest.newBuilder();
-    if (body.json().has(RETENTION)) {
-      change.setClientIdRetentionMillis(body.count(RETENTION));
-    }
-    TypedCalls calls = new TypedCalls(cluster, request);
-    return calls.withCaller(
-        caller ->
-            calls.commandOnce(
-                caller.getIsClosed() ? caller.getUser() : ADMINISTRATOR,
-                change.build(),
-                ResourceOperations::rules));
-  }
-
   private static ObjectNode order(ByteString body) throws InvalidProtocolBufferException {
     return ResourceJson.of(OrderReply.parseFrom(body));
   }
 
-  private static ObjectNode rules(ByteString body) throws InvalidProtocolBufferException {
-    return ResourceJson.of(Rules.parseFrom(body));
-  }
-
-  private static JsonBody body(ApiRequest request, String... fields) {
+  static JsonBody body(ApiRequest request, String... fields) {
     request.parameters();
     return JsonBody.parse(request.body().toByteArray()).only(List.of(fields)).wellFormed();
   }
@@ -233,15 +198,7 @@ final class ResourceOperations {
     return given.getOrDefault(name, "");
   }
 
-  /** The page counts against the budget until the client has read it. */
-  private int limit(ApiRequest request, Map<String, String> given) {
-    long wanted = ApiRequest.number("limit", given.getOrDefault("limit", "100"));
-    int acquired = budget.acquire((int) Math.min(wanted, ConsoleLimits.API_PAGE_ITEMS_MAX));
-    Request.addCompletionListener(request.http(), failure -> budget.release(acquired));
-    return acquired;
-  }
-
-  private static String lastSegment(ApiRequest request) {
+  static String lastSegment(ApiRequest request) {
     String path = Request.getPathInContext(request.http());
     return URIUtil.decodePath(path.substring(path.lastIndexOf('/') + 1));
   }

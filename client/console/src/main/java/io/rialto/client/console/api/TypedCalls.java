@@ -85,6 +85,12 @@ record TypedCalls(GatewayClient cluster, ApiRequest request) {
                             : refuse(barrier.getCodeValue(), barrier.getMessage())));
   }
 
+  /** Goes on with the name under which the audit log records an administrator's command. */
+  CompletableFuture<JsonAnswer> withAuditName(
+      Function<String, CompletableFuture<JsonAnswer>> next) {
+    return withCaller(caller -> next.apply(caller.getIsClosed() ? caller.getUser() : "admin"));
+  }
+
   private CompletableFuture<JsonAnswer> identify(
       Function<WhoAmIReply, CompletableFuture<JsonAnswer>> next,
       Supplier<CompletableFuture<JsonAnswer>> unknown) {
@@ -141,6 +147,7 @@ record TypedCalls(GatewayClient cluster, ApiRequest request) {
                 "name",
                 "message",
                 "detail",
+                "warning",
                 "logIndex",
                 "duplicate",
                 "needed",
@@ -167,8 +174,9 @@ record TypedCalls(GatewayClient cluster, ApiRequest request) {
     }
     int status =
         switch (answer.body().path("detail").asText()) {
-          case "NO_SUCH_ORDER", "NO_QUOTE" -> HttpStatus.NOT_FOUND_404;
-          case "EVENTS_HIDDEN", "EVENTS_LOST", "EVENTS_UNDONE" -> HttpStatus.GONE_410;
+          case "NO_SUCH_ORDER", "NO_QUOTE", "NOT_HALTED" -> HttpStatus.NOT_FOUND_404;
+          case "EVENTS_HIDDEN", "EVENTS_LOST", "EVENTS_UNDONE", "RANKING_EXPIRED" ->
+              HttpStatus.GONE_410;
           default -> answer.status();
         };
     return new JsonAnswer(status, answer.body(), answer.retryAfterSeconds());

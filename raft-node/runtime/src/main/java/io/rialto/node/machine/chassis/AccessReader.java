@@ -82,13 +82,26 @@ public final class AccessReader {
 
   /** Whether there is a user whose name a reader may take for this one. */
   static boolean isTaken(StateReader reader, String id) {
-    boolean[] found = {false};
+    return lookAlike(reader, id) != null;
+  }
+
+  /** A user whose name a reader may take for this one; null if there is none. */
+  public static User similarUser(StateReader reader, String id) {
+    User user = userLike(reader, id);
+    String other = user == null ? lookAlike(reader, id) : null;
+    return other == null ? user : userLike(reader, other);
+  }
+
+  /** The first such name, in lower case; null if there is none. */
+  private static String lookAlike(StateReader reader, String id) {
+    String[] found = {null};
+    int prefix = User.likenessStart(id).length;
     reader.scan(
         Table.USERS,
         User.likenessStart(id),
         User.likenessEnd(id),
         (key, value) -> {
-          found[0] = true;
+          found[0] = new String(key, prefix, key.length - prefix, StandardCharsets.US_ASCII);
           return false;
         });
     return found[0];

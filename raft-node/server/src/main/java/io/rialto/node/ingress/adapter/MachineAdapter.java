@@ -45,6 +45,11 @@ public interface MachineAdapter {
   /** Why a command of a sound shape is kept out of the log; null if it is not. */
   Refusal fault(Command command);
 
+  /** What the sender of a well-formed command is told if it is done; usually empty. */
+  default String warning(Command command, Identity sender) {
+    return "";
+  }
+
   /** Why a watch is refused; empty if it is not. */
   Optional<String> fault(WatchRequest request);
 

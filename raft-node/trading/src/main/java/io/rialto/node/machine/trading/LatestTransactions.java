@@ -227,17 +227,18 @@ final class LatestTransactions {
     return line + 1 + lines[line];
   }
 
-  /** At most 5 numbers of 10 bytes, two single bytes and a symbol of 4. */
+  /** At most 6 numbers of 10 bytes, two single bytes and a symbol of 4. */
   private static byte[] encode(Summary.TransactionLine line) {
-    return new RowEncoder()
-        .number(line.index())
-        .number(line.logTimeMillis())
-        .number(line.number())
-        .byte1(line.kind().number())
-        .text(line.symbol())
-        .number(line.amountCents())
-        .number(line.outcome().number())
-        .toBytes();
+    RowEncoder stored =
+        new RowEncoder()
+            .number(line.index())
+            .number(line.logTimeMillis())
+            .number(line.number())
+            .byte1(line.kind().number())
+            .text(line.symbol())
+            .number(line.amountCents())
+            .number(line.outcome().number());
+    return (line.shares() == 0 ? stored : stored.number(line.shares())).toBytes();
   }
 
   private static Summary.TransactionLine decodeLine(byte[] stored) {
@@ -250,7 +251,8 @@ final class LatestTransactions {
             CommandKind.of(decoder.byte1()),
             decoder.text(),
             decoder.number(),
-            Outcome.of((int) decoder.number()));
+            Outcome.of((int) decoder.number()),
+            decoder.isAtEnd() ? 0 : decoder.number());
     decoder.end();
     return line;
   }

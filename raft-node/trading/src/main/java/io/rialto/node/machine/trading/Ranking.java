@@ -50,6 +50,7 @@ public final class Ranking {
 
   private final List<Line> lines = new ArrayList<>();
   private final List<String> symbols;
+  private final String priceSource;
   private final AppliedMark applied;
   private final long incarnation;
 
@@ -74,6 +75,7 @@ public final class Ranking {
         });
     keepBest();
     symbols = valuation.symbols();
+    priceSource = valuation.priceSource();
   }
 
   private static boolean isEnabled(User user) {
@@ -105,6 +107,7 @@ public final class Ranking {
         RankingPage.newBuilder()
             .setLogIndex(applied.index())
             .setTimeMillis(applied.logTimeMillis())
+            .setPriceSource(priceSource)
             .setTotal(size());
     int to = Math.min(size(), from + count);
     for (int place = from; place < to; place++) {

@@ -53,6 +53,7 @@ public record Summary(
   /** {@code triggerCents} and {@code shares} are 0 while only the amount is set. */
   public record StandingLine(String symbol, long amountCents, long triggerCents, long shares) {}
 
+  /** {@code shares} is 0 unless the command was given in shares, in format 7 or later. */
   public record TransactionLine(
       long index,
       long logTimeMillis,
@@ -60,5 +61,17 @@ public record Summary(
       CommandKind kind,
       String symbol,
       long amountCents,
-      Outcome outcome) {}
+      Outcome outcome,
+      long shares) {
+    public TransactionLine(
+        long index,
+        long logTimeMillis,
+        long number,
+        CommandKind kind,
+        String symbol,
+        long amountCents,
+        Outcome outcome) {
+      this(index, logTimeMillis, number, kind, symbol, amountCents, outcome, 0);
+    }
+  }
 }

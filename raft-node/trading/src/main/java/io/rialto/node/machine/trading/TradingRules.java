@@ -153,7 +153,8 @@ final class TradingRules {
               command.kind(),
               command.symbol(),
               command.amountCents(),
-              outcome));
+              outcome,
+              execution.trail().hasFeed() ? command.terms().shares() : 0));
     }
   }
 }

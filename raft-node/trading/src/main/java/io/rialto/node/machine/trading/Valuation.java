@@ -8,9 +8,11 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
@@ -40,6 +42,16 @@ final class Valuation {
   /** The symbols of the accounts so far. */
   List<String> symbols() {
     return List.copyOf(prices.keySet());
+  }
+
+  /** The source of their newest quote; empty if they have none. */
+  String priceSource() {
+    return prices.keySet().stream()
+        .map(symbol -> QuoteBoard.newest(state, symbol))
+        .filter(Objects::nonNull)
+        .max(Comparator.comparingLong(HeldQuote::timeMillis))
+        .map(HeldQuote::source)
+        .orElse("");
   }
 
   /** Empty if the user has no account. */

@@ -1,0 +1,138 @@
+package io.rialto.client.cli;
+
+import static io.rialto.client.cli.ResourceJson.list;
+import static io.rialto.client.cli.ResourceJson.object;
+import static io.rialto.client.cli.ResourceJson.price;
+import static io.rialto.client.cli.ResourceJson.text;
+import static io.rialto.client.cli.ResourceJson.time;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.proto.calls.Action;
+import io.rialto.proto.calls.ActionPage;
+import io.rialto.proto.calls.ActionReply;
+import io.rialto.proto.calls.Halt;
+import io.rialto.proto.calls.HaltPage;
+import io.rialto.proto.calls.HaltReply;
+import io.rialto.proto.calls.Portfolio;
+import io.rialto.proto.calls.Position;
+import io.rialto.proto.calls.RankedAccount;
+import io.rialto.proto.calls.RankingPage;
+import io.rialto.proto.shape.Money;
+import java.math.BigDecimal;
+
+/**
+ * Portfolios, rankings, halts and actions, in the manner of {@link ResourceJson}. An unknown figure
+ * is null.
+ */
+public final class GroupJson {
+  private GroupJson() {}
+
+  public static ObjectNode of(Portfolio portfolio) {
+    return figures(portfolio)
+        .put("priceSource", text(portfolio.getPriceSource()))
+        .setAll(list("positions", portfolio.getPositionsList(), GroupJson::of));
+  }
+
+  public static ObjectNode of(RankingPage page) {
+    return list("accounts", page.getAccountsList(), GroupJson::of)
+        .put("next", text(page.getNext()))
+        .put("logIndex", page.getLogIndex())
+        .put("logTime", page.getTimeMillis())
+        .put("total", page.getTotal())
+        .put("priceSource", text(page.getPriceSource()));
+  }
+
+  public static ObjectNode of(HaltReply reply) {
+    return object().set("halt", of(reply.getHalt()));
+  }
+
+  public static ObjectNode of(HaltPage page) {
+    return list("halts", page.getHaltsList(), GroupJson::of).put("next", text(page.getNext()));
+  }
+
+  public static ObjectNode of(Halt halt) {
+    return object()
+        .put("symbol", halt.getSymbol())
+        .put("reason", halt.getReason())
+        .put("since", halt.getSinceMillis())
+        .put("fromPrice", price(halt.getFromPriceCents()))
+        .put("toPrice", price(halt.getToPriceCents()))
+        .put("actionId", text(halt.getActionId()));
+  }
+
+  public static ObjectNode of(ActionReply reply) {
+    return object().set("action", of(reply.getAction()));
+  }
+
+  public static ObjectNode of(ActionPage page) {
+    return list("actions", page.getActionsList(), GroupJson::of).put("next", text(page.getNext()));
+  }
+
+  public static ObjectNode of(Action action) {
+    boolean isSplit = action.getType().equals("split");
+    return object()
+        .put("id", action.getId())
+        .put("clientId", action.getClientId())
+        .put("type", action.getType())
+        .put("user", text(action.getUser()))
+        .put("symbol", text(action.getSymbol()))
+        .put("newShares", isSplit ? Integer.valueOf(action.getNewShares()) : null)
+        .put("oldShares", isSplit ? Integer.valueOf(action.getOldShares()) : null)
+        .put("price", priceIn(action, action.getPriceCents()))
+        .put("status", action.getStatus())
+        .put("reason", text(action.getReason()))
+        .put("createdAt", action.getCreatedMillis())
+        .put("endedAt", time(action.getEndedMillis()))
+        .put("cashPrice", priceIn(action, action.getCashPriceCents()))
+        .put("holdings", action.getHoldings())
+        .put("orders", action.getOrders())
+        .put("cappedHoldings", action.getCappedHoldings());
+  }
+
+  static ObjectNode of(RankedAccount account) {
+    return object()
+        .put("rank", account.getRank() == 0 ? null : Long.valueOf(account.getRank()))
+        .setAll(figures(account.getPortfolio()));
+  }
+
+  private static ObjectNode of(Position position) {
+    return object()
+        .put("symbol", position.getSymbol())
+        .put("shares", position.getShares())
+        .put("cost", money(position.hasCostCents(), position.getCostCents()))
+        .put("price", money(position.hasPriceCents(), position.getPriceCents()))
+        .put("priceTime", time(position.getPriceTimeMillis()))
+        .put("value", money(position.hasValueCents(), position.getValueCents()))
+        .put("unrealized", money(position.hasUnrealizedCents(), position.getUnrealizedCents()))
+        .put("halted", position.getHalted());
+  }
+
+  private static ObjectNode figures(Portfolio account) {
+    return object()
+        .put("user", account.getUser())
+        .put("cash", Money.format(account.getCashCents()))
+        .put("value", money(account.hasValueCents(), account.getValueCents()))
+        .put("priceTime", time(account.getPriceTimeMillis()))
+        .put(
+            "grossDeposits",
+            money(account.hasGrossDepositsCents(), account.getGrossDepositsCents()))
+        .put("netDeposits", money(account.hasNetDepositsCents(), account.getNetDepositsCents()))
+        .put("realized", money(account.hasRealizedCents(), account.getRealizedCents()))
+        .put("unrealized", money(account.hasUnrealizedCents(), account.getUnrealizedCents()))
+        .put("profit", money(account.hasProfitCents(), account.getProfitCents()))
+        .put("returnPercent", account.hasReturnPpm() ? percent(account.getReturnPpm()) : null);
+  }
+
+  static String percent(long ppm) {
+    return BigDecimal.valueOf(ppm, 4).toPlainString();
+  }
+
+  /** Only a settlement can have a price of 0. */
+  private static String priceIn(Action action, long cents) {
+    return money(cents != 0 || action.getType().equals("settlement"), cents);
+  }
+
+  private static String money(boolean isKnown, long cents) {
+    return isKnown ? Money.format(cents) : null;
+  }
+}

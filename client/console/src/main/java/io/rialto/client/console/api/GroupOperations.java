@@ -1,0 +1,182 @@
+package io.rialto.client.console.api;
+
+import static io.rialto.client.console.api.ResourceOperations.body;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.google.protobuf.Message;
+import io.rialto.client.cli.GroupJson;
+import io.rialto.client.cli.ResourceJson;
+import io.rialto.client.console.web.JsonAnswer;
+import io.rialto.client.sdk.GatewayClient;
+import io.rialto.proto.calls.ActionPage;
+import io.rialto.proto.calls.ActionReply;
+import io.rialto.proto.calls.GetPortfolioRequest;
+import io.rialto.proto.calls.GetRankingRequest;
+import io.rialto.proto.calls.GetRulesRequest;
+import io.rialto.proto.calls.HaltPage;
+import io.rialto.proto.calls.HaltReply;
+import io.rialto.proto.calls.HaltSymbolRequest;
+import io.rialto.proto.calls.ListActionsRequest;
+import io.rialto.proto.calls.ListHaltsRequest;
+import io.rialto.proto.calls.Portfolio;
+import io.rialto.proto.calls.RankingPage;
+import io.rialto.proto.calls.ResetAccountRequest;
+import io.rialto.proto.calls.ResumeSymbolRequest;
+import io.rialto.proto.calls.Rules;
+import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.calls.SettleSymbolRequest;
+import io.rialto.proto.calls.SplitSymbolRequest;
+import io.rialto.proto.trading.Consistency;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+
+/** Rules, portfolios, the ranking, halts and actions. Nodes check the values. Thread-safe. */
+record GroupOperations(GatewayClient cluster, PageBudget budget) {
+  private static final TypedCalls.Fields RULES = body -> ResourceJson.of(Rules.parseFrom(body));
+  private static final TypedCalls.Fields HALT = body -> GroupJson.of(HaltReply.parseFrom(body));
+  private static final TypedCalls.Fields ACTION = body -> GroupJson.of(ActionReply.parseFrom(body));
+
+  CompletableFuture<JsonAnswer> readRules(ApiRequest request) {
+    return new TypedCalls(cluster, request)
+        .query(
+            GetRulesRequest.getDefaultInstance(),
+            ApiRequest.consistency(request.parameters("consistency")),
+            RULES);
+  }
+
+  CompletableFuture<JsonAnswer> changeRules(ApiRequest request) {
+    request.parameters();
+    JsonBody body = JsonBody.parse(request.body().toByteArray());
+    SetRulesRequest.Builder change = SetRulesRequest.newBuilder();
+    body.json().fieldNames().forEachRemaining(name -> setRule(change, body, name));
+    return commandOnce(request, change.build(), RULES);
+  }
+
+  private static void setRule(SetRulesRequest.Builder change, JsonBody body, String name) {
+    switch (name) {
+      case "clientIdRetentionMillis" -> change.setClientIdRetentionMillis(body.count(name));
+      case "deposits" -> change.setDeposits(body.text(name));
+      case "startingCash" -> change.setStartingCashCents(body.centsOrZero(name));
+      case "fills" -> change.setFills(body.text(name));
+      case "minimumPrice" -> change.setMinimumPriceCents(body.centsOrZero(name));
+      case "haltOnMovePercent" -> change.setHaltOnMovePercent(body.int32(name));
+      case "ranking" -> change.setRanking(body.text(name));
+      case "marketOrderWaitMillis" -> change.setMarketOrderWaitMillis(body.count(name));
+      case "sourceDelayMillis" -> change.setSourceDelayMillis(body.count(name));
+      case "priceIntervalMillis" -> change.setPriceIntervalMillis(body.count(name));
+      default ->
+          throw new IllegalArgumentException(
+              "the field " + name + " is unknown; GET /rules shows all of them");
+    }
+  }
+
+  CompletableFuture<JsonAnswer> readPortfolio(ApiRequest request) {
+    Map<String, String> given = request.parameters("user", "consistency");
+    Consistency consistency = ApiRequest.consistency(given);
+    TypedCalls calls = new TypedCalls(cluster, request);
+    return calls.withUser(
+        given.get("user"),
+        user ->
+            calls.query(
+                GetPortfolioRequest.newBuilder().setUser(user).build(),
+                consistency,
+                body ->
+                    JsonNodeFactory.instance
+                        .objectNode()
+                        .set("portfolio", GroupJson.of(Portfolio.parseFrom(body)))));
+  }
+
+  CompletableFuture<JsonAnswer> readRanking(ApiRequest request) {
+    return page(
+        request,
+        (after, limit) -> GetRankingRequest.newBuilder().setAfter(after).setLimit(limit).build(),
+        body -> GroupJson.of(RankingPage.parseFrom(body)));
+  }
+
+  CompletableFuture<JsonAnswer> listHalts(ApiRequest request) {
+    return page(
+        request,
+        (after, limit) -> ListHaltsRequest.newBuilder().setAfter(after).setLimit(limit).build(),
+        body -> GroupJson.of(HaltPage.parseFrom(body)));
+  }
+
+  CompletableFuture<JsonAnswer> listActions(ApiRequest request) {
+    return page(
+        request,
+        (after, limit) -> ListActionsRequest.newBuilder().setAfter(after).setLimit(limit).build(),
+        body -> GroupJson.of(ActionPage.parseFrom(body)));
+  }
+
+  CompletableFuture<JsonAnswer> halt(ApiRequest request) {
+    String symbol = body(request, "symbol").require("symbol").text("symbol");
+    return commandOnce(request, HaltSymbolRequest.newBuilder().setSymbol(symbol).build(), HALT);
+  }
+
+  CompletableFuture<JsonAnswer> resume(ApiRequest request) {
+    request.parameters();
+    String symbol = ResourceOperations.lastSegment(request);
+    return commandOnce(request, ResumeSymbolRequest.newBuilder().setSymbol(symbol).build(), HALT);
+  }
+
+  CompletableFuture<JsonAnswer> beginAction(ApiRequest request) {
+    JsonBody body =
+        body(request, "clientId", "type", "user", "symbol", "newShares", "oldShares", "price")
+            .require("clientId", "type");
+    Message action =
+        switch (body.text("type")) {
+          case "reset" -> reset(body);
+          case "split" -> split(body);
+          case "settlement" -> settlement(body);
+          default -> throw new IllegalArgumentException("type must be reset, split or settlement");
+        };
+    TypedCalls calls = new TypedCalls(cluster, request);
+    return action instanceof ResetAccountRequest
+        ? calls.withUser(body.text("user"), user -> calls.command(user, action, ACTION))
+        : calls.withAuditName(user -> calls.command(user, action, ACTION));
+  }
+
+  /** The user has no default here, so that nobody empties their own account by an omission. */
+  private static Message reset(JsonBody body) {
+    body.only(List.of("clientId", "type", "user")).require("user");
+    return ResetAccountRequest.newBuilder().setClientId(body.text("clientId")).build();
+  }
+
+  private static Message split(JsonBody body) {
+    body.only(List.of("clientId", "type", "symbol", "newShares", "oldShares", "price"))
+        .require("symbol", "newShares", "oldShares");
+    return SplitSymbolRequest.newBuilder()
+        .setClientId(body.text("clientId"))
+        .setSymbol(body.text("symbol"))
+        .setNewShares(body.int32("newShares"))
+        .setOldShares(body.int32("oldShares"))
+        .setPriceCents(body.cents("price"))
+        .build();
+  }
+
+  private static Message settlement(JsonBody body) {
+    body.only(List.of("clientId", "type", "symbol", "price")).require("symbol", "price");
+    return SettleSymbolRequest.newBuilder()
+        .setClientId(body.text("clientId"))
+        .setSymbol(body.text("symbol"))
+        .setPriceCents(body.centsOrZero("price"))
+        .build();
+  }
+
+  private CompletableFuture<JsonAnswer> commandOnce(
+      ApiRequest request, Message call, TypedCalls.Fields fields) {
+    TypedCalls calls = new TypedCalls(cluster, request);
+    return calls.withAuditName(user -> calls.commandOnce(user, call, fields));
+  }
+
+  private CompletableFuture<JsonAnswer> page(
+      ApiRequest request, BiFunction<String, Integer, Message> query, TypedCalls.Fields fields) {
+    Map<String, String> given = request.parameters("after", "limit", "consistency");
+    return new TypedCalls(cluster, request)
+        .query(
+            query.apply(given.getOrDefault("after", ""), budget.limit(request, given)),
+            ApiRequest.consistency(given),
+            fields);
+  }
+}
