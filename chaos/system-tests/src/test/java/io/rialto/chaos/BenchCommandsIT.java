@@ -79,6 +79,17 @@ class BenchCommandsIT {
     assertThat(figures.required("repeatIsDuplicate").asBoolean()).isTrue();
   }
 
+  @Tag("extended")
+  @Tag("share-18")
+  @Test
+  void rankingsOfSeveralPagesAreWholeBesideCommands() throws Exception {
+    JsonNode figures =
+        successful("ranking --accounts=1100 --nodes=1 --rate=20 --rounds=1 --seconds=2 --warmup=0");
+
+    requirePositive(figures, "rankingsComputed");
+    assertThat(figures.required("rankingsAreWhole").asBoolean()).isTrue();
+  }
+
   private LinkedCheckout.Ended bench(String arguments) throws IOException, InterruptedException {
     return checkout.run("rialto", ("bench " + arguments + " --json").split(" ", -1));
   }

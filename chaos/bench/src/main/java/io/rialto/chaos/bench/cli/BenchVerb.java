@@ -19,6 +19,7 @@ import picocli.CommandLine.Spec;
       BenchQuotesVerb.class,
       BenchRefusalsVerb.class,
       BenchTransfersVerb.class,
+      BenchRankingVerb.class,
       BenchScaleVerb.class,
       BenchFiguresVerb.class
     })
@@ -31,6 +32,6 @@ public final class BenchVerb implements Runnable {
     throw new ParameterException(
         spec.commandLine(),
         "missing subcommand: throughput, latency, failover, restart, snapshot, quotes,"
-            + " refusals, transfers, scale or figures");
+            + " refusals, transfers, ranking, scale or figures");
   }
 }
