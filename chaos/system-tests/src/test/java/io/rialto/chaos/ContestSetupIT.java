@@ -174,12 +174,13 @@ class ContestSetupIT {
                       "--nodes=1",
                       "--prices=http",
                       url,
+                      "--public-url=https://contest.test",
                       "--prices-pointer=/price",
                       "--prices-time-pointer=/day")
                   .words())
           .contains("IBM has none");
 
-      assertThat(up("--no-console", "--prices-time-pointer=/time").words()).contains("#join=");
+      assertThat(up("--no-console", "--prices-time-pointer=/time").words()).contains(LINK);
       logIn();
       assertThat(cli.ok("rules", "show", "--json"))
           .contains("next-price")

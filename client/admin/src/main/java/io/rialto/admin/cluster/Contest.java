@@ -10,6 +10,7 @@ import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.quotes.SignedQuote;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -69,7 +70,7 @@ public record Contest(ClusterFile cluster) {
     }
   }
 
-  /** Throws {@link IllegalArgumentException} if this is a contest that cannot use these prices. */
+  /** Throws if this is a contest that cannot use these prices. */
   public void requireFit(PriceSettings prices) throws IOException {
     if (!exists()) {
       return;
@@ -81,6 +82,15 @@ public record Contest(ClusterFile cluster) {
       throw new IllegalArgumentException(
           "a contest cannot change between simulated and real prices: give another --cluster");
     }
+    if (prices.isSimulator() && !hasSeed()) {
+      throw new ClusterException(seedFile() + " is missing or damaged: restore your copy of it");
+    }
+  }
+
+  private boolean hasSeed() throws IOException {
+    return Files.isRegularFile(seedFile())
+        && Files.readString(seedFile(), StandardCharsets.ISO_8859_1)
+            .matches("[0-9]{1,15} [0-9a-f]{64}\\s*");
   }
 
   /** Sets the rules of a running cluster with authentication, and only then invites anybody. */

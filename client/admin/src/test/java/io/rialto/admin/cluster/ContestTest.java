@@ -57,7 +57,8 @@ class ContestTest {
         .isEqualTo("rw-------");
     assertThat(contest("b").seedFile()).content().doesNotEndWith(seed.substring(seed.indexOf(' ')));
     Files.delete(file);
-    assertThat(contest("a").exists()).as("no fallback to predictable prices").isTrue();
+    assertThatThrownBy(() -> contest("a").requireFit(prices("simulator")))
+        .hasMessageContaining("missing or damaged");
   }
 
   @Test

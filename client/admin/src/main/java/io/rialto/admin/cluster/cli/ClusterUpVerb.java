@@ -179,7 +179,7 @@ final class ClusterUpVerb implements Callable<Integer> {
       contest.check(hasSeedOrMachine);
       prices.checkIfComplete(programs, contest.isAsked());
       ProcessCluster cluster = lay(programs, line -> ClusterChoice.say(error, line));
-      contest.begin(cluster.file(), hasSeedOrMachine);
+      contest.begin(cluster, hasSeedOrMachine);
       prices.applyTo(cluster, programs, line -> ClusterChoice.say(error, line));
       prepare(new HealthPorts(cluster.directory()));
       cluster.setNodeOptions(nodeOptions());

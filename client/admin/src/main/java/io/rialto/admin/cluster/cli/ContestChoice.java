@@ -74,7 +74,8 @@ final class ContestChoice {
   }
 
   /** Before the nodes start. */
-  void begin(ClusterFile cluster, boolean hasSeedOrMachine) throws IOException {
+  void begin(ProcessCluster stopped, boolean hasSeedOrMachine) throws IOException {
+    ClusterFile cluster = stopped.file();
     refuseIfOther(cluster);
     Contest contest = new Contest(cluster);
     if (contest.exists() && hasSeedOrMachine) {
@@ -82,6 +83,10 @@ final class ContestChoice {
     }
     if ((isAsked || contest.exists()) && !StoredCluster.hasData(cluster)) {
       contest.begin();
+      if (publicUrl != null) {
+        // Another start may have to finish the setup, and print the link.
+        ConsoleUrl.of(PUBLIC_URL, publicUrl).save(stopped.directory());
+      }
     }
   }
 
