@@ -67,7 +67,7 @@ final class PriceBoard {
 
   /** Whether an entry at this log time finds a valid quote for the symbol. */
   boolean valid(String symbol, long logTimeMillis) {
-    return logTimeMillis - newestTime(symbol) <= Limits.QUOTE_AGE_MILLIS_MAX;
+    return isRecent(symbol, logTimeMillis, Limits.QUOTE_AGE_MILLIS_MAX);
   }
 
   /** Whether the symbol has a quote of at most this age, which is a minute or less. */

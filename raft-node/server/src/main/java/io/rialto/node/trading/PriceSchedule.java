@@ -43,6 +43,7 @@ final class PriceSchedule {
 
     SignedQuote latest = SignedQuote.getDefaultInstance();
     long changedMillis;
+    long deferredMillis;
     boolean isQuiet;
   }
 
@@ -67,7 +68,9 @@ final class PriceSchedule {
   List<ArmedSymbol> due(long now) {
     return turns.values().stream()
         .filter(turn -> !inFlight.contains(turn.armed.symbol()) && dueMillis(turn) <= now)
-        .sorted(Comparator.comparingLong(turn -> turn.waitingSinceMillis))
+        .sorted(
+            Comparator.comparingLong(
+                turn -> Math.max(turn.waitingSinceMillis, turn.deferredMillis)))
         .map(turn -> turn.armed)
         .toList();
   }
@@ -123,8 +126,10 @@ final class PriceSchedule {
     inFlight.remove(symbol);
     Turn turn = turns.get(symbol);
     if (turn != null) {
-      turn.waitingSinceMillis = Math.max(turn.waitingSinceMillis, askedMillis);
+      turn.waitingSinceMillis =
+          Math.max(turn.waitingSinceMillis, Math.min(askedMillis, lookedMillis));
       turn.isQuiet = false;
+      turn.deferredMillis = 0;
     }
   }
 
@@ -136,11 +141,23 @@ final class PriceSchedule {
     pausedUntilMillis = now + Math.min(millis, Limits.RETRY_QUOTE_MILLIS_MAX);
   }
 
+  /** The symbol stays due, but lets those that wait go first: it may have caused the pause. */
+  void defer(String symbol, long now) {
+    Turn turn = turns.get(symbol);
+    if (turn != null) {
+      turn.deferredMillis = now;
+    }
+  }
+
   /** Log time has gone back. */
   private void rewind(long now) {
     pausedUntilMillis = 0;
     turns
         .values()
-        .forEach(turn -> turn.waitingSinceMillis = Math.min(turn.waitingSinceMillis, now));
+        .forEach(
+            turn -> {
+              turn.waitingSinceMillis = Math.min(turn.waitingSinceMillis, now);
+              turn.deferredMillis = 0;
+            });
   }
 }

@@ -259,13 +259,13 @@ public final class QuoteInput implements ExternalInput {
   }
 
   private void refreshHoldings(long logTime) {
-    long reuseMillis = reuseMillis();
+
     Predicate<String> needsPrice =
         symbol ->
             !checks.isArmed(symbol)
                 && !asked.containsKey(symbol)
                 && !prices.isFresh(symbol)
-                && !prices.isRecent(symbol, logTime, reuseMillis);
+                && lacksQuote(symbol, logTime);
     for (WantedPrices.Want want : wanted.take(needsPrice)) {
       ask(
           new QuoteAsk(

@@ -7,6 +7,7 @@ import io.rialto.node.trading.quotes.QuoteSource;
 import io.rialto.node.trading.quotes.QuoteUnavailableException;
 import io.rialto.proto.quotes.QuotePurpose;
 import io.rialto.proto.quotes.SignedQuote;
+import io.rialto.proto.shape.PriceProblems;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
@@ -21,6 +22,8 @@ final class ScheduledFetches {
   private long logTime;
 
   /**
+   * Fetches nothing yet.
+   *
    * @param send fetches a quote, and calls back on the sequencer's thread
    */
   ScheduledFetches(
@@ -74,6 +77,9 @@ final class ScheduledFetches {
       fetchDue();
     } else if (OrderChecks.concernsAll(failure)) {
       schedule.pause(ask.symbol(), logTime, failure.pauseMillis());
+      if (!failure.problem().equals(PriceProblems.BUDGET)) {
+        schedule.defer(ask.symbol(), logTime);
+      }
       schedule.due(logTime).forEach(due -> checks.failed(due.symbol(), failure, logTime));
     } else {
       schedule.pass(ask.symbol(), ask.logTimeMillis());

@@ -76,7 +76,20 @@ class PriceScheduleTest {
   @Test
   void itGoesOnAfterLogTimeIsRewound() {
     assertThat(take(HOUR, "KO")).isEmpty();
+    assertThat(take(2 * HOUR, "KO")).containsExactly("KO");
     assertThat(take(0, "KO")).isEmpty();
+    schedule.pass("KO", 2 * HOUR);
     assertThat(take(MINUTE, "KO")).containsExactly("KO");
+  }
+
+  @Test
+  void aSymbolWhoseRequestPausesTheSourceDoesNotStayFirst() {
+    assertThat(take(0, "A", "B")).isEmpty();
+    assertThat(take(MINUTE, "A", "B")).containsExactly("A", "B");
+    schedule.pause("A", MINUTE, 0);
+    schedule.pause("B", MINUTE, 0);
+    schedule.defer("A", MINUTE);
+    assertThat(take(MINUTE, "A", "B")).containsExactly("B");
+    assertThat(take(MINUTE, "A", "B")).containsExactly("A");
   }
 }

@@ -143,8 +143,14 @@ class QuoteInputTest {
         .isEqualTo(ResultCode.RULE_FAILED);
     look(GetPortfolioRequest.newBuilder().setUser("alice").build());
     await().atMost(TestNode.PATIENCE).until(() -> fetched(QuotePurpose.VALUATION).contains("PEP"));
-    millis.addAndGet(1_000);
-    await().atMost(TestNode.PATIENCE).until(() -> fetched(QuotePurpose.SCHEDULE).contains("KO"));
+
+    await()
+        .atMost(TestNode.PATIENCE)
+        .until(
+            () -> {
+              millis.addAndGet(250);
+              return fetched(QuotePurpose.SCHEDULE).contains("KO");
+            });
     assertThat(fetched(QuotePurpose.VALUATION)).containsOnly("PEP");
     assertThat(fetched(QuotePurpose.QUOTE_PURPOSE_UNSPECIFIED)).containsExactly("KO", "PEP");
   }
