@@ -51,7 +51,9 @@ record GroupSteps(InProcessCli cli, ValidatedApi root, ValidatedApi bob) {
     assertThat(run(1, "buy bob GRP 5000")).contains("SYMBOL_HALTED");
     assertThat(bob.get("/halts").at("/halts/0/reason")).isEqualTo("administrator");
     assertThat(bob.get("/quotes/GRP").at("/quote/unusableReason")).isEqualTo("SYMBOL_HALTED");
-    assertThat(run(0, "portfolio =cmd")).containsPattern("GRP +3 .* halted");
+    assertThat(run(0, "portfolio =cmd"))
+        .contains("quote server")
+        .containsPattern("GRP +3 .* halted");
     assertThat(run(0, "resume GRP")).contains("trades again");
     assertThat(bob.command("h", BUY).at("/detail")).as("a stored reply").isEqualTo("SYMBOL_HALTED");
     expect(404, root.delete("/halts/GRP"));
@@ -102,7 +104,7 @@ record GroupSteps(InProcessCli cli, ValidatedApi root, ValidatedApi bob) {
     assertThat(first.at("/accounts/0/value")).isEqualTo(value.toString());
     assertThat(run(0, "ranking --csv"))
         .contains("\n1,\"'=cmd\"," + first.at("/accounts/0/returnPercent"));
-    assertThat(run(0, "ranking")).contains("quote server").containsPattern("\n1 +=cmd +\\+");
+    assertThat(run(0, "ranking")).containsPattern("\n1 +=cmd +\\+");
     run(0, "reset =cmd");
     assertThat(root.get("/portfolio?user=%3Dcmd").at("/portfolio/value")).isEqualTo("500.00");
     assertThat(run(0, "actions"))

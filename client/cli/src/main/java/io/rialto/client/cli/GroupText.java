@@ -39,7 +39,7 @@ final class GroupText {
 
   static String cause(Halt halt) {
     return switch (halt.getReason()) {
-      case "administrator" -> "by an administrator";
+      case "administrator" -> "an administrator's decision";
       case "move" ->
           "moved from "
               + Money.format(halt.getFromPriceCents())
@@ -87,7 +87,7 @@ final class GroupText {
       lines.add("the symbol stays halted as delisted");
     } else if (action.getType().equals("reset")) {
       lines.add("cash and deposits are set to the starting cash");
-    } else if (action.getCashPriceCents() != 0) {
+    } else if (action.getOldShares() > 1 && action.getCashPriceCents() != 0) {
       lines.add(
           "fractions are paid at " + Money.format(action.getCashPriceCents()) + " per new share");
     }

@@ -56,7 +56,7 @@ abstract class HaltVerb extends CallVerb {
           caller ->
               showHalt(
                   client.trading().resume(auditName(caller), symbol).join(),
-                  " trades again; it was halted: "));
+                  " trades again; the halt's reason: "));
     }
   }
 

@@ -115,7 +115,7 @@ record ValueText(long nowMillis) {
   private static String source(String name) {
     return switch (name) {
       case "" -> "";
-      case "contest" -> ", simulated prices";
+      case "simulated" -> ", simulated prices";
       case "quote-server" -> ", prices from the course's quote server or its simulator";
       default -> ", prices from " + name;
     };

@@ -33,6 +33,9 @@ record HeldQuote(
 
   /** The price provider's name. */
   String source() {
+    if (cryptokey.startsWith(QuoteText.CONTEST_PREFIX)) {
+      return "simulated";
+    }
     return cryptokey.startsWith(QuoteText.API_PREFIX)
         ? cryptokey.substring(QuoteText.API_PREFIX.length())
         : "quote-server";
