@@ -1,6 +1,7 @@
 package io.rialto.proto.shape;
 
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -15,6 +16,10 @@ public final class SymbolSpelling {
   private static final Pattern PREFIX = Pattern.compile("^" + EXCHANGES + "\\.");
   private static final Pattern SUFFIX = Pattern.compile("(?:\\." + EXCHANGES + ")*\\.?$");
 
+  /** Two stocks have the name of an exchange, so after a prefix they are no suffix. */
+  private static final Pattern NAMED_LIKE_AN_EXCHANGE =
+      Pattern.compile("^(?!CBOE|IEX)" + EXCHANGES + "\\.(CBOE|IEX)" + SUFFIX.pattern());
+
   private SymbolSpelling() {}
 
   /**
@@ -25,6 +30,10 @@ public final class SymbolSpelling {
     String dotted = SEPARATORS.matcher(symbol.toUpperCase(Locale.ROOT)).replaceAll(".");
     if (dotted.indexOf('.') < 0) {
       return dotted;
+    }
+    Matcher named = NAMED_LIKE_AN_EXCHANGE.matcher(dotted);
+    if (named.matches()) {
+      return named.group(1);
     }
     String bare = PREFIX.matcher(SUFFIX.matcher(dotted).replaceFirst("")).replaceFirst("");
     return bare.equals(dotted) ? bare : canonical(bare);

@@ -13,7 +13,36 @@ record Answer(
     long quoteTimeMillis,
     String cryptokey,
     long needed,
-    long available) {
+    long available,
+    String reason) {
+  Answer(
+      Outcome outcome,
+      String symbol,
+      long priceCents,
+      long shares,
+      long amountCents,
+      long expiresAtMillis,
+      long quoteTimeMillis,
+      String cryptokey,
+      long needed,
+      long available) {
+    this(
+        outcome,
+        symbol,
+        priceCents,
+        shares,
+        amountCents,
+        expiresAtMillis,
+        quoteTimeMillis,
+        cryptokey,
+        needed,
+        available,
+        "");
+  }
+
+  static Answer forbidden(String reason) {
+    return new Answer(Outcome.RULE_FAILED, "", 0, 0, 0, 0, 0, "", 0, 0, reason);
+  }
 
   static Answer rejected(Outcome outcome) {
     return lacking(outcome, 0, 0);

@@ -42,12 +42,14 @@ public final class AuditReplay {
       cause = command.command();
     } else if (event instanceof AuditEvent.TypedCall call) {
       cause = call.command();
+    } else if (event instanceof AuditEvent.Adjustment) {
+      cause = CommandKind.ADD;
     } else if (event instanceof AuditEvent.OrderChange) {
       cause = null;
     } else if (event instanceof AccountTransaction transaction) {
       seeTransaction(transaction);
     } else if (event instanceof SystemEvent system) {
-      cause = null;
+      cause = system.command() == CommandKind.ADD ? CommandKind.ADD : null;
       seeFiring(system);
     }
   }

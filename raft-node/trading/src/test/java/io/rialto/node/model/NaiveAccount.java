@@ -10,6 +10,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -51,13 +52,22 @@ final class NaiveAccount {
   /** Every command that was executed for the user, oldest first. */
   final List<TransactionLine> transactions = new ArrayList<>();
 
-  /** By symbol, of the holdings whose cost is known. */
+  /** Since the last reset, withdrawals negative; null if the account is from before format 7. */
+  List<Long> deposits;
+
+  /** What each sale since the last reset brought, less what its shares had cost. */
+  final List<BigInteger> gains = new ArrayList<>();
+
+  /** The symbols whose cost the service does not know. */
+  private final Set<String> unknownCosts = new TreeSet<>();
+
+  /** By symbol. */
   private final Map<String, BigInteger> costs = new TreeMap<>();
 
   /** Oldest first. */
   final List<StandingOrder> openOrders = new ArrayList<>();
 
-  /** Those that were open once, by id. */
+  /** Those that have ended or have a pending cancel, by id. */
   final Map<String, Order> endedOrders = new TreeMap<>();
 
   boolean tracksCosts;
@@ -71,6 +81,9 @@ final class NaiveAccount {
     NaiveAccount copy = new NaiveAccount(user);
     copy.movements.addAll(movements);
     copy.costs.putAll(costs);
+    copy.unknownCosts.addAll(unknownCosts);
+    copy.gains.addAll(gains);
+    copy.deposits = deposits;
     copy.tracksCosts = tracksCosts;
     shareMovements.forEach(
         (symbol, moved) -> copy.shareMovements.put(symbol, new ArrayList<>(moved)));
@@ -110,20 +123,42 @@ final class NaiveAccount {
 
   /** Trading rules, "Cost basis". */
   void buyShares(String symbol, long shares, long paidCents) {
-    if (tracksCosts && ownedShares(symbol) == 0) {
-      costs.put(symbol, BigInteger.ZERO);
+    if (ownedShares(symbol) == 0) {
+      unknownCosts.remove(symbol);
     }
-    costs.computeIfPresent(symbol, (key, cost) -> cost.add(BigInteger.valueOf(paidCents)));
-    costs.values().removeIf(cost -> cost.compareTo(MONEY_MAX) > 0);
+    BigInteger cost = costs.merge(symbol, BigInteger.valueOf(paidCents), BigInteger::add);
+    if (!tracksCosts || cost.compareTo(MONEY_MAX) > 0) {
+      unknownCosts.add(symbol);
+    }
     moveShares(symbol, shares);
   }
 
-  void sellShares(String symbol, long shares) {
-    BigInteger owned = BigInteger.valueOf(ownedShares(symbol));
-    costs.computeIfPresent(
-        symbol,
-        (key, cost) -> cost.subtract(cost.multiply(BigInteger.valueOf(shares)).divide(owned)));
+  void sellShares(String symbol, long shares, long receivedCents) {
+    BigInteger cost =
+        costs
+            .get(symbol)
+            .multiply(BigInteger.valueOf(shares))
+            .divide(BigInteger.valueOf(ownedShares(symbol)));
+    costs.merge(symbol, cost, BigInteger::subtract);
+    gains.add(BigInteger.valueOf(receivedCents).subtract(cost));
     moveShares(symbol, -shares);
+  }
+
+  /** The same holding, at the same cost, counted in other shares. */
+  void recount(String symbol, long shares) {
+    moveShares(symbol, shares - ownedShares(symbol));
+  }
+
+  /** A withdrawal is negative. */
+  void deposit(long cents) {
+    movements.add(cents);
+    if (deposits != null) {
+      deposits.add(cents);
+    }
+  }
+
+  List<String> heldSymbols() {
+    return holdings().stream().map(HoldingLine::symbol).toList();
   }
 
   private void moveShares(String symbol, long shares) {
@@ -197,7 +232,7 @@ final class NaiveAccount {
                 owned - reserved,
                 availableShares(symbol),
                 reserved,
-                costs.containsKey(symbol) ? costs.get(symbol).longValueExact() : -1));
+                unknownCosts.contains(symbol) ? -1 : costs.get(symbol).longValueExact()));
       }
     }
     return lines;

@@ -10,6 +10,8 @@ import io.rialto.node.machine.trading.Call;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.machine.trading.Quote;
+import io.rialto.proto.calls.Action;
+import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.Transfer;
 import java.util.ArrayList;
@@ -30,6 +32,10 @@ final class NaiveAudit {
   NaiveAudit(long now, String server) {
     this.now = now;
     this.server = server;
+  }
+
+  long now() {
+    return now;
   }
 
   List<AuditEvent> events() {
@@ -75,6 +81,15 @@ final class NaiveAudit {
 
   void transfer(long number, Transfer transfer) {
     events.add(new AuditEvent.TransferMade(now, server, number, transfer.getUser(), transfer));
+  }
+
+  void halt(long number, Halt halt, boolean isResume) {
+    events.add(new AuditEvent.HaltChange(now, server, number, "", halt, isResume));
+  }
+
+  void adjustment(long number, String user, Action action, String symbol, long shares, long cents) {
+    events.add(new AuditEvent.Adjustment(now, server, number, user, action, symbol, shares));
+    cash(number, user, cents > 0, Math.abs(cents));
   }
 
   void rejection(long number, Command command) {

@@ -11,11 +11,15 @@ import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.machine.trading.Figures;
 import io.rialto.proto.calls.CancelOrderRequest;
+import io.rialto.proto.calls.HaltSymbolRequest;
 import io.rialto.proto.calls.MakeTransferRequest;
 import io.rialto.proto.calls.Permission;
 import io.rialto.proto.calls.PlaceOrderRequest;
-import io.rialto.proto.calls.Rules;
+import io.rialto.proto.calls.ResetAccountRequest;
+import io.rialto.proto.calls.ResumeSymbolRequest;
 import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.calls.SettleSymbolRequest;
+import io.rialto.proto.calls.SplitSymbolRequest;
 import io.rialto.proto.calls.Transfer;
 import io.rialto.proto.testcalls.Cash;
 import io.rialto.proto.testcalls.RewardRequest;
@@ -61,15 +65,30 @@ record NaiveCalls(
                       .setMemo(random.of("", "rent"))
                       .build(),
               NaiveCalls::transfer),
-          new Model<>(
+          administrators(
               SetRulesRequest.getDefaultInstance(),
-              Permission.ADMINISTRATOR,
-              request -> CommandKind.DISPLAY_SUMMARY,
-              random ->
-                  SetRulesRequest.newBuilder()
-                      .setClientIdRetentionMillis(random.of(600_000L, 700_000L))
-                      .build(),
-              NaiveCalls::setRules),
+              RandomCalls::rules,
+              (call, request) -> call.rules.group.set(request)),
+          administrators(
+              ResetAccountRequest.getDefaultInstance(),
+              random -> ResetAccountRequest.newBuilder().setClientId(random.clientId()).build(),
+              (call, request) -> call.rules.actions.reset(call, request)),
+          administrators(
+              SplitSymbolRequest.getDefaultInstance(),
+              RandomCalls::split,
+              (call, request) -> call.rules.actions.split(call, request)),
+          administrators(
+              SettleSymbolRequest.getDefaultInstance(),
+              RandomCalls::settlement,
+              (call, request) -> call.rules.actions.settle(call, request)),
+          administrators(
+              HaltSymbolRequest.getDefaultInstance(),
+              random -> HaltSymbolRequest.newBuilder().setSymbol(random.stock()).build(),
+              (call, request) -> call.rules.halts.halt(call, request.getSymbol())),
+          administrators(
+              ResumeSymbolRequest.getDefaultInstance(),
+              random -> ResumeSymbolRequest.newBuilder().setSymbol(random.stock()).build(),
+              (call, request) -> call.rules.halts.resume(call, request.getSymbol())),
           new Model<>(
               TopUpRequest.getDefaultInstance(),
               Permission.OWNER,
@@ -91,21 +110,21 @@ record NaiveCalls(
     return Long.toString(receipts.incarnation, 36) + "-" + place.index() + "-" + place.position();
   }
 
-  private Verdict setRules(SetRulesRequest request) {
-    receipts.retentionMillis = request.getClientIdRetentionMillis();
-    return Verdict.done(
-        Rules.newBuilder().setClientIdRetentionMillis(receipts.retentionMillis).build());
+  private static <Q extends Message> Model<Q> administrators(
+      Q empty, Function<RandomCalls, Q> sample, BiFunction<NaiveCalls, Q, Verdict> rule) {
+    return new Model<>(
+        empty, Permission.ADMINISTRATOR, request -> CommandKind.DISPLAY_SUMMARY, sample, rule);
   }
 
   private Verdict transfer(MakeTransferRequest request) {
     boolean deposits = request.getType().equals("deposit");
     long cents = request.getAmountCents();
-    if (deposits) {
-      rules.accounts.computeIfAbsent(user, NaiveAccount::new).tracksCosts = true;
-    }
+
     Verdict verdict = Verdict.DONE;
-    if (account() == null) {
-      verdict = Verdict.rejected(Outcome.UNKNOWN_USER);
+    if (rules.actions.isResetting(user)) {
+      verdict = Verdict.rejected("ACCOUNT_RESETTING");
+    } else if (account() == null) {
+      verdict = deposits ? Verdict.DONE : Verdict.rejected(Outcome.UNKNOWN_USER);
     } else if (deposits && !account().hasRoomForMoney(BigInteger.valueOf(cents))) {
       verdict = Verdict.rejected(Outcome.BALANCE_LIMIT);
     } else if (!deposits && cents > account().availableCents()) {
@@ -126,8 +145,7 @@ record NaiveCalls(
             .build();
     audit.transfer(number, transfer);
     if (isDone) {
-      account().movements.add(deposits ? cents : -cents);
-      audit.cash(number, user, deposits, cents);
+      rules.deposit(user, deposits ? cents : -cents, number);
     }
     return receipts.keep(user, request, verdict, transfer);
   }
@@ -147,7 +165,7 @@ record NaiveCalls(
     if (!account.hasRoomForMoney(BigInteger.valueOf(cents))) {
       return Verdict.rejected(Outcome.BALANCE_LIMIT);
     }
-    account.movements.add(cents);
+    account.deposit(cents);
     audit.cash(number, account.summary().user(), true, cents);
     return Verdict.done(Cash.newBuilder().setCashCents(account.summary().cashCents()).build());
   }
@@ -166,7 +184,13 @@ record NaiveCalls(
         caller.isEmpty() || (model.permission() == Permission.OWNER && caller.equals(call.user()));
     Verdict verdict =
         isPermitted
-            ? receipts.earlier(user, request).orElseGet(() -> model.rule().apply(this, request))
+            ? receipts
+                .earlier(user, request)
+                .orElseGet(
+                    () ->
+                        request instanceof MakeTransferRequest && !rules.group.mayTransfer(caller)
+                            ? Verdict.rejected(Outcome.PERMISSION_DENIED)
+                            : model.rule().apply(this, request))
             : Verdict.rejected(Outcome.PERMISSION_DENIED);
     if (verdict.body() instanceof CallReply reply && reply.isRepeat()) {
       audit.events().remove(audit.events().size() - 1);

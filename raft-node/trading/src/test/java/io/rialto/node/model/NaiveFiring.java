@@ -3,6 +3,7 @@ package io.rialto.node.model;
 import static io.rialto.node.machine.trading.CommandKind.SET_BUY_TRIGGER;
 import static io.rialto.node.machine.trading.CommandKind.SET_SELL_TRIGGER;
 
+import io.rialto.node.machine.trading.CommandKind;
 import java.math.BigInteger;
 
 /** What a trigger does that fires (trading rules, "Triggers"). */
@@ -26,6 +27,18 @@ final class NaiveFiring {
         && (order.isBuy()
             ? tryToBuy(account, order, price, audit)
             : tryToSell(account, order, price, audit));
+  }
+
+  /** The cluster cancels an amount and its trigger. */
+  static void cancel(NaiveAccount account, StandingOrder order, long number, NaiveAudit audit) {
+    (order.isBuy() ? account.standingBuys : account.standingSells).remove(order.symbol());
+    audit.system(
+        number,
+        order.isBuy() ? CommandKind.CANCEL_SET_BUY : CommandKind.CANCEL_SET_SELL,
+        order.user(),
+        order.symbol(),
+        0);
+    audit.cash(number, order.user(), true, order.isBuy() ? order.amountCents() : 0);
   }
 
   private static boolean tryToBuy(
@@ -54,7 +67,7 @@ final class NaiveFiring {
     long received = proceeds.longValueExact();
     account.standingSells.remove(order.symbol());
     account.movements.add(received);
-    account.sellShares(order.symbol(), order.arming().shares());
+    account.sellShares(order.symbol(), order.arming().shares(), received);
     long number = order.arming().number();
     audit.system(number, SET_SELL_TRIGGER, order.user(), order.symbol(), received);
     audit.cash(number, order.user(), true, received);

@@ -1,6 +1,7 @@
 package io.rialto.node.model;
 
 import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.LogClock;
 import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Operation.AccessNote;
@@ -25,7 +26,10 @@ import io.rialto.node.machine.trading.Quote;
 import io.rialto.node.machine.trading.Summary;
 import io.rialto.node.machine.trading.Summary.TransactionLine;
 import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
+import io.rialto.proto.calls.Action;
+import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.Order;
+import io.rialto.proto.calls.Portfolio;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -83,6 +87,10 @@ final class NaiveModel {
     // it is.
     now = started ? Math.max(now, entry.stampMillis()) : entry.stampMillis();
     started = true;
+    if (isRewound()) {
+      now = entry.stampMillis();
+      rules.quotes().rewind(now);
+    }
     audit = new NaiveAudit(now, entry.server());
     // "At most 1,000 a time": first expiries, then earlier rounds, then quote by quote, then the
     // commands.
@@ -93,6 +101,7 @@ final class NaiveModel {
     if (entry.rowForm() >= 6) {
       rules.beginFormatSix();
     }
+    rules.isFormatSeven |= entry.rowForm() >= 7;
     sessions.pass(now);
     rules.pass(now, audit);
     settlement.pass(now, audit);
@@ -107,6 +116,29 @@ final class NaiveModel {
     }
     return new Expected(
         now, results, accepted, settlement.moreIsDue() || receipts.isDue(), audit.events());
+  }
+
+  /** Not while a BUY or SELL is pending. */
+  private boolean isRewound() {
+    return entry.stampMillis() < now
+        && entry.facts().stream().anyMatch(LogClock.RewindRequest.class::isInstance)
+        && rules.accounts.values().stream()
+            .allMatch(account -> account.pendingBuys.isEmpty() && account.pendingSells.isEmpty());
+  }
+
+  /** Everyone's, by name. */
+  List<Portfolio> portfolios() {
+    return rules.accounts.values().stream()
+        .map(account -> NaivePortfolio.of(settlement.settled(account), rules.halts))
+        .toList();
+  }
+
+  List<Halt> halts() {
+    return rules.halts.all();
+  }
+
+  List<Action> actions() {
+    return receipts.actions();
   }
 
   Set<String> users() {
@@ -157,20 +189,23 @@ final class NaiveModel {
   }
 
   private void take(Quote quote, List<AcceptedQuote> accepted) {
+    NaiveQuotes.Held previous = rules.quotes().latest(quote.symbol());
     NaiveQuotes.Held held = rules.quotes().take(quote, now);
     if (held == null) {
       return;
     }
     settlement.finish(held.symbol());
     accepted.add(new AcceptedQuote(held.symbol(), held.priceCents(), held.timeMillis()));
+    long number = quote.number();
     if (quote.forOperation() == 0) {
       audit.quote(quote, held.timeMillis(), quote.number(), quote.user());
     } else {
       MachineCommand needing = command(entry.operations().get(quote.forOperation() - 1));
-      long number = numberOf(needing, quote.forOperation());
+      number = numberOf(needing, quote.forOperation());
       audit.quote(quote, held.timeMillis(), number, needing.user());
     }
-    settlement.begin(held.symbol(), held.priceCents());
+    settlement.begin(
+        held.symbol(), held.priceCents(), rules.halts.screen(held, previous, number, audit));
   }
 
   private static MachineCommand command(Operation operation) {
@@ -208,7 +243,7 @@ final class NaiveModel {
   private Result operate(Operation operation, NaiveUsers.User actor, int position) {
     String owner = actor == null ? "" : actor.id();
     if (operation instanceof AccessOrder order) {
-      return plain(users.order(order, actor));
+      return plain(change(order, actor));
     }
     if (operation instanceof AccessNote) {
       return plain(Outcome.OK);
@@ -245,6 +280,20 @@ final class NaiveModel {
       settlement.met().add("body with what is still due");
     }
     return new Result(ruling.reply(), ruling.duplicate(), body);
+  }
+
+  /** Who becomes a trader without an account gets one, if there is starting cash. */
+  private Outcome change(AccessOrder order, NaiveUsers.User actor) {
+    List<String> before = users.traders();
+    Outcome outcome = users.order(order, actor);
+    for (String user : users.traders()) {
+      if (!before.contains(user)
+          && !rules.accounts.containsKey(user)
+          && rules.group.settings.getStartingCashCents() > 0) {
+        rules.deposit(user, 0, nextOwnNumber++);
+      }
+    }
+    return outcome;
   }
 
   private static String caller(NaiveUsers.User actor, MachineCommand command, String named) {
@@ -347,17 +396,19 @@ final class NaiveModel {
         entry.term(),
         now,
         number,
-        new Figures(
-                answer.symbol(),
-                answer.priceCents(),
-                answer.shares(),
-                answer.amountCents(),
-                answer.expiresAtMillis(),
-                answer.quoteTimeMillis(),
-                answer.cryptokey(),
-                answer.needed(),
-                answer.available())
-            .orNone(),
+        !answer.reason().isEmpty()
+            ? NaiveCalls.Verdict.rejected(answer.reason()).body()
+            : new Figures(
+                    answer.symbol(),
+                    answer.priceCents(),
+                    answer.shares(),
+                    answer.amountCents(),
+                    answer.expiresAtMillis(),
+                    answer.quoteTimeMillis(),
+                    answer.cryptokey(),
+                    answer.needed(),
+                    answer.available())
+                .orNone(),
         0);
   }
 }

@@ -7,10 +7,12 @@ import io.rialto.proto.calls.CancelOrderRequest;
 import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.OrderReply;
 import io.rialto.proto.calls.PlaceOrderRequest;
+import io.rialto.proto.calls.Rules;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Orders, by docs/concepts/orders.md. */
 final class NaiveOrders {
@@ -51,6 +53,12 @@ final class NaiveOrders {
             .setExpiresMillis(request.getExpiresMillis())
             .setCreatedMillis(call.now())
             .setStatus("open");
+    if (call.rules().group.isNextPrice()) {
+      order.setNextPrice(true).setFillsUntilMillis(request.getExpiresMillis());
+      if (request.getType().equals("market")) {
+        endBy(order, call.now() + call.rules().group.settings.getMarketOrderWaitMillis());
+      }
+    }
     Verdict verdict = open(call, order);
     if (verdict.outcome() != Outcome.OK) {
       order
@@ -63,9 +71,20 @@ final class NaiveOrders {
     return call.receipts().keep(call.user(), request, verdict, order.build());
   }
 
+  private static Order.Builder endBy(Order.Builder order, long millis) {
+    return order.getFillsUntilMillis() > 0 && order.getFillsUntilMillis() < millis
+        ? order
+        : order.setFillsUntilMillis(millis);
+  }
+
   private static Verdict open(NaiveCalls call, Order.Builder order) {
     NaiveAccount account = call.account();
-    NaiveQuotes.Held quote = call.rules().quotes().valid(order.getSymbol(), call.now());
+    Rules settings = call.rules().group.settings;
+    boolean waits = order.getNextPrice();
+    NaiveQuotes.Held quote =
+        waits
+            ? call.rules().quotes().latest(order.getSymbol())
+            : call.rules().quotes().valid(order.getSymbol(), call.now());
     boolean isMarket = order.getType().equals("market");
     if (account == null) {
       return Verdict.rejected(Outcome.UNKNOWN_USER);
@@ -73,12 +92,20 @@ final class NaiveOrders {
     if (isExpired(order.build(), call.now())) {
       return Verdict.rejected("ALREADY_EXPIRED");
     }
-    if (isMarket && quote == null) {
+    String forbidden = call.rules().group.forbids(call.user(), order.getSymbol(), 0);
+    if (!forbidden.isEmpty()) {
+      return Verdict.rejected(forbidden);
+    }
+    if ((isMarket || waits) && quote == null) {
       return Verdict.rejected(Outcome.NO_VALID_QUOTE);
     }
-    BigInteger worth = worth(order.build(), isMarket ? quote.priceCents() : order.getPriceCents());
+    long basis = isMarket ? quote.priceCents() : order.getPriceCents();
+    BigInteger worth = worth(order.build(), basis);
     if (worth.compareTo(BigInteger.TWO.pow(53)) > 0) {
       return Verdict.rejected(Outcome.BALANCE_LIMIT);
+    }
+    if (order.getSide().equals("buy") && basis < settings.getMinimumPriceCents()) {
+      return Verdict.rejected("PRICE_BELOW_MINIMUM");
     }
     StandingOrder open = resting(call, order, worth);
     if (open.amountCents() > account.availableCents()) {
@@ -91,14 +118,29 @@ final class NaiveOrders {
           open.reservedShares(),
           account.availableShares(open.symbol()));
     }
-    boolean fills = isMarket || (quote != null && NaiveFiring.reaches(open, quote.priceCents()));
-    Verdict verdict = fills ? mayFill(account, open.placed(), quote.priceCents()) : Verdict.DONE;
+    if (waits
+        && Stream.concat(Stream.of(open), account.openOrders.stream())
+                .map(StandingOrder::symbol)
+                .distinct()
+                .count()
+            > 25) {
+      return Verdict.rejected("TOO_MANY_ORDER_SYMBOLS");
+    }
+    boolean fills = !waits && quote != null && NaiveFiring.reaches(open, quote.priceCents());
+    Verdict verdict =
+        fills ? mayFill(account, open.placed(), quote.priceCents(), settings) : Verdict.DONE;
     if (verdict.outcome() == Outcome.OK) {
       account.openOrders.add(open);
       call.audit().order(call.number(), open.placed());
       call.audit().cash(call.number(), call.user(), false, open.amountCents());
       if (fills) {
-        execute(account, open, quote.priceCents(), call.now(), call.audit());
+        execute(
+            account,
+            open,
+            quote.priceCents(),
+            call.now(),
+            new NaiveHalts.Screened(true, 0, settings),
+            call.audit());
       }
     }
     return verdict;
@@ -106,7 +148,10 @@ final class NaiveOrders {
 
   private static StandingOrder resting(NaiveCalls call, Order.Builder order, BigInteger worth) {
     boolean buys = order.getSide().equals("buy");
-    BigDecimal factor = new BigDecimal(order.getType().equals("stop") ? "1.05" : "1");
+    boolean isMarket = order.getType().equals("market");
+    BigDecimal factor =
+        new BigDecimal(
+            order.getType().equals("stop") || (isMarket && order.getNextPrice()) ? "1.05" : "1");
     order.setReservedCents(
         buys
             ? new BigDecimal(worth)
@@ -115,15 +160,20 @@ final class NaiveOrders {
                 .longValueExact()
             : 0);
     boolean awaitsAFall =
-        List.of("limit buy", "stop sell").contains(order.getType() + " " + order.getSide());
+        List.of("market buy", "limit buy", "stop sell")
+            .contains(order.getType() + " " + order.getSide());
     return new StandingOrder(
         awaitsAFall ? CommandKind.SET_BUY_TRIGGER : CommandKind.SET_SELL_TRIGGER,
         call.user(),
         order.getSymbol(),
         order.getReservedCents(),
         new StandingOrder.Arming(
-            order.getPriceCents(), buys ? 0 : order.getShares(), call.number(), call.place()),
-        order.build());
+            isMarket && buys ? Long.MAX_VALUE : order.getPriceCents(),
+            buys ? 0 : order.getShares(),
+            call.number(),
+            call.place()),
+        order.build(),
+        call.rules().group.settings.getSourceDelayMillis());
   }
 
   static Verdict cancel(NaiveCalls call, CancelOrderRequest request) {
@@ -135,6 +185,9 @@ final class NaiveOrders {
     if (order == null) {
       return Verdict.rejected("NO_SUCH_ORDER");
     }
+    if (order.getStatus().equals("open") && order.getNextPrice()) {
+      return requestCancel(call, order);
+    }
     if (order.getStatus().equals("open")) {
       // A cancel's events have its own transaction number.
       StandingOrder open =
@@ -144,13 +197,55 @@ final class NaiveOrders {
               order.getSymbol(),
               order.getReservedCents(),
               new StandingOrder.Arming(0, 0, call.number(), call.place()),
-              order);
+              order,
+              0);
       return Verdict.done(reply(end(call.account(), open, "canceled", call.now(), call.audit())));
     }
     return order.getStatus().equals("canceled")
         ? Verdict.DONE.with(reply(order), true)
         : Verdict.rejected(order.getStatus().equals("filled") ? "ORDER_FILLED" : "ORDER_ENDED")
             .with(reply(order), false);
+  }
+
+  private static Verdict requestCancel(NaiveCalls call, Order order) {
+    if (order.getCancelRequestedMillis() > 0 && order.getCancelRequestedMillis() <= call.now()) {
+      return Verdict.DONE.with(reply(order), true);
+    }
+    Order ending =
+        endBy(order.toBuilder(), call.now()).setCancelRequestedMillis(call.now()).build();
+    boolean hadEnded = ending.getFillsUntilMillis() == order.getFillsUntilMillis();
+    long delay = call.rules().group.settings.getSourceDelayMillis();
+    call.account()
+        .openOrders
+        .replaceAll(
+            open ->
+                open.placed().equals(order)
+                    ? open.with(ending, hadEnded ? open.sourceDelayMillis() : delay)
+                    : open);
+    call.account().endedOrders.put(ending.getId(), ending);
+    call.audit().order(call.number(), ending);
+    return Verdict.done(reply(ending));
+  }
+
+  /** No price can fill it any more. */
+  static void lapse(NaiveAccount account, StandingOrder open, NaiveAudit audit) {
+    end(
+        account,
+        open,
+        open.placed().getCancelRequestedMillis() > 0 ? "canceled" : "expired",
+        audit.now(),
+        audit);
+  }
+
+  /** The cluster cancels it. */
+  static void revoke(NaiveAccount account, StandingOrder open, String reason, NaiveAudit audit) {
+    close(
+        account,
+        open,
+        open.placed().toBuilder().setStatus("canceled").setReason(reason),
+        audit.now(),
+        audit);
+    audit.cash(open.arming().number(), open.user(), true, open.amountCents());
   }
 
   static OrderReply reply(Order order) {
@@ -162,10 +257,15 @@ final class NaiveOrders {
   }
 
   static void execute(
-      NaiveAccount account, StandingOrder open, long price, long millis, NaiveAudit audit) {
+      NaiveAccount account,
+      StandingOrder open,
+      long price,
+      long millis,
+      NaiveHalts.Screened quote,
+      NaiveAudit audit) {
     Order order = open.placed();
     long number = open.arming().number();
-    Verdict verdict = mayFill(account, order, price);
+    Verdict verdict = mayFill(account, order, price, quote.rules());
     if (verdict.outcome() != Outcome.OK) {
       close(
           account,
@@ -179,7 +279,10 @@ final class NaiveOrders {
     close(
         account,
         open,
-        order.toBuilder().setStatus("filled").setFillPriceCents(price),
+        order.toBuilder()
+            .setStatus("filled")
+            .setFillPriceCents(price)
+            .setFillPriceTimeMillis(order.getNextPrice() ? quote.priceTime() : 0),
         millis,
         audit);
     long cents = worth(order, price).longValueExact();
@@ -188,7 +291,7 @@ final class NaiveOrders {
     if (buys) {
       account.buyShares(open.symbol(), order.getShares(), cents);
     } else {
-      account.sellShares(open.symbol(), order.getShares());
+      account.sellShares(open.symbol(), order.getShares(), cents);
     }
     audit.system(
         number,
@@ -215,11 +318,14 @@ final class NaiveOrders {
     return ended;
   }
 
-  private static Verdict mayFill(NaiveAccount account, Order order, long price) {
+  private static Verdict mayFill(NaiveAccount account, Order order, long price, Rules settings) {
     if (order.getSide().equals("sell")) {
       return account.hasRoomForMoney(worth(order, price))
           ? Verdict.DONE
           : Verdict.rejected(Outcome.BALANCE_LIMIT);
+    }
+    if (price < settings.getMinimumPriceCents()) {
+      return Verdict.rejected("PRICE_BELOW_MINIMUM");
     }
     if (worth(order, price).compareTo(BigInteger.valueOf(order.getReservedCents())) > 0) {
       return Verdict.rejected("PRICE_BEYOND_RESERVE");

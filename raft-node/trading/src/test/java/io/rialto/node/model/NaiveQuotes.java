@@ -1,6 +1,8 @@
 package io.rialto.node.model;
 
 import io.rialto.node.machine.trading.Quote;
+import io.rialto.proto.shape.SymbolSpelling;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -10,7 +12,19 @@ final class NaiveQuotes {
   /** Trading rules, "Sixty seconds": 60,000 ms inclusive. */
   private static final long LIFE_MILLIS = 60_000;
 
-  record Held(String symbol, long priceCents, long timeMillis, String cryptokey) {}
+  record Held(
+      String symbol, long priceCents, long timeMillis, String cryptokey, long sourceMillis) {
+    long priceTime() {
+      return sourceMillis == 0 ? timeMillis : Math.min(timeMillis, sourceMillis);
+    }
+
+    boolean hasTimeOfDay() {
+      return sourceMillis % Duration.ofDays(1).toMillis() != 0;
+    }
+  }
+
+  /** By canonical spelling, the time of the latest split or settlement. */
+  final Map<String, Long> cuts = new TreeMap<>();
 
   private final Map<String, Held> held = new TreeMap<>();
 
@@ -24,14 +38,50 @@ final class NaiveQuotes {
     if (now - time > LIFE_MILLIS || (before != null && time <= before.timeMillis())) {
       return null;
     }
-    Held taken = new Held(quote.symbol(), quote.priceCents(), time, quote.cryptokey());
+    Held taken =
+        new Held(
+            quote.symbol(),
+            quote.priceCents(),
+            time,
+            quote.cryptokey(),
+            quote.quoteServerTimeMillis());
     held.put(quote.symbol(), taken);
     return taken;
   }
 
+  boolean counts(String symbol, long priceTime) {
+    return priceTime > cuts.getOrDefault(SymbolSpelling.canonical(symbol), -1L);
+  }
+
+  /** Of any age, but not from before a split; else null. */
+  Held latest(String symbol) {
+    Held quote = held.get(symbol);
+    return quote != null && counts(symbol, quote.priceTime()) ? quote : null;
+  }
+
+  /** The model has one source. */
+  boolean lacksTimesOfDay() {
+    return !held.isEmpty() && held.values().stream().noneMatch(Held::hasTimeOfDay);
+  }
+
+  /** Quotes from the undone future have just expired, and its splits have just happened. */
+  void rewind(long now) {
+    held.replaceAll(
+        (symbol, quote) ->
+            quote.timeMillis <= now
+                ? quote
+                : new Held(
+                    symbol,
+                    quote.priceCents,
+                    now - LIFE_MILLIS - 1,
+                    quote.cryptokey,
+                    quote.sourceMillis));
+    cuts.replaceAll((stock, millis) -> Math.min(millis, now));
+  }
+
   /** The quote that a command may use now, or null. */
   Held valid(String symbol, long now) {
-    Held quote = held.get(symbol);
+    Held quote = latest(symbol);
     return quote == null || now - quote.timeMillis() > LIFE_MILLIS ? null : quote;
   }
 }

@@ -5,18 +5,23 @@ import com.google.protobuf.Message;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.trading.CallReply;
 import io.rialto.node.model.NaiveCalls.Verdict;
+import io.rialto.proto.calls.Action;
+import io.rialto.proto.calls.ActionReply;
 import io.rialto.proto.calls.MakeTransferRequest;
 import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.PlaceOrderRequest;
+import io.rialto.proto.calls.ResetAccountRequest;
 import io.rialto.proto.calls.Transfer;
 import io.rialto.proto.calls.TransferReply;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 
-/** Client ids, by docs/concepts/orders.md: one list of all orders and transfers that are kept. */
+/**
+ * Client ids, by docs/concepts/orders.md: one list of all orders, transfers and actions that are
+ * kept.
+ */
 final class NaiveReceipts {
   private record Kept(String user, Message request, Verdict verdict, Message made) {}
 
@@ -25,7 +30,6 @@ final class NaiveReceipts {
   private final IdentityHashMap<Kept, Long> endedAt = new IdentityHashMap<>();
   private long steadyMillis;
 
-  long retentionMillis = Duration.ofDays(30).toMillis();
   long incarnation;
 
   NaiveReceipts(NaiveRules rules) {
@@ -35,8 +39,9 @@ final class NaiveReceipts {
   /** Of a step of log time, ten seconds count at most. */
   void pass(long stepMillis) {
     for (Kept kept : newestFirst) {
-      if (!(now(kept, rules.accounts.get(kept.user)) instanceof Order order
-          && order.getStatus().equals("open"))) {
+      Message made = now(kept, rules.accounts.get(kept.user));
+      if (!(made instanceof Order order && order.getStatus().equals("open"))
+          && !(made instanceof Action action && action.getStatus().equals("running"))) {
         endedAt.putIfAbsent(kept, steadyMillis);
       }
     }
@@ -49,7 +54,8 @@ final class NaiveReceipts {
   }
 
   private boolean isOver(Kept kept) {
-    return steadyMillis - endedAt.getOrDefault(kept, steadyMillis) > retentionMillis;
+    return steadyMillis - endedAt.getOrDefault(kept, steadyMillis)
+        > rules.group.settings.getClientIdRetentionMillis();
   }
 
   Verdict keep(String user, Message request, Verdict verdict, Message made) {
@@ -59,11 +65,15 @@ final class NaiveReceipts {
 
   Optional<Verdict> earlier(String user, Message request) {
     return newestFirst.stream()
-        .filter(kept -> kept.user.equals(user) && clientId(kept.request).equals(clientId(request)))
+        .filter(
+            kept ->
+                (kept.made instanceof Action || kept.user.equals(user))
+                    && clientId(kept.request).equals(clientId(request)))
         .findAny()
         .map(
             kept ->
                 kept.request.equals(request)
+                        && (kept.user.equals(user) || !(request instanceof ResetAccountRequest))
                     ? answer(kept, true)
                     : new Verdict(
                         Outcome.SEQUENCE_REUSED,
@@ -78,8 +88,18 @@ final class NaiveReceipts {
         .toList();
   }
 
+  List<Action> actions() {
+    return newestFirst.stream()
+        .filter(kept -> kept.made instanceof Action)
+        .map(kept -> (Action) now(kept, null))
+        .toList();
+  }
+
   private Verdict answer(Kept kept, boolean isRepeat) {
     Message made = now(kept, rules.accounts.get(kept.user));
+    if (made instanceof Action action) {
+      return kept.verdict.with(ActionReply.newBuilder().setAction(action).build(), isRepeat);
+    }
     return kept.verdict.with(
         made instanceof Order order
             ? NaiveOrders.reply(order)
@@ -87,7 +107,10 @@ final class NaiveReceipts {
         isRepeat);
   }
 
-  private static Message now(Kept kept, NaiveAccount account) {
+  private Message now(Kept kept, NaiveAccount account) {
+    if (kept.made instanceof Action action) {
+      return rules.actions.current(action);
+    }
     return account != null && kept.made instanceof Order order
         ? account.endedOrders.getOrDefault(order.getId(), order)
         : kept.made;
@@ -97,8 +120,10 @@ final class NaiveReceipts {
     if (request instanceof PlaceOrderRequest order) {
       return "order " + order.getClientId();
     }
-    return request instanceof MakeTransferRequest transfer
-        ? "transfer " + transfer.getClientId()
-        : "";
+    if (request instanceof MakeTransferRequest transfer) {
+      return "transfer " + transfer.getClientId();
+    }
+    var field = request.getDescriptorForType().findFieldByName("client_id");
+    return field == null ? "" : "action " + request.getField(field);
   }
 }

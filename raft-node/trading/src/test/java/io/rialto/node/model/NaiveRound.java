@@ -1,5 +1,6 @@
 package io.rialto.node.model;
 
+import io.rialto.proto.calls.Order;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -9,9 +10,18 @@ import java.util.List;
  */
 final class NaiveRound {
 
+  enum Turn {
+    NONE,
+    FILL,
+    TOO_LATE,
+    RULES_CHANGED,
+    TIME_REWOUND
+  }
+
   final String symbol;
   final long price;
   final long millis;
+  final NaiveHalts.Screened quote;
 
   /** Those whose turn is still to come, as they were armed when the round began. */
   final List<StandingOrder> waiting;
@@ -19,11 +29,37 @@ final class NaiveRound {
   /**
    * @param armed every armed trigger of the symbol, in firing order
    */
-  NaiveRound(String symbol, long price, long millis, List<StandingOrder> armed) {
+  NaiveRound(
+      String symbol,
+      long price,
+      long millis,
+      NaiveHalts.Screened quote,
+      List<StandingOrder> armed) {
+    this.quote = quote;
     this.symbol = symbol;
     this.price = price;
     this.millis = millis;
     this.waiting =
-        new ArrayList<>(armed.stream().filter(order -> NaiveFiring.reaches(order, price)).toList());
+        new ArrayList<>(armed.stream().filter(order -> turn(order) != Turn.NONE).toList());
+  }
+
+  Turn turn(StandingOrder order) {
+    boolean mayFill;
+    if (order.isNextPrice()) {
+      Order placed = order.placed();
+      if (placed.getCreatedMillis() > millis) {
+        return Turn.TIME_REWOUND;
+      }
+      if (placed.getFillsUntilMillis() > 0 && quote.priceTime() > placed.getFillsUntilMillis()) {
+        return Turn.TOO_LATE;
+      }
+      mayFill = quote.priceTime() > placed.getCreatedMillis();
+    } else if (quote.rules().getFills().equals("next-price")) {
+      return Turn.RULES_CHANGED;
+    } else {
+      mayFill =
+          order.placed() != null || !order.isBuy() || price >= quote.rules().getMinimumPriceCents();
+    }
+    return mayFill && quote.trades() && NaiveFiring.reaches(order, price) ? Turn.FILL : Turn.NONE;
   }
 }

@@ -9,6 +9,7 @@ import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.model.StandingOrder.Arming;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,10 @@ final class NaiveRules {
 
   final Map<String, NaiveAccount> accounts = new TreeMap<>();
   private final NaiveQuotes quotes = new NaiveQuotes();
+  final NaiveGroup group = new NaiveGroup(this);
+  final NaiveHalts halts = new NaiveHalts(this);
+  final NaiveActions actions = new NaiveActions(this);
+  boolean isFormatSeven;
   private long now;
   private boolean isFormatSix;
   private NaiveAudit audit;
@@ -71,12 +76,16 @@ final class NaiveRules {
     }
     boolean wholeLog = command.user().isEmpty();
     NaiveAccount account = accounts.get(command.user());
-    if (account == null && command.kind() == CommandKind.ADD) {
-      account = new NaiveAccount(command.user());
-      account.tracksCosts = isFormatSix;
+    boolean adds = command.kind() == CommandKind.ADD;
+    if (adds && !group.mayTransfer(caller)) {
+      return Answer.rejected(Outcome.PERMISSION_DENIED);
     }
-    if (account == null && !wholeLog) {
+    if (account == null && !adds && !wholeLog) {
       return Answer.rejected(Outcome.UNKNOWN_USER);
+    }
+    String forbidden = group.forbids(command, now);
+    if (!forbidden.isEmpty()) {
+      return Answer.forbidden(forbidden);
     }
     return switch (command.kind()) {
       case ADD -> add(account, command, number);
@@ -98,17 +107,33 @@ final class NaiveRules {
   }
 
   private Answer add(NaiveAccount account, Command command, long number) {
-    if (!account.hasRoomForMoney(BigInteger.valueOf(command.amountCents()))) {
+    if (account != null && !account.hasRoomForMoney(BigInteger.valueOf(command.amountCents()))) {
       return Answer.rejected(Outcome.BALANCE_LIMIT);
     }
-    accounts.put(command.user(), account);
-    account.movements.add(command.amountCents());
-    audit.cash(number, command.user(), true, command.amountCents());
+    deposit(command.user(), command.amountCents(), number);
     return Answer.amount("", 0, command.amountCents());
   }
 
+  /** A withdrawal is negative. A new account gets the starting cash on top. */
+  void deposit(String user, long cents, long number) {
+    boolean isNew = !accounts.containsKey(user);
+    NaiveAccount account = accounts.computeIfAbsent(user, NaiveAccount::new);
+    if (isNew) {
+      account.tracksCosts = isFormatSix;
+      account.deposits = isFormatSeven ? new ArrayList<>() : null;
+    }
+    account.deposit(cents);
+    audit.cash(number, user, cents > 0, Math.abs(cents));
+    long starting = group.settings.getStartingCashCents();
+    if (isNew && starting > 0) {
+      audit.system(number, CommandKind.ADD, user, "", starting);
+      deposit(user, starting, number);
+    }
+  }
+
   private Answer quote(Command command) {
-    NaiveQuotes.Held quote = quotes.valid(command.symbol(), now);
+    NaiveQuotes.Held quote =
+        group.isNextPrice() ? quotes.latest(command.symbol()) : quotes.valid(command.symbol(), now);
     return quote == null ? Answer.rejected(Outcome.NO_VALID_QUOTE) : Answer.quote(quote);
   }
 
@@ -186,7 +211,7 @@ final class NaiveRules {
     }
     account.pendingSells.remove(order);
     account.movements.add(order.worthCents());
-    account.sellShares(order.symbol(), order.shares());
+    account.sellShares(order.symbol(), order.shares(), order.worthCents());
     audit.cash(number, order.user(), true, order.worthCents());
     return Answer.closed(order);
   }
@@ -273,7 +298,8 @@ final class NaiveRules {
     StandingOrder armed = order.armed(arming);
     (armed.isBuy() ? account.standingBuys : account.standingSells).put(order.symbol(), armed);
     NaiveQuotes.Held quote = quotes.valid(order.symbol(), now);
-    if (quote != null) {
+    if (quote != null
+        && (!armed.isBuy() || quote.priceCents() >= group.settings.getMinimumPriceCents())) {
       NaiveFiring.tryToFire(account, armed, quote.priceCents(), audit);
     }
   }

@@ -71,17 +71,18 @@ final class NaiveSettlement {
     }
     forgetFinished();
     for (StandingOrder order : expired().limit(left).toList()) {
-      NaiveOrders.end(rules.accounts.get(order.user()), order, "expired", now, audit);
+      NaiveOrders.lapse(rules.accounts.get(order.user()), order, audit);
       left--;
     }
+    left = rules.actions.goOn(left, audit);
   }
 
   private Stream<StandingOrder> expired() {
     return rules
         .standing()
-        .filter(order -> NaiveOrders.isExpired(order.placed(), now))
+        .filter(order -> order.lastMillis() < now)
         .sorted(
-            Comparator.comparing((StandingOrder order) -> order.placed().getExpiresMillis())
+            Comparator.comparing(StandingOrder::lastMillis)
                 .thenComparing(order -> order.arming().place()));
   }
 
@@ -108,8 +109,8 @@ final class NaiveSettlement {
   }
 
   /** An accepted quote begins its round. */
-  void begin(String symbol, long price) {
-    NaiveRound round = new NaiveRound(symbol, price, now, rules.armed(symbol));
+  void begin(String symbol, long price, NaiveHalts.Screened quote) {
+    NaiveRound round = new NaiveRound(symbol, price, now, quote, rules.armed(symbol));
     if (left == 0 && !round.waiting.isEmpty()) {
       met.add("round that begins when the entry is full");
     }
@@ -126,8 +127,8 @@ final class NaiveSettlement {
     int before = audit.events().size();
     settle(account, audit, true);
     for (StandingOrder order : List.copyOf(account.openOrders)) {
-      if (NaiveOrders.isExpired(order.placed(), now)) {
-        NaiveOrders.end(account, order, "expired", now, audit);
+      if (order.lastMillis() < now) {
+        NaiveOrders.lapse(account, order, audit);
       }
     }
     for (AuditEvent event : audit.events().subList(before, audit.events().size())) {
@@ -160,6 +161,7 @@ final class NaiveSettlement {
   /** Whether the next entry has something to end or a turn to give. */
   boolean moreIsDue() {
     return rules.accounts.values().stream().anyMatch(account -> !over(account).isEmpty())
+        || rules.actions.isDue()
         || expired().findAny().isPresent()
         || rounds.stream().anyMatch(round -> !isFinished(round));
   }
@@ -174,7 +176,9 @@ final class NaiveSettlement {
       for (StandingOrder order : round.waiting) {
         if (order.user().equals(account.user())
             && isArmed(account, order)
-            && (withExpiry || !NaiveOrders.isExpired(order.placed(), round.millis))) {
+            && (withExpiry
+                || (order.lastMillis() >= round.millis
+                    && round.turn(order) == NaiveRound.Turn.FILL))) {
           fire(account, order, round, events);
         }
       }
@@ -188,7 +192,7 @@ final class NaiveSettlement {
         .toList();
   }
 
-  private static void end(NaiveAccount account, PendingOrder order, NaiveAudit events) {
+  static void end(NaiveAccount account, PendingOrder order, NaiveAudit events) {
     (order.kind() == BUY ? account.pendingBuys : account.pendingSells).remove(order);
     events.system(order.number(), order.kind(), order.user(), order.symbol(), order.worthCents());
   }
@@ -212,13 +216,18 @@ final class NaiveSettlement {
 
   private boolean fire(
       NaiveAccount account, StandingOrder order, NaiveRound round, NaiveAudit events) {
-    if (order.placed() == null) {
+    NaiveRound.Turn turn = round.turn(order);
+    if (order.placed() == null && turn == NaiveRound.Turn.FILL) {
       return NaiveFiring.tryToFire(account, order, round.price, events);
     }
-    if (NaiveOrders.isExpired(order.placed(), round.millis)) {
-      NaiveOrders.end(account, order, "expired", now, events);
+    if (order.placed() == null) {
+      NaiveFiring.cancel(account, order, order.arming().number(), events);
+    } else if (order.lastMillis() < round.millis || turn == NaiveRound.Turn.TOO_LATE) {
+      NaiveOrders.lapse(account, order, events);
+    } else if (turn == NaiveRound.Turn.FILL) {
+      NaiveOrders.execute(account, order, round.price, round.millis, round.quote, events);
     } else {
-      NaiveOrders.execute(account, order, round.price, round.millis, events);
+      NaiveOrders.revoke(account, order, turn.name(), events);
     }
     return true;
   }

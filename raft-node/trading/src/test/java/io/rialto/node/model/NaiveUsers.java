@@ -15,6 +15,7 @@ import io.rialto.node.machine.chassis.Operation.SignUp;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Role;
 import io.rialto.node.machine.trading.CommandKind;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -61,6 +62,13 @@ final class NaiveUsers {
   User user(String id) {
     User user = users.get(id);
     return user != null && user.id().equals(id) ? user : null;
+  }
+
+  List<String> traders() {
+    return users.values().stream()
+        .filter(user -> user.role() == Role.TRADER)
+        .map(User::id)
+        .toList();
   }
 
   /** Who acts; null if the user has changed since the node looked. */

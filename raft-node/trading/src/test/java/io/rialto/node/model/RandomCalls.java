@@ -2,6 +2,9 @@ package io.rialto.node.model;
 
 import io.rialto.node.machine.trading.Call;
 import io.rialto.proto.calls.Order;
+import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.calls.SettleSymbolRequest;
+import io.rialto.proto.calls.SplitSymbolRequest;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
@@ -25,8 +28,55 @@ final class RandomCalls {
   Call next(String forUser, long number) {
     user = forUser;
     int any = random.nextInt(NaiveCalls.ALL.size());
-    NaiveCalls.Model<?> model = NaiveCalls.ALL.get(of(0, 0, 0, 1, random.nextInt(3), any, any));
+    NaiveCalls.Model<?> model =
+        NaiveCalls.ALL.get(of(0, 0, 0, 1, random.nextInt(3), commands.hasSpellings ? 0 : any, any));
     return new Call(user, number, model.type(), model.sample().apply(this).toByteString());
+  }
+
+  /** Outside a group, administrators leave the other symbols alone. */
+  String stock() {
+    return commands.hasSpellings ? commands.symbol() : "XYZ";
+  }
+
+  /** Some of the settings; outside a group only the retention. */
+  SetRulesRequest rules() {
+    SetRulesRequest.Builder rules = SetRulesRequest.newBuilder();
+    if (commands.hasSpellings) {
+      rules
+          .setDeposits(of("anyone", "administrators"))
+          .setStartingCashCents(of(0L, 9_000L, commands.amount()))
+          .setFills(of("latest-price", "next-price"))
+          .setMinimumPriceCents(of(0, 0, 10, 51))
+          .setHaltOnMovePercent(of(0, 0, 0, 50, 100, 1_000))
+          .setRanking(of("staff", "everyone"))
+          .setMarketOrderWaitMillis(of(60_000, 100_000_000))
+          .setSourceDelayMillis(of(1_000, 20_000, 60_000, 1_800_000))
+          .setPriceIntervalMillis(of(1_000, 20_000));
+      rules.getAllFields().keySet().stream()
+          .filter(field -> random.nextInt(3) == 0)
+          .forEach(rules::clearField);
+    }
+    return rules.setClientIdRetentionMillis(of(600_000L, 700_000L)).build();
+  }
+
+  SplitSymbolRequest split() {
+    List<Integer> ratio =
+        of(List.of(2, 1), List.of(4, 2), List.of(3, 2), List.of(1, 3), List.of(10_000, 7));
+    return SplitSymbolRequest.newBuilder()
+        .setClientId(clientId())
+        .setSymbol(stock())
+        .setNewShares(ratio.get(0))
+        .setOldShares(ratio.get(1))
+        .setPriceCents(of(0L, commands.price()))
+        .build();
+  }
+
+  SettleSymbolRequest settlement() {
+    return SettleSymbolRequest.newBuilder()
+        .setClientId(clientId())
+        .setSymbol(stock())
+        .setPriceCents(of(0L, commands.price(), commands.price()))
+        .build();
   }
 
   String clientId() {

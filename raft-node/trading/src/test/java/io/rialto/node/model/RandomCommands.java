@@ -71,6 +71,9 @@ final class RandomCommands {
   private final boolean crowd;
   private long nextNumber = 1;
 
+  /** Whether the first symbol comes in three spellings. */
+  boolean hasSpellings;
+
   /** In a crowd, who sets an amount mostly arms its trigger next; else null. */
   private Command arming;
 
@@ -125,6 +128,9 @@ final class RandomCommands {
   }
 
   String symbol() {
+    if (hasSpellings) {
+      return of(List.of("A.B", "A.B", "A-B", "NYSE:A.B", "AB", "AB"));
+    }
     if (crowd && random.nextBoolean()) {
       return SYMBOLS.get(0);
     }

@@ -23,7 +23,19 @@ import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Queries;
 import io.rialto.node.machine.trading.Summary;
 import io.rialto.node.machine.trading.Trading;
+import io.rialto.proto.calls.Action;
+import io.rialto.proto.calls.ActionPage;
+import io.rialto.proto.calls.GetPortfolioRequest;
+import io.rialto.proto.calls.GetRankingRequest;
+import io.rialto.proto.calls.GetRulesRequest;
+import io.rialto.proto.calls.Halt;
+import io.rialto.proto.calls.HaltPage;
+import io.rialto.proto.calls.ListActionsRequest;
+import io.rialto.proto.calls.ListHaltsRequest;
 import io.rialto.proto.calls.Order;
+import io.rialto.proto.calls.Portfolio;
+import io.rialto.proto.calls.RankingPage;
+import io.rialto.proto.calls.Rules;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -56,6 +68,7 @@ public final class SideBySide {
   private final Set<Long> sessions = new HashSet<>();
   private final List<FeedConsumer> consumers = new ArrayList<>();
   private long applied;
+  private List<AuditEvent> lastEvents = List.of();
 
   public SideBySide(MachineLimits limits) {
     this(new Trading(limits));
@@ -130,6 +143,56 @@ public final class SideBySide {
           expected.stream().filter(order -> order.getStatus().startsWith(status)).toList(),
           new Queries(rows).orders(user, status));
     }
+    return expected;
+  }
+
+  /** The machine's audit events of the last entry. */
+  List<AuditEvent> lastEvents() {
+    return lastEvents;
+  }
+
+  Rules rules() {
+    return new Queries(rows).ask(GetRulesRequest.getDefaultInstance(), Rules.parser());
+  }
+
+  /** After comparing them with the model's, as in the next two. */
+  List<Halt> halts() {
+    check(
+        "halts",
+        model.halts(),
+        new Queries(rows)
+            .ask(ListHaltsRequest.newBuilder().setLimit(1_000).build(), HaltPage.parser())
+            .getHaltsList());
+    return model.halts();
+  }
+
+  List<Action> actions() {
+    List<Action> expected = model.actions();
+    check(
+        "actions",
+        expected,
+        new Queries(rows)
+            .ask(ListActionsRequest.newBuilder().setLimit(1_000).build(), ActionPage.parser())
+            .getActionsList());
+    return expected;
+  }
+
+  /** Compares the ranking too. */
+  List<Portfolio> portfolios() {
+    Queries queries = new Queries(rows);
+    List<Portfolio> expected = model.portfolios();
+    for (Portfolio each : expected) {
+      Portfolio actual =
+          queries.ask(
+              GetPortfolioRequest.newBuilder().setUser(each.getUser()).build(), Portfolio.parser());
+      check("portfolio", each, actual.toBuilder().clearPriceSource().build());
+    }
+    check(
+        "ranking",
+        NaivePortfolio.ranking(expected),
+        queries
+            .ask(GetRankingRequest.getDefaultInstance(), RankingPage.parser())
+            .getAccountsList());
     return expected;
   }
 
@@ -235,6 +298,7 @@ public final class SideBySide {
       actual.add(normal(event));
     }
     check("audit events", expected, actual);
+    lastEvents = actual;
     if (block != null && expected.isEmpty()) {
       throw new AssertionError("an entry without audit events has a block of them");
     }

@@ -12,11 +12,18 @@ import java.util.Comparator;
  * @param arming null while only the amount is set
  * @param placed the open order of calls.proto that this stands for, or null. Then {@code kind} is
  *     the trigger that waits for the same move of the price
+ * @param sourceDelayMillis by the rules of the moment when a next-price order got its end
  */
 record StandingOrder(
-    CommandKind kind, String user, String symbol, long amountCents, Arming arming, Order placed) {
+    CommandKind kind,
+    String user,
+    String symbol,
+    long amountCents,
+    Arming arming,
+    Order placed,
+    long sourceDelayMillis) {
   StandingOrder(CommandKind kind, String user, String symbol, long amountCents, Arming arming) {
-    this(kind, user, symbol, amountCents, arming, null);
+    this(kind, user, symbol, amountCents, arming, null, 0);
   }
 
   /**
@@ -34,6 +41,26 @@ record StandingOrder(
           .thenComparing(
               order -> order.isBuy() ? -order.arming.triggerCents() : order.arming.triggerCents())
           .thenComparing(order -> order.arming.place());
+
+  boolean isNextPrice() {
+    return placed != null && placed.getNextPrice();
+  }
+
+  /** The last log time at which it is open. */
+  long lastMillis() {
+    if (isNextPrice()) {
+      return placed.getFillsUntilMillis() == 0
+          ? Long.MAX_VALUE
+          : placed.getFillsUntilMillis() + sourceDelayMillis;
+    }
+    return placed == null || placed.getExpiresMillis() == 0
+        ? Long.MAX_VALUE
+        : placed.getExpiresMillis();
+  }
+
+  StandingOrder with(Order changed, long delayMillis) {
+    return new StandingOrder(kind, user, symbol, amountCents, arming, changed, delayMillis);
+  }
 
   boolean isBuy() {
     return kind == CommandKind.SET_BUY_TRIGGER;

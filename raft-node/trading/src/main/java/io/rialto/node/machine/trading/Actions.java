@@ -166,11 +166,13 @@ final class Actions {
       }
       convert(job, account, symbol, trail);
     }
+    if (stepsLeft-- <= 0) {
+      return false;
+    }
     long cents = settings.rules().getStartingCashCents() - account.cashCents();
     account.add(cents);
     account.countDepositsFromNow();
     trail.adjusted(job.number, account, asBegun(job), "", 0, cents);
-    stepsLeft--;
     return true;
   }
 
@@ -179,7 +181,9 @@ final class Actions {
     Predicate<String> isSpelling = symbol -> SymbolSpelling.canonical(symbol).equals(stock);
     for (String user :
         AccountReader.usersAfter(rows, lastUser, Math.min(stepsLeft, Integer.MAX_VALUE - 1) + 1)) {
-      if (stepsLeft <= 0 || !cancelOrders(job, accounts.get(user), isSpelling, trail)) {
+      if (stepsLeft <= 0
+          || !cancelOrders(job, accounts.get(user), isSpelling, trail)
+          || stepsLeft == 0) {
         return false;
       }
       Account account = accounts.get(user);

@@ -81,7 +81,10 @@ final class Halts {
     Rules rules = settings.rules();
     String symbol = quote.symbol();
     Listing before = listing(symbol);
-    Listing listing = before.orReference(previous).seeing(quote);
+    // The default rules keep no listing, so its first quote may repeat an earlier source time.
+    Listing known =
+        before.sourceTimeMillis() == 0 && previous != null ? before.seeing(previous) : before;
+    Listing listing = known.orReference(previous).seeing(quote);
     boolean counts = counts(quote);
     if (counts) {
       watchForMove(quote, listing, number, trail);

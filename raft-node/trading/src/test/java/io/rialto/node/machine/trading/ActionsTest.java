@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.Event;
 import io.rialto.proto.calls.Halt;
+import io.rialto.proto.calls.HaltSymbolRequest;
 import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.ResetAccountRequest;
 import io.rialto.proto.calls.ResumeSymbolRequest;
@@ -27,6 +28,18 @@ class ActionsTest {
   private void own(long shares, String symbol, long cents) {
     group.quote(symbol, cents);
     assertThat(group.place("buy", shares, symbol).getStatus()).isEqualTo("filled");
+  }
+
+  @Test
+  void aStockWithTheNameOfAnExchangeIsHaltedInEverySpelling() {
+    GroupFloor halted = new GroupFloor(GroupFloor.rules());
+    halted.call("root", HaltSymbolRequest.newBuilder().setSymbol("IEX"));
+    for (String spelling : List.of("NYSE:IEX", "IEX:NYSE", "NYSE:IEX.US", "IEX:CBOE")) {
+      assertThat(halted.limit("buy", 1, spelling, 1).getReason())
+          .as(spelling)
+          .isEqualTo("SYMBOL_HALTED");
+    }
+    assertThat(halted.limit("buy", 1, "KO:IEX", 1).getStatus()).isEqualTo("open");
   }
 
   @Test

@@ -64,6 +64,18 @@ class NextPriceTest {
     assertThat(group.now(order).getStatus()).isEqualTo("open");
   }
 
+  @Test
+  void aPriceFromTheFutureThatCameBeforeTheSwitchStaysUselessToo() {
+    GroupFloor late = new GroupFloor(rules());
+    long stamp = late.floor.now() + 50_000;
+    late.quote("ABC", 100_00, late.floor.now(), stamp);
+    late.call("root", rules().setFills("next-price"));
+    Order order = late.place("buy", 1, "ABC");
+    late.floor.later(MINUTE);
+    late.quote("ABC", 100_00, late.floor.now(), stamp);
+    assertThat(late.now(order).getStatus()).isEqualTo("open");
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {0, 1_790_035_200_000L})
   void aSourceWithoutATimeOfDayCannotUseTheMode(long stamp) {

@@ -63,7 +63,7 @@ public record Queries(StateReader state) implements QueryContext {
     return CallReply.in(query.answer(query.parse(request.toByteString()), this));
   }
 
-  <T> T ask(Message request, Parser<T> parser) {
+  public <T> T ask(Message request, Parser<T> parser) {
     CallReply reply = ask(request);
     assertThat(reply.reason()).isEmpty();
     return Messages.parse(parser, reply.bytes());
