@@ -2,6 +2,7 @@ package io.rialto.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.chaos.audit.AuditLogReader;
 import io.rialto.chaos.audit.AuditReplay;
 import io.rialto.chaos.audit.Discrepancy.Kind;
 import io.rialto.chaos.audit.TypedCalls;
@@ -12,8 +13,10 @@ import io.rialto.chaos.history.Answer;
 import io.rialto.chaos.history.HistoryRecord;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.proto.calls.EventPage;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +47,64 @@ class CheckerAgainstTheStateMachineTest {
   }
 
   @Test
+  void seededLogsWithTheRulesOfAGroupPass() throws IOException {
+    StringBuilder logs = new StringBuilder();
+    for (int seed = 0; seed < SEEDS / 2; seed++) {
+      SeededRun run = new SeededRun(seed, BOUNDS.get(seed % BOUNDS.size()), true);
+      CheckOutcome outcome = run.check(folder, run.records, run.auditLog);
+      assertThat(outcome.judgement())
+          .as("seed %d: %s", seed, CheckText.text(outcome))
+          .isEqualTo(Judgement.PASS);
+      logs.append(run.auditLog);
+    }
+    assertThat(
+            List.of(
+                "=SPLIT",
+                "=SETTLEMENT",
+                "=RESET",
+                "=RULES_CHANGED",
+                "=SYMBOL_HALTED",
+                "=PRICE_BELOW_MINIMUM",
+                "=ACCOUNT_RESETTING",
+                "=move",
+                "cancelRequested=",
+                "priceTime=",
+                "at the next price",
+                "is still running"))
+        .allMatch(text -> logs.indexOf(text) >= 0);
+  }
+
+  @Test
+  void wrongStartingCashActionsHaltsAndPriceTimesFail() throws IOException {
+    SeededRun run = groupSample();
+    requireFound(run, Kind.CONSERVATION, "(<systemEvent>.*>ADD<.*<funds>)", "$19");
+    requireFound(run, Kind.CONSERVATION, "(?m)^.*<systemEvent>.*>ADD<.*\n.*\n", "$0$0");
+    requireFound(run, Kind.CONSERVATION, "(type=split .*sharesChange=-?)", "$19");
+    requireFound(run, Kind.CONSERVATION, "(?m)^.*type=split .*\n", "$0$0");
+    for (String type : List.of("split", "settlement", "reset")) {
+      requireFound(run, Kind.CONSERVATION, "(?m)^.*type=" + type + " .*\n", "");
+    }
+    requireFound(run, Kind.EVENT, "(type=settlement price.*\n.*<funds>)", "$19");
+    requireFound(run, Kind.EVENT, "(?m)^.*halt=.*reason=move.*\n", "");
+    requireFound(run, Kind.EVENT, "priceTime=1", "priceTime=");
+  }
+
+  /** That is all that {@code prove} needs of the checker. */
+  @Test
+  void aPartOfAGroupsLogCanBeRead() throws IOException {
+    List<String> lines =
+        groupSample()
+            .auditLog
+            .lines()
+            .filter(line -> line.contains(">ann<") || line.contains("halt="))
+            .toList();
+    byte[] part = ("<log>" + String.join("", lines) + "</log>").getBytes(StandardCharsets.UTF_8);
+    assertThat(new AuditLogReader().read(new ByteArrayInputStream(part), event -> {}))
+        .isPositive()
+        .isEqualTo(lines.size());
+  }
+
+  @Test
   void aDumpWithEveryEndOfAnOrderIsValidByTheSchema() throws Exception {
     String xml = sample().auditLog;
     assertThat(xml)
@@ -54,6 +115,11 @@ class CheckerAgainstTheStateMachineTest {
             "=PRICE_BEYOND_RESERVE",
             "=withdrawal",
             "SEQUENCE_REUSED");
+    validate(xml);
+    validate(groupSample().auditLog);
+  }
+
+  private static void validate(String xml) throws Exception {
     SchemaFactory.newDefaultInstance()
         .newSchema(Path.of("../../docs/reference/audit-log.xsd").toFile())
         .newValidator()
@@ -113,6 +179,10 @@ class CheckerAgainstTheStateMachineTest {
             query.reply().toBuilder()
                 .setBody(damage.apply(page.toBuilder()).build().toByteString())
                 .build());
+  }
+
+  private static SeededRun groupSample() {
+    return new SeededRun(0, AuditReplay.SETTLED_PER_ENTRY_MAX, true);
   }
 
   private static SeededRun sample() {

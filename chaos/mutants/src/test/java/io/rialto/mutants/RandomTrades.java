@@ -23,7 +23,11 @@ final class RandomTrades {
   private final Random random;
   private final List<Command> again = new ArrayList<>();
 
-  RandomTrades(Random random) {
+  /** Another one of B. */
+  private final String spelling;
+
+  RandomTrades(Random random, String spelling) {
+    this.spelling = spelling;
     this.random = random;
   }
 
@@ -89,7 +93,7 @@ final class RandomTrades {
     String type = any(List.of("market", "limit", "limit", "stop", "stop"));
     return PlaceOrderRequest.newBuilder()
         .setClientId(clientId)
-        .setSymbol(any(List.of("A", "B", "b")))
+        .setSymbol(any(List.of("A", "B", spelling)))
         .setSide(random.nextBoolean() ? "buy" : "sell")
         .setShares(random.nextInt(40) == 0 ? 1L << 40 : 1 + random.nextLong(3))
         .setType(type)

@@ -74,16 +74,25 @@ final class SeededRun implements QueryContext, QueryContext.AuditSource {
   private final int settledPerEntryMax;
   private final Random random;
   private final RandomTrades trades;
+  private final RandomAdministration administration;
+  private final boolean isGroup;
   private final HostedMachine.Decoder decoder;
   private final Chassis machine;
   private long nowMillis = 1_790_000_000_000L;
   private long index;
   private long lastNumber;
+  private boolean isFirstCommand = true;
 
   SeededRun(long seed, int settledPerEntryMax) {
+    this(seed, settledPerEntryMax, false);
+  }
+
+  SeededRun(long seed, int settledPerEntryMax, boolean isGroup) {
+    this.isGroup = isGroup;
     this.settledPerEntryMax = settledPerEntryMax;
     random = new Random(seed);
-    trades = new RandomTrades(random);
+    trades = new RandomTrades(random, isGroup ? "b.us" : "b");
+    administration = new RandomAdministration(random, trades);
     HostedTrading trading =
         new HostedTrading(new MachineLimits(1, 1, 1, 100, 1 << 16, settledPerEntryMax));
     decoder = trading.newDecoder();
@@ -121,15 +130,16 @@ final class SeededRun implements QueryContext, QueryContext.AuditSource {
   private void trade() {
     nowMillis += trades.any(PAUSES_MILLIS);
     List<Fact> facts = new ArrayList<>();
-    RandomTrades.SYMBOLS.stream()
-        .filter(any -> random.nextInt(8) == 0)
-        .map(this::quote)
-        .forEach(facts::add);
+    (isGroup ? List.of("A", "B", "B.US") : RandomTrades.SYMBOLS)
+        .stream()
+            .filter(any -> random.nextInt(isGroup ? 4 : 8) == 0)
+            .map(this::quote)
+            .forEach(facts::add);
     if (random.nextBoolean()) {
       facts.add(new MissingQuote("B", Detail.FOREIGN_CURRENCY));
     }
     List<Command> commands =
-        Stream.generate(() -> trades.next(nowMillis).toBuilder().setNumber(++lastNumber).build())
+        Stream.generate(() -> next().toBuilder().setNumber(++lastNumber).build())
             .limit(random.nextInt(5))
             .toList();
     List<Operation> operations = new ArrayList<>();
@@ -138,6 +148,10 @@ final class SeededRun implements QueryContext, QueryContext.AuditSource {
       invoke(new Call.Request("", command));
       operations.add(
           new Operation.RequestCommand("", "", decoder.command(command, Integer.MAX_VALUE)));
+    }
+    if (isGroup && index % 5 == 0) {
+      operations.add(
+          new Operation.PutUser(trades.any(List.of("di", "eve")), true, null, null, null));
     }
     EntryResult result = apply(new Entry(index + 1, 1, NODE, nowMillis, facts, operations));
     for (int i = 0; i < commands.size(); i++) {
@@ -149,6 +163,14 @@ final class SeededRun implements QueryContext, QueryContext.AuditSource {
     }
   }
 
+  private Command next() {
+    if (isGroup && isFirstCommand) {
+      isFirstCommand = false;
+      return administration.rules();
+    }
+    return isGroup && random.nextInt(6) == 0 ? administration.next() : trades.next(nowMillis);
+  }
+
   private Quote quote(String symbol) {
     return new Quote(
         symbol,
@@ -157,7 +179,7 @@ final class SeededRun implements QueryContext, QueryContext.AuditSource {
         ++lastNumber,
         0,
         nowMillis,
-        nowMillis,
+        isGroup ? administration.sourceTime(nowMillis) : nowMillis,
         "key",
         "proxy",
         "k",

@@ -111,6 +111,16 @@ public sealed interface AuditEvent {
       String text)
       implements AuditEvent {}
 
+  /**
+   * A halt, its end, or what an action has done to an account.
+   *
+   * @param user empty for a halt
+   * @param text the debugMessage without the action's id, which the log does not show at its call
+   */
+  record Intervention(
+      long timestampMillis, String server, long number, String user, String symbol, String text)
+      implements AuditEvent {}
+
   /** A price that entered the log. */
   record QuoteServer(
       long timestampMillis,
@@ -128,7 +138,7 @@ public sealed interface AuditEvent {
       long timestampMillis, String server, long number, boolean add, String user, long fundsCents)
       implements AuditEvent {}
 
-  /** A trigger that fired, or a pending order that expired. */
+  /** A trigger that fired or was canceled, a pending order that ended, or starting cash. */
   record SystemEvent(
       long timestampMillis,
       String server,

@@ -32,6 +32,8 @@ public final class AuditLogReader {
   private static final Pattern CHANGE =
       Pattern.compile("(?:order|transfer)=(\\S+) status=(\\S+) .*?(?:reason=(\\S+) )?clientId=.*");
 
+  private static final Pattern INTERVENTION = Pattern.compile("(?:action|halt|resume)=");
+
   private final Map<String, String> fields = new HashMap<>();
 
   /** Of the debugEvent just read, and the transaction number of the command that must follow. */
@@ -156,8 +158,8 @@ public final class AuditLogReader {
               number("transactionNum"),
               command(),
               text("username"),
-              text("stockSymbol"),
-              cents("funds"));
+              optional("stockSymbol"),
+              optionalCents());
       case "errorEvent" ->
           new AuditEvent.ErrorEvent(
               number("timestamp"),
@@ -206,6 +208,15 @@ public final class AuditLogReader {
           change.group(2),
           Objects.toString(change.group(3), ""),
           message);
+    }
+    if (INTERVENTION.matcher(message).lookingAt()) {
+      return new AuditEvent.Intervention(
+          number("timestamp"),
+          text("server"),
+          number("transactionNum"),
+          optional("username"),
+          optional("stockSymbol"),
+          message.replaceFirst("action=\\S+", "").strip());
     }
     terms = terms(message);
     termsNumber = number("transactionNum");

@@ -37,6 +37,7 @@ public final class AuditReplay {
 
   private final ClientIds clientIds;
   private final ReplayedCalls calls;
+  private final ReplayedGroup group;
 
   /** The command whose errorEvent, if it was rejected, is the next event. */
   private AuditEvent.UserCommand waiting;
@@ -65,8 +66,11 @@ public final class AuditReplay {
     this.expected = new ExpectedEvents(findings);
     this.effects = new ReplayedEffects(expected);
     this.clientIds = new ClientIds(findings);
-    this.calls = new ReplayedCalls(findings, expected, effects, quotes, clientIds);
     this.settlement = new SettlementWatch(findings, effects, settledPerEntryMax);
+    ReplayedHalts halts = new ReplayedHalts(expected, effects, quotes);
+    ReplayedActions actions = new ReplayedActions(findings, expected, effects, halts, settlement);
+    this.group = new ReplayedGroup(effects.settings, halts, actions, clientIds);
+    this.calls = new ReplayedCalls(findings, expected, effects, quotes, group);
   }
 
   /** Hands over each event that the feed must have. To be called before the log is read. */
@@ -98,6 +102,8 @@ public final class AuditReplay {
       take(system);
     } else if (event instanceof AuditEvent.Change change) {
       take(change);
+    } else if (event instanceof AuditEvent.Intervention intervention) {
+      group.actions().take(intervention);
     }
   }
 
@@ -123,6 +129,7 @@ public final class AuditReplay {
   public void finish() {
     catchUp();
     settlement.finish();
+    group.actions().catchUp(logTimeMillis);
     expected.settleAll();
     for (ReplayedAccount account : effects.accounts().values()) {
       checkTransactions(account);
@@ -175,6 +182,7 @@ public final class AuditReplay {
     ReplayedAccount account = effects.account(command.user());
     expected.commandBegins(command);
     settlement.commandBegins(command, account);
+    group.actions().catchUp(logTimeMillis);
     expected.settle(command.user());
   }
 
@@ -192,7 +200,7 @@ public final class AuditReplay {
       visitor.accept(calls.replay(command, Optional.empty()));
       return;
     }
-    Validity validity = quotes.validity(command.symbol(), logTimeMillis);
+    Validity validity = validity(command);
     boolean priced = validity != Validity.OVER;
     long priceCents = priced ? quotes.priceCents(command.symbol()) : 0;
     Optional<ResultCode> broken = broken(command, priced);
@@ -217,6 +225,13 @@ public final class AuditReplay {
     checkNotNegative(command);
     boolean asked = command.command() == CommandKind.QUOTE;
     visit(ReplayedCommand.done(command, figures, asked ? quotes.latest(command.symbol()) : null));
+  }
+
+  /** Under next-price fills, QUOTE answers with a price of any age. */
+  private Validity validity(AuditEvent.UserCommand command) {
+    return effects.settings.isNextPrice() && quotes.latest(command.symbol()) != null
+        ? Validity.VALID
+        : quotes.validity(command.symbol(), logTimeMillis);
   }
 
   private void watchOrder(AuditEvent.UserCommand command, ReplayedAccount account) {
@@ -254,8 +269,12 @@ public final class AuditReplay {
       visitor.accept(calls.replay(command, Optional.of(error.errorMessage())));
       return;
     }
-    Validity validity = quotes.validity(command.symbol(), logTimeMillis);
+    Validity validity = validity(command);
     long priceCents = validity == Validity.OVER ? 0 : quotes.priceCents(command.symbol());
+    String restriction =
+        error.errorMessage().startsWith(ResultCode.RULE_FAILED.name())
+            ? group.restriction(command, effects.account(command.user()), priceCents)
+            : "";
     ReplayedCommand replayed =
         new ReplayedCommand(
             command,
@@ -263,7 +282,7 @@ public final class AuditReplay {
             null,
             ReplayedRules.shortage(command, effects.account(command.user()), priceCents),
             null,
-            null);
+            restriction.isEmpty() ? null : CallOutcome.refused(restriction));
     checkRule(replayed, validity);
     visit(replayed);
   }
@@ -306,7 +325,10 @@ public final class AuditReplay {
 
   private Optional<ResultCode> broken(AuditEvent.UserCommand command, boolean priced) {
     long priceCents = priced ? quotes.priceCents(command.symbol()) : 0;
-    return ReplayedRules.broken(command, effects.account(command.user()), priced, priceCents);
+    ReplayedAccount account = effects.account(command.user());
+    return group.restriction(command, account, priceCents).isEmpty()
+        ? ReplayedRules.broken(command, account, priced, priceCents)
+        : Optional.of(ResultCode.RULE_FAILED);
   }
 
   private static boolean is(Optional<ResultCode> broken, String rule) {
@@ -317,7 +339,7 @@ public final class AuditReplay {
     quotesSeen++;
     quoteCheck.check(quote, quotes, logTimeMillis);
     quotes.put(quote, logTimeMillis);
-    settlement.quote(quote.symbol(), quote.priceCents());
+    settlement.quote(quote.symbol(), quote.priceCents(), group.halts().take(quote));
   }
 
   private void take(AuditEvent.AccountTransaction transaction) {
@@ -336,7 +358,9 @@ public final class AuditReplay {
   private void take(AuditEvent.Change change) {
     ReplayedTrigger order = clientIds.order(change.user(), change.id());
     if (order != null && order.order.getStatus().equals("open")) {
-      settlement.ends(order, change);
+      if (!group.actions().cancels(order, change)) {
+        settlement.ends(order, change);
+      }
     } else if (order != null) {
       findings.add(
           Discrepancy.Kind.DUPLICATED,
@@ -352,6 +376,10 @@ public final class AuditReplay {
   }
 
   private void take(AuditEvent.SystemEvent event) {
+    if (event.command() == CommandKind.ADD && effects.account(event.user()) == null) {
+      // A user has become a trader, which the audit log does not show.
+      effects.creditStartingCash(event.user(), event.number());
+    }
     ReplayedAccount account = effects.account(event.user());
     if (account == null) {
       findings.add(
@@ -363,6 +391,7 @@ public final class AuditReplay {
     switch (event.command()) {
       case BUY -> expire(account, account.pendingBuys, event);
       case SELL -> expire(account, account.pendingSells, event);
+      case ADD -> expected.seenFiring(event);
       default -> fire(account, event);
     }
   }
@@ -375,7 +404,7 @@ public final class AuditReplay {
       if (order.number() == event.number() && order.amountCents() == event.fundsCents()) {
         if (order.isOver(logTimeMillis)) {
           settlement.expires(account, order);
-        } else {
+        } else if (!group.actions().covers(account.user, order.symbol())) {
           findings.add(
               Discrepancy.Kind.EXPIRY,
               event.number(),
@@ -414,6 +443,9 @@ public final class AuditReplay {
     ReplayedTurn turn = settlement.turnOf(account, event);
     if (turn != null) {
       settlement.fires(turn);
+    } else if (event.command() == CommandKind.CANCEL_SET_BUY
+        || event.command() == CommandKind.CANCEL_SET_SELL) {
+      group.actions().cancel(account, event);
     } else if (quotes.validity(event.symbol(), logTimeMillis) == Validity.EITHER) {
       long priceCents = quotes.priceCents(event.symbol());
       effects.fireAtOnce(account, event.command(), event.symbol(), priceCents);

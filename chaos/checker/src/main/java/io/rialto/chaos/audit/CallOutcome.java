@@ -2,6 +2,9 @@ package io.rialto.chaos.audit;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.rialto.proto.calls.Action;
+import io.rialto.proto.calls.ActionReply;
+import io.rialto.proto.calls.HaltReply;
 import io.rialto.proto.calls.OrderReply;
 import io.rialto.proto.trading.RejectionDetail;
 import io.rialto.proto.trading.Reply;
@@ -18,6 +21,10 @@ record CallOutcome(
     String reason, Message body, ReplayedCommand.Shortage shortage, ReplayedTrigger order) {
   static CallOutcome refused(String reason) {
     return new CallOutcome(reason, null, null, null);
+  }
+
+  static CallOutcome done(Message body) {
+    return new CallOutcome("", body, null, null);
   }
 
   static CallOutcome of(String reason, ReplayedTrigger order, ReplayedCommand.Shortage shortage) {
@@ -53,7 +60,30 @@ record CallOutcome(
           .getOrder()
           .equals(order.aligned(TypedCalls.parse(OrderReply.parser(), bytes).getOrder()));
     }
+    if (body instanceof HaltReply wanted) {
+      return wanted
+          .getHalt()
+          .equals(
+              TypedCalls.parse(HaltReply.parser(), bytes).getHalt().toBuilder()
+                  .clearActionId()
+                  .build());
+    }
+    if (body instanceof ActionReply wanted) {
+      return wanted
+          .getAction()
+          .equals(asBegun(TypedCalls.parse(ActionReply.parser(), bytes).getAction()));
+    }
     return bytes.equals(body == null ? ByteString.EMPTY : body.toByteString());
+  }
+
+  /** The log shows neither an action's id at its call, nor when each one ends. */
+  private static Action asBegun(Action shown) {
+    Action.Builder action =
+        shown.toBuilder().clearId().clearHoldings().clearOrders().clearCappedHoldings();
+    return (shown.getStatus().equals("completed")
+            ? action.setStatus("running").clearEndedMillis()
+            : action)
+        .build();
   }
 
   String describe() {

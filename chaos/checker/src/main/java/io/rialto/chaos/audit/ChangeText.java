@@ -1,5 +1,7 @@
 package io.rialto.chaos.audit;
 
+import io.rialto.proto.calls.Action;
+import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.Transfer;
 import io.rialto.proto.shape.Money;
@@ -7,6 +9,8 @@ import java.util.Locale;
 
 /** What the log must say of an order or a transfer: command, symbol and debugMessage. */
 final class ChangeText {
+  static final String ADJUSTMENT = "adjustment";
+
   private ChangeText() {}
 
   static String of(AuditEvent.Change logged) {
@@ -23,6 +27,10 @@ final class ChangeText {
         + order.getShares()
         + money("price=", order.getPriceCents())
         + money("fill=", order.getFillPriceCents())
+        + part("fills=", order.getNextPrice() ? "next-price" : "")
+        + time("until=", order.getFillsUntilMillis())
+        + time("cancelRequested=", order.getCancelRequestedMillis())
+        + time("priceTime=", order.getFillPriceTimeMillis())
         + part("reason=", order.getReason())
         + part("clientId=", order.getClientId());
   }
@@ -35,6 +43,37 @@ final class ChangeText {
         + money("amount=", transfer.getAmountCents())
         + part("reason=", transfer.getReason())
         + part("clientId=", transfer.getClientId());
+  }
+
+  static String of(AuditEvent.Intervention logged) {
+    return (logged.user().isEmpty() ? "" : ADJUSTMENT + part("", logged.symbol()) + " ")
+        + logged.text();
+  }
+
+  static String of(String type, Halt halt) {
+    return type
+        + "="
+        + halt.getSymbol()
+        + part("reason=", halt.getReason())
+        + money("from=", halt.getFromPriceCents())
+        + money("to=", halt.getToPriceCents());
+  }
+
+  static String of(Action action, String symbol, long sharesChange) {
+    return ADJUSTMENT
+        + part("", symbol)
+        + part("type=", action.getType())
+        + part(
+            "ratio=",
+            action.getNewShares() == 0 ? "" : action.getNewShares() + ":" + action.getOldShares())
+        + money("price=", action.getCashPriceCents())
+        + " sharesChange="
+        + sharesChange
+        + part("clientId=", action.getClientId()).stripTrailing();
+  }
+
+  private static String time(String name, long millis) {
+    return millis == 0 ? "" : " " + name + millis;
   }
 
   private static String money(String name, long cents) {

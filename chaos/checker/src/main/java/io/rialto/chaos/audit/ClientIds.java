@@ -2,16 +2,18 @@ package io.rialto.chaos.audit;
 
 import com.google.protobuf.Message;
 import io.rialto.chaos.audit.Discrepancy.Kind;
+import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.CancelOrderRequest;
 import io.rialto.proto.calls.Event;
+import io.rialto.proto.calls.HaltSymbolRequest;
 import io.rialto.proto.calls.MakeTransferRequest;
+import io.rialto.proto.calls.OrderReply;
 import io.rialto.proto.calls.PlaceOrderRequest;
-import io.rialto.proto.calls.Rules;
+import io.rialto.proto.calls.ResumeSymbolRequest;
 import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,19 +21,23 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Every order and transfer of the log by its id and its client id. A client id may be applied again
- * only after its retention; the log does not show how much later it is deleted. Not thread-safe.
+ * Every order, transfer and action of the log by its id and its client id. A client id may be
+ * applied again only after its retention; the log does not show how much later it is deleted. Not
+ * thread-safe.
  */
 public final class ClientIds {
   private record Key(String user, boolean isOrder, String clientId) {
     static Key of(String user, Message request) {
+      if (request instanceof Action action) {
+        return new Key("", false, action.getClientId());
+      }
       return request instanceof PlaceOrderRequest order
           ? new Key(user, true, order.getClientId())
           : new Key(user, false, ((MakeTransferRequest) request).getClientId());
     }
   }
 
-  /** The order is null for a transfer. */
+  /** The order is null for a transfer or an action. */
   private record Use(Message request, long millis, CallOutcome first, ReplayedTrigger order) {
     long endedMillis() {
       if (order == null) {
@@ -40,13 +46,25 @@ public final class ClientIds {
       return order.order.getEndedMillis() == 0 ? Long.MAX_VALUE : order.order.getEndedMillis();
     }
 
+    boolean showsPendingCancel(Reply reply) {
+      return order.canceling != null
+          && reply.getLogTimeMillis() >= order.canceling.getCancelRequestedMillis()
+          && reply.getLogTimeMillis() <= endedMillis()
+          && new CallOutcome(
+                  "", OrderReply.newBuilder().setOrder(order.canceling).build(), null, order)
+              .matches(reply);
+    }
+
     /** Within the millisecond in which an order ends, either state passes. */
     boolean isShownBy(Reply reply) {
       long at = reply.getLogTimeMillis();
       if (order == null) {
         return at >= millis && first.matches(reply);
       }
-      return (at >= millis && at <= endedMillis() && first.matches(reply))
+      long changedMillis =
+          order.canceling == null ? endedMillis() : order.canceling.getCancelRequestedMillis();
+      return (at >= millis && at <= changedMillis && first.matches(reply))
+          || showsPendingCancel(reply)
           || (at >= endedMillis() && CallOutcome.of(first.reason(), order, null).matches(reply));
     }
   }
@@ -54,23 +72,23 @@ public final class ClientIds {
   private final Findings findings;
   private final Map<Key, List<Use>> uses = new HashMap<>();
   private final Map<String, Use> byId = new HashMap<>();
-  private long retentionMillis = Duration.ofDays(30).toMillis();
-  private long retentionMillisMin = retentionMillis;
+  private long retentionMillisMin = ReplayedSettings.DEFAULTS.getClientIdRetentionMillis();
 
   ClientIds(Findings findings) {
     this.findings = findings;
   }
 
-  Rules set(SetRulesRequest request) {
-    if (request.hasClientIdRetentionMillis()) {
-      retentionMillis = request.getClientIdRetentionMillis();
-      retentionMillisMin = Math.min(retentionMillisMin, retentionMillis);
-    }
-    return Rules.newBuilder().setClientIdRetentionMillis(retentionMillis).build();
+  void retainFor(long millis) {
+    retentionMillisMin = Math.min(retentionMillisMin, millis);
   }
 
   void bind(AuditEvent.UserCommand command, String id, CallOutcome outcome, ReplayedTrigger order) {
-    Use use = new Use(command.typed().request(), command.timestampMillis(), outcome, order);
+    Use use =
+        new Use(
+            ReplayedActions.content(command.user(), command.typed().request()),
+            command.timestampMillis(),
+            outcome,
+            order);
     Key key = Key.of(command.user(), use.request);
     List<Use> earlier = uses.computeIfAbsent(key, any -> new ArrayList<>(1));
     if (earlier.stream().anyMatch(each -> !mayBeDeleted(each, use.millis))) {
@@ -80,7 +98,7 @@ public final class ClientIds {
           "user " + key.user + ": the client id " + key.clientId + " is applied again, as " + id);
     }
     earlier.add(use);
-    if (byId.put(id, use) != null) {
+    if (!(use.request instanceof Action) && byId.put(id, use) != null) {
       findings.add(Kind.EVENT, command.number(), "the id " + id + " is assigned twice");
     }
   }
@@ -127,12 +145,17 @@ public final class ClientIds {
    * content under a used client id. To be asked after the whole log.
    */
   public boolean explains(Command sent, Reply reply) {
-    Message request = TypedCalls.request(sent.getCall());
-    if (request instanceof SetRulesRequest) {
+    Message request = ReplayedActions.content(sent.getUser(), TypedCalls.request(sent.getCall()));
+    if (request instanceof SetRulesRequest
+        || request instanceof HaltSymbolRequest
+        || request instanceof ResumeSymbolRequest) {
       return false;
     }
     if (request instanceof CancelOrderRequest cancel) {
       ReplayedTrigger order = order(sent.getUser(), cancel.getId());
+      if (order != null && byId.get(cancel.getId()).showsPendingCancel(reply)) {
+        return true;
+      }
       return order != null
           && order.order.getStatus().equals("canceled")
           && order.order.getEndedMillis() <= reply.getLogTimeMillis()

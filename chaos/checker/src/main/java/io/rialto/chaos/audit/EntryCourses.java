@@ -75,6 +75,11 @@ final class EntryCourses {
   private int idleLeast;
   private int idleMost;
 
+  /**
+   * How much of an entry's bound actions may take before its quotes, which the log does not show.
+   */
+  private int actionSteps;
+
   EntryCourses(int perEntryMax) {
     this.perEntryMax = perEntryMax;
   }
@@ -84,14 +89,19 @@ final class EntryCourses {
     return idleLeast;
   }
 
-  /** How many may have. */
+  void allowForActions(long steps) {
+    actionSteps = (int) Math.min(steps, perEntryMax);
+  }
+
+  /** How many idle turns may have gone by with the last step. */
   int idleMost() {
     return idleMost;
   }
 
   /** Whether the bound of the present entry may be used up once so many idle turns have gone by. */
   boolean mayBeFullAfter(int idleTurns) {
-    return courses.stream().anyMatch(course -> course.counted + idleTurns >= perEntryMax);
+    return courses.stream()
+        .anyMatch(course -> course.counted + idleTurns + actionSteps >= perEntryMax);
   }
 
   /**
@@ -197,7 +207,8 @@ final class EntryCourses {
   private void goOnToQuotes(Course course, Due due) {
     int idleTurnsLeast = course.counted == 0 ? 0 : due.idleTurnsLeast;
     int least = due.isNothing() ? course.counted + idleTurnsLeast : perEntryMax;
-    int most = Math.min(perEntryMax, course.counted + due.idleTurns);
+    int most =
+        Math.min(perEntryMax, course.counted + due.idleTurns + (due.isNothing() ? actionSteps : 0));
     for (int counted = Math.min(perEntryMax, least); counted <= most; counted++) {
       add(
           new Course(Stage.SETTLING, counted, course.timeKnown, ""),

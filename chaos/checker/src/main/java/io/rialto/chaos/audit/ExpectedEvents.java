@@ -21,6 +21,10 @@ final class ExpectedEvents implements EventsDue {
   private record Expected(String what, long number, long cents) {
 
     Discrepancy.Kind kind() {
+      if (what.startsWith(FIRING + CommandKind.ADD)
+          || what.startsWith("debugEvent " + ChangeText.ADJUSTMENT)) {
+        return Discrepancy.Kind.CONSERVATION;
+      }
       return what.startsWith(FIRING) ? Discrepancy.Kind.TRIGGER : Discrepancy.Kind.EVENT;
     }
 
@@ -73,6 +77,10 @@ final class ExpectedEvents implements EventsDue {
   }
 
   void seenChange(AuditEvent.Change event) {
+    strike(event.user(), new Expected("debugEvent " + ChangeText.of(event), event.number(), 0));
+  }
+
+  void seenIntervention(AuditEvent.Intervention event) {
     strike(event.user(), new Expected("debugEvent " + ChangeText.of(event), event.number(), 0));
   }
 
@@ -135,6 +143,6 @@ final class ExpectedEvents implements EventsDue {
   }
 
   private static String firing(CommandKind command, String symbol) {
-    return FIRING + command + " on " + symbol;
+    return FIRING + command + (symbol.isEmpty() ? "" : " on " + symbol);
   }
 }

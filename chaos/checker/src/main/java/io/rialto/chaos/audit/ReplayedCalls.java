@@ -8,12 +8,12 @@ import io.rialto.proto.calls.CancelOrderRequest;
 import io.rialto.proto.calls.MakeTransferRequest;
 import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.PlaceOrderRequest;
-import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.calls.Transfer;
 import io.rialto.proto.calls.TransferReply;
 import io.rialto.proto.trading.ResultCode;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The rules of orders and transfers (docs/concepts/orders.md). Only the ids come from the log;
@@ -21,6 +21,7 @@ import java.util.Optional;
  */
 final class ReplayedCalls {
   private static final int OPEN_ORDERS_MAX = 1_000;
+  private static final int ORDER_SYMBOLS_MAX = 25;
 
   /** A stop buy reserves a twentieth more than it would cost at its stop price. */
   private static final int STOP_MARGIN_PARTS = 20;
@@ -30,24 +31,26 @@ final class ReplayedCalls {
   private final ReplayedEffects effects;
   private final ReplayedQuotes quotes;
   private final ClientIds ids;
+  private final ReplayedGroup group;
 
   ReplayedCalls(
       Findings findings,
       ExpectedEvents expected,
       ReplayedEffects effects,
       ReplayedQuotes quotes,
-      ClientIds ids) {
+      ReplayedGroup group) {
     this.findings = findings;
     this.expected = expected;
     this.effects = effects;
     this.quotes = quotes;
-    this.ids = ids;
+    this.group = group;
+    this.ids = group.ids();
   }
 
   /** Carries out a call, and compares that with its changes and its errorEvent in the log. */
   ReplayedCommand replay(AuditEvent.UserCommand command, Optional<String> errorMessage) {
     String loggedRule = ReplayedCommand.rule(errorMessage.orElse(""));
-    CallOutcome outcome = perform(command, loggedRule);
+    CallOutcome outcome = perform(command, errorMessage.orElse(""));
     command.typed().changes().forEach(expected::seenChange);
     if (!outcome.rule().equals(loggedRule)) {
       findings.add(
@@ -69,14 +72,16 @@ final class ReplayedCalls {
         ids.isDoubtful(command) ? null : outcome);
   }
 
-  private CallOutcome perform(AuditEvent.UserCommand command, String loggedRule) {
+  private CallOutcome perform(AuditEvent.UserCommand command, String errorMessage) {
+    String loggedRule = ReplayedCommand.rule(errorMessage);
     // The audit log does not show who the caller was.
     if (loggedRule.equals(ResultCode.PERMISSION_DENIED.name())) {
       return CallOutcome.refused(loggedRule);
     }
     Message request = command.typed().request();
-    if (request instanceof SetRulesRequest rules) {
-      return new CallOutcome("", ids.set(rules), null, null);
+    Optional<CallOutcome> administered = group.perform(command, errorMessage);
+    if (administered.isPresent()) {
+      return administered.get();
     }
     if (request instanceof CancelOrderRequest cancel) {
       return cancel(command, cancel.getId());
@@ -101,7 +106,9 @@ final class ReplayedCalls {
     long quoteCents = quoteCents(command, request.getSymbol());
     ReplayedTrigger order = order(command, request, id, quoteCents);
     boolean isReached =
-        quoteCents > 0 && (!order.armed() || ReplayedFiring.reaches(order, quoteCents));
+        !order.isNextPrice()
+            && quoteCents > 0
+            && (!order.armed() || ReplayedFiring.reaches(order, quoteCents));
     Shortage shortage = shortage(order);
     String reason = broken(order, quoteCents, isReached, shortage);
     String logged = command.typed().changes().get(0).reason();
@@ -126,6 +133,13 @@ final class ReplayedCalls {
     Validity validity = quotes.validity(symbol, command.timestampMillis());
     List<AuditEvent.Change> changes = command.typed().changes();
     AuditEvent.Change last = changes.get(changes.size() - 1);
+    if (effects.settings.isNextPrice()) {
+      // A price of any age will do, unless the source has refused the symbol or its quote was
+      // evicted.
+      return quotes.latest(symbol) == null || CallOutcome.isLackOfQuote(last.reason())
+          ? 0
+          : quotes.priceCents(symbol);
+    }
     boolean showsNone =
         last.status().equals("open")
             || CallOutcome.isLackOfQuote(last.reason())
@@ -143,7 +157,10 @@ final class ReplayedCalls {
         request.getShares()
             * (request.getType().equals("market") ? quoteCents : request.getPriceCents());
     long margin =
-        request.getType().equals("stop") ? (cents + STOP_MARGIN_PARTS - 1) / STOP_MARGIN_PARTS : 0;
+        request.getType().equals("stop")
+                || (request.getType().equals("market") && effects.settings.isNextPrice())
+            ? (cents + STOP_MARGIN_PARTS - 1) / STOP_MARGIN_PARTS
+            : 0;
     ReplayedTrigger order =
         new ReplayedTrigger(
             effects.account(command.user()), request.getSymbol(), buy ? cents + margin : 0, buy);
@@ -166,6 +183,7 @@ final class ReplayedCalls {
             .setCreatedMillis(command.timestampMillis())
             .setReservedCents(order.amountCents)
             .build();
+    effects.settings.addTerms(order);
     return order;
   }
 
@@ -178,20 +196,28 @@ final class ReplayedCalls {
         : new Shortage(order.reservedShares, order.account.availableShares(order.symbol));
   }
 
-  private static String broken(
+  private String broken(
       ReplayedTrigger order, long quoteCents, boolean isReached, Shortage shortage) {
-    long priceCents = order.armed() ? order.triggerCents : quoteCents;
+    long priceCents = order.isMarket() ? quoteCents : order.triggerCents;
     if (order.account == null) {
       return "UNKNOWN_USER";
     }
-    if (order.expiresMillis() < order.order.getCreatedMillis()) {
+    if (order.order.getExpiresMillis() > 0
+        && order.order.getExpiresMillis() < order.order.getCreatedMillis()) {
       return "ALREADY_EXPIRED";
     }
-    if (priceCents == 0) {
+    String restriction = group.restriction(order.account.user, order.symbol, 0);
+    if (!restriction.isEmpty()) {
+      return restriction;
+    }
+    if (priceCents == 0 || (order.isNextPrice() && quoteCents == 0)) {
       return "NO_VALID_QUOTE";
     }
     if (order.order.getShares() > ReplayedRules.BALANCE_MAX_CENTS / priceCents) {
       return "BALANCE_LIMIT";
+    }
+    if (order.buy && priceCents < order.quoteTerms.minimumCents()) {
+      return "PRICE_BELOW_MINIMUM";
     }
     if (shortage.needed() > shortage.available()) {
       return order.buy ? "INSUFFICIENT_FUNDS" : "INSUFFICIENT_SHARES";
@@ -199,7 +225,22 @@ final class ReplayedCalls {
     if (isReached) {
       return ReplayedFiring.obstacle(order.account, order, quoteCents);
     }
-    return order.account.openOrders.size() < OPEN_ORDERS_MAX ? "" : "TOO_MANY_OPEN_ORDERS";
+    return excess(order);
+  }
+
+  private static String excess(ReplayedTrigger order) {
+    List<ReplayedTrigger> open = order.account.openOrders;
+    if (open.size() >= OPEN_ORDERS_MAX) {
+      return "TOO_MANY_OPEN_ORDERS";
+    }
+    return order.isNextPrice()
+            && Stream.concat(open.stream(), Stream.of(order))
+                    .map(each -> each.symbol)
+                    .distinct()
+                    .count()
+                > ORDER_SYMBOLS_MAX
+        ? "TOO_MANY_ORDER_SYMBOLS"
+        : "";
   }
 
   private CallOutcome cancel(AuditEvent.UserCommand command, String id) {
@@ -209,7 +250,11 @@ final class ReplayedCalls {
     }
     String status = order.order.getStatus();
     if (status.equals("open")) {
-      effects.release(order, "canceled", command.number(), command.timestampMillis());
+      if (order.isNextPrice()) {
+        effects.requestCancel(order, command.number(), command.timestampMillis());
+      } else {
+        effects.release(order, "canceled", command.number(), command.timestampMillis());
+      }
       return CallOutcome.of("", order, null);
     }
     return CallOutcome.of(status.equals("filled") ? "ORDER_FILLED" : "ORDER_ENDED", order, null);
@@ -220,7 +265,9 @@ final class ReplayedCalls {
     ReplayedAccount account = effects.account(command.user());
     long cents = request.getAmountCents();
     String reason;
-    if (request.getType().equals("deposit")) {
+    if (group.actions().covers(command.user(), "")) {
+      reason = "ACCOUNT_RESETTING";
+    } else if (request.getType().equals("deposit")) {
       reason = account == null || ReplayedRules.cashFits(account, cents) ? "" : "BALANCE_LIMIT";
     } else if (account == null) {
       reason = "UNKNOWN_USER";

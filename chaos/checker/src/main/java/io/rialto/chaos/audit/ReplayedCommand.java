@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param figures what a reply must say; null if the command was rejected or cannot have been done
  * @param shortage what a rejection must say is lacking; null if nothing is
  * @param quote the price that a QUOTE must answer; null if there is none
- * @param outcome of a typed call; null for other commands, and where the log leaves it open
+ * @param outcome of a typed call, or of a command that the group's rules forbid; null for other
+ *     commands, and where the log leaves it open
  */
 public record ReplayedCommand(
     AuditEvent.UserCommand command,

@@ -32,6 +32,8 @@ final class ReplayedEffects {
   private final Map<String, NavigableSet<ReplayedTrigger>> armedSells = new HashMap<>();
   private final EventsDue expected;
   final ReplayedFeed feed = new ReplayedFeed();
+  final ReplayedSettings settings = new ReplayedSettings();
+  private boolean hasHadNextPriceOrders;
 
   /** The open orders, the next to expire first. */
   private final NavigableSet<ReplayedTrigger> byExpiry =
@@ -57,6 +59,7 @@ final class ReplayedEffects {
 
   /** Carries out a command that breaks no rule. Returns what the reply to it must say. */
   Figures perform(AuditEvent.UserCommand command, long priceCents) {
+    boolean isNew = command.command() == CommandKind.ADD && !accounts.containsKey(command.user());
     Figures figures = change(command, priceCents);
     ReplayedAccount account = accounts.get(command.user());
     CommandKind kind = command.command();
@@ -65,7 +68,22 @@ final class ReplayedEffects {
       feed.command(
           account, command.number(), kind, figures.symbol(), trades ? figures.priceCents() : 0);
     }
+    if (isNew) {
+      creditStartingCash(command.user(), command.number());
+    }
     return figures;
+  }
+
+  /** Also opens the account, if there is starting cash. */
+  void creditStartingCash(String user, long number) {
+    long cents = settings.rules().getStartingCashCents();
+    if (cents > 0) {
+      ReplayedAccount account = accounts.computeIfAbsent(user, ReplayedAccount::new);
+      account.added += cents;
+      expected.expectFiring(user, number, CommandKind.ADD, "", cents);
+      credit(account, number, cents);
+      feed.command(account, number, CommandKind.ADD, "", 0);
+    }
   }
 
   private Figures change(AuditEvent.UserCommand command, long priceCents) {
@@ -249,15 +267,18 @@ final class ReplayedEffects {
         .sum();
   }
 
-  /** Every armed trigger of the symbol that the price reaches, in firing order. */
-  List<ReplayedTrigger> reached(String symbol, long priceCents) {
+  /** Every armed trigger of the symbol to which a quote gives a turn, in firing order. */
+  List<ReplayedTrigger> reached(String symbol, long priceCents, QuoteTerms terms) {
     List<ReplayedTrigger> reached = new ArrayList<>();
     for (var book : List.of(armedBuys, armedSells)) {
       for (ReplayedTrigger trigger : book.getOrDefault(symbol, NONE)) {
-        if (!ReplayedFiring.reaches(trigger, priceCents)) {
+        boolean isReached = ReplayedFiring.reaches(trigger, priceCents);
+        if (terms.ends(trigger) || (isReached && terms.admits(trigger, priceCents))) {
+          trigger.quoteTerms = terms;
+          reached.add(trigger);
+        } else if (!isReached && !hasHadNextPriceOrders) {
           break;
         }
-        reached.add(trigger);
       }
     }
     return reached;
@@ -270,6 +291,7 @@ final class ReplayedEffects {
     if (trigger != null
         && trigger.armed()
         && ReplayedFiring.reaches(trigger, priceCents)
+        && (!buy || priceCents >= settings.rules().getMinimumPriceCents())
         && ReplayedFiring.isPossible(account, trigger, priceCents)) {
       fire(trigger, priceCents);
     }
@@ -299,6 +321,7 @@ final class ReplayedEffects {
     }
     enter(order.awaitsFall() ? armedBuys : armedSells, order);
     account.openOrders.add(order);
+    hasHadNextPriceOrders |= order.isNextPrice();
     byExpiry.add(order);
     announce(order, order.number);
   }
@@ -311,6 +334,8 @@ final class ReplayedEffects {
         order.order.toBuilder()
             .setReason(reason)
             .setFillPriceCents(reason.isEmpty() ? priceCents : 0)
+            .setFillPriceTimeMillis(
+                reason.isEmpty() && order.isNextPrice() ? order.quoteTerms.priceTimeMillis() : 0)
             .build();
     end(order, reason.isEmpty() ? "filled" : "rejected", order.number, millis);
   }
@@ -319,6 +344,33 @@ final class ReplayedEffects {
   void release(ReplayedTrigger order, String status, long number, long millis) {
     ReplayedFiring.release(order.account, order, number, expected);
     end(order, status, number, millis);
+  }
+
+  /** A next-price order stays open for the prices from before its cancel. */
+  void requestCancel(ReplayedTrigger order, long number, long millis) {
+    byExpiry.remove(order);
+    order.fillUntil(millis, settings.rules());
+    byExpiry.add(order);
+    order.order = order.order.toBuilder().setCancelRequestedMillis(millis).build();
+    order.canceling = order.order;
+    announce(order, number);
+  }
+
+  /** The cluster cancels an order, or an amount with its trigger. */
+  void revoke(ReplayedTrigger trigger, String reason, long number, long millis) {
+    if (trigger.order != null) {
+      trigger.order = trigger.order.toBuilder().setReason(reason).build();
+      release(trigger, "canceled", number, millis);
+      return;
+    }
+    if (trigger.buy) {
+      dropBuy(trigger.account, trigger.symbol, number);
+    } else {
+      dropSell(trigger.account, trigger.symbol);
+    }
+    CommandKind kind = trigger.buy ? CommandKind.CANCEL_SET_BUY : CommandKind.CANCEL_SET_SELL;
+    expected.expectFiring(trigger.account.user, number, kind, trigger.symbol, 0);
+    feed.command(trigger.account, number, kind, trigger.symbol, 0);
   }
 
   /** Ends an order that was never open. */
@@ -353,6 +405,7 @@ final class ReplayedEffects {
 
   /** Carries out a transfer, or only records one that is rejected. */
   void transfer(Transfer transfer, long number) {
+    boolean isNew = transfer.getReason().isEmpty() && !accounts.containsKey(transfer.getUser());
     if (transfer.getReason().isEmpty()) {
       ReplayedAccount account = accounts.computeIfAbsent(transfer.getUser(), ReplayedAccount::new);
       long cents = transfer.getAmountCents();
@@ -366,6 +419,9 @@ final class ReplayedEffects {
     }
     expected.expectChange(transfer.getUser(), number, ChangeText.of(transfer));
     feed.transfer(accounts.get(transfer.getUser()), number, transfer);
+    if (isNew) {
+      creditStartingCash(transfer.getUser(), number);
+    }
   }
 
   private void credit(ReplayedAccount account, long number, long cents) {

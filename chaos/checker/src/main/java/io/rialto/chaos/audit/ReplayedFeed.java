@@ -1,6 +1,8 @@
 package io.rialto.chaos.audit;
 
+import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.Event;
+import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.Transfer;
 import io.rialto.proto.trading.CommandKind;
@@ -52,12 +54,13 @@ final class ReplayedFeed {
 
   /** The account is null if the user has none. */
   void order(ReplayedAccount account, long number, Order order) {
+    String ofOpen =
+        order.getCancelRequestedMillis() == 0 ? "order_placed" : "order_cancel_requested";
     publish(
         account,
         number,
         Event.newBuilder()
-            .setType(
-                order.getStatus().equals("open") ? "order_placed" : "order_" + order.getStatus())
+            .setType(order.getStatus().equals("open") ? ofOpen : "order_" + order.getStatus())
             .setUser(order.getUser())
             .setOrder(order)
             .setSymbol(order.getSymbol())
@@ -70,6 +73,22 @@ final class ReplayedFeed {
         account,
         number,
         Event.newBuilder().setType("transfer").setUser(transfer.getUser()).setTransfer(transfer));
+  }
+
+  void action(ReplayedAccount account, long number, Action action, String symbol) {
+    publish(
+        account,
+        number,
+        Event.newBuilder()
+            .setType(action.getType())
+            .setUser(account.user)
+            .setAction(action)
+            .setSymbol(symbol));
+  }
+
+  void halt(String type, long number, Halt halt) {
+    publish(
+        null, number, Event.newBuilder().setType(type).setHalt(halt).setSymbol(halt.getSymbol()));
   }
 
   private void publish(ReplayedAccount account, long number, Event.Builder event) {

@@ -24,6 +24,9 @@ final class ReplayedFiring {
 
   /** Why an order that the price reaches is rejected; empty if it fills. */
   static String obstacle(ReplayedAccount account, ReplayedTrigger order, long priceCents) {
+    if (order.buy && priceCents < order.quoteTerms.minimumCents()) {
+      return "PRICE_BELOW_MINIMUM";
+    }
     if (order.buy && priceCents > order.amountCents / order.orderedShares) {
       return "PRICE_BEYOND_RESERVE";
     }

@@ -32,6 +32,11 @@ final class ReplayedQuotes {
             quote.priceCents(), earliest, quote.timestampMillis(), quote.cryptokey()));
   }
 
+  /** Drops a quote from before a split or a settlement. */
+  void forget(String symbol) {
+    held.remove(symbol);
+  }
+
   /** Whether the quote cannot be newer than the one held for its symbol. */
   boolean isOlderThanHeld(AuditEvent.QuoteServer quote) {
     ReplayedQuote before = held.get(quote.symbol());

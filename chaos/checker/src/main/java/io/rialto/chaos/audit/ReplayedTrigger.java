@@ -1,6 +1,7 @@
 package io.rialto.chaos.audit;
 
 import io.rialto.proto.calls.Order;
+import io.rialto.proto.calls.Rules;
 import java.util.Comparator;
 
 /**
@@ -55,6 +56,15 @@ final class ReplayedTrigger {
    */
   long endSlackMillis;
 
+  /** Of the quote that gave it its latest turn. */
+  QuoteTerms quoteTerms;
+
+  /** The next-price order as its cancel left it; null before that. */
+  Order canceling;
+
+  /** The log time after which a next-price order waits for no more prices. */
+  private long pendingUntilMillis = Long.MAX_VALUE;
+
   ReplayedTrigger(ReplayedAccount account, String symbol, long amountCents, boolean buy) {
     this.account = account;
     this.symbol = symbol;
@@ -68,7 +78,28 @@ final class ReplayedTrigger {
   }
 
   boolean armed() {
-    return triggerCents > 0;
+    return triggerCents > 0 || isNextPrice();
+  }
+
+  boolean isNextPrice() {
+    return order != null && order.getNextPrice();
+  }
+
+  boolean isMarket() {
+    return order.getType().equals("market");
+  }
+
+  /** No later price fills this next-price order. */
+  void fillUntil(long millis, Rules rules) {
+    if (order.getFillsUntilMillis() == 0 || millis < order.getFillsUntilMillis()) {
+      order = order.toBuilder().setFillsUntilMillis(millis).build();
+      pendingUntilMillis = millis + rules.getSourceDelayMillis();
+    }
+  }
+
+  /** The order's status once its time is over. */
+  String lapsedStatus() {
+    return canceling == null ? "expired" : "canceled";
   }
 
   /** Whether it has neither fired nor been dropped. */
@@ -86,6 +117,9 @@ final class ReplayedTrigger {
 
   /** The last log time at which it can fire. */
   long expiresMillis() {
+    if (isNextPrice()) {
+      return pendingUntilMillis;
+    }
     return order == null || order.getExpiresMillis() == 0
         ? Long.MAX_VALUE
         : order.getExpiresMillis();

@@ -41,8 +41,13 @@ final class ReplayedTurn {
     return trigger.symbol;
   }
 
+  /** Whether it ends its order or trigger without a fill. No read anticipates that. */
+  boolean ends() {
+    return trigger.quoteTerms.ends(trigger);
+  }
+
   boolean canFire() {
-    return ReplayedFiring.isPossible(trigger.account, trigger, priceCents);
+    return ends() || ReplayedFiring.isPossible(trigger.account, trigger, priceCents);
   }
 
   /** Whether a firing must be seen before anything that comes after this turn. */

@@ -63,7 +63,7 @@ final class SettlementWatch {
   }
 
   /** A quote is accepted: it begins a round. */
-  void quote(String symbol, long priceCents) {
+  void quote(String symbol, long priceCents, QuoteTerms terms) {
     List<ReplayedTurn> idle = idleTurns();
     boolean fits = courses.quote(symbol, !rounds.mustFire(symbol), due(idle));
     passIdle(idle);
@@ -74,7 +74,7 @@ final class SettlementWatch {
       reportLate("a price of " + symbol + " came");
     }
     quotedAfterMillis.put(symbol, now);
-    rounds.begin(symbol, priceCents, effects.reached(symbol, priceCents));
+    rounds.begin(symbol, priceCents, effects.reached(symbol, priceCents, terms));
     latest = null;
   }
 
@@ -171,11 +171,13 @@ final class SettlementWatch {
   /** The log shows the end of an open order, outside any call. */
   void ends(ReplayedTrigger order, AuditEvent.Change event) {
     ReplayedTurn turn = rounds.turnOf(order);
-    if (event.status().equals("expired") && order.expiresMillis() < now) {
+    if (event.status().equals(order.lapsedStatus())
+        && event.reason().isEmpty()
+        && order.expiresMillis() < now) {
       List<ReplayedTurn> idle = idleTurns();
       courses.lapse(order.account.user, due(idle));
       passIdle(idle);
-      effects.release(order, "expired", order.number, now);
+      effects.release(order, order.lapsedStatus(), order.number, now);
     } else if (turn != null) {
       order.endSlackMillis = hasBeenFull ? now - quotedAfterMillis.get(order.symbol) : 0;
       fires(turn);
@@ -189,7 +191,7 @@ final class SettlementWatch {
     for (ReplayedTrigger order : effects.overdue(now)) {
       if (isDue.test(order)) {
         reportOverdue(order);
-        effects.release(order, "expired", order.number, now);
+        effects.release(order, order.lapsedStatus(), order.number, now);
       }
     }
   }
@@ -208,7 +210,9 @@ final class SettlementWatch {
 
   /** The turn whose firing an event shows; null if the trigger has none, or cannot fire. */
   ReplayedTurn turnOf(ReplayedAccount account, AuditEvent.SystemEvent event) {
-    boolean buy = event.command() == CommandKind.SET_BUY_TRIGGER;
+    boolean buy =
+        event.command() == CommandKind.SET_BUY_TRIGGER
+            || event.command() == CommandKind.CANCEL_SET_BUY;
     ReplayedTrigger trigger =
         (buy ? account.buyTriggers : account.sellTriggers).get(event.symbol());
     ReplayedTurn turn = trigger == null ? null : rounds.turnOf(trigger);
@@ -299,6 +303,20 @@ final class SettlementWatch {
     return courses.mayBeFullAfter(effects.armedCount());
   }
 
+  boolean hasBeenFull() {
+    return hasBeenFull;
+  }
+
+  /** Running actions may take so many of each entry's steps. */
+  void allowForActions(long steps) {
+    courses.allowForActions(steps);
+  }
+
+  /** An action takes a step, which it may only after all that was due. */
+  void actionGoesOn() {
+    reportLate("an action went on");
+  }
+
   /** The log ends: what is due now must be explained by the bound, or it is lacking. */
   void finish() {
     if (!courses.mayEnd(due(idleTurns()))) {
@@ -319,6 +337,7 @@ final class SettlementWatch {
     ReplayedAccount copy = account.copy();
     for (ReplayedTurn turn : turns) {
       if (turn.state != State.DOUBTFUL
+          && !turn.ends()
           && ReplayedFiring.isPossible(copy, turn.trigger, turn.priceCents)) {
         ReplayedFiring.fire(copy, turn.trigger, turn.priceCents, EventsDue.NONE);
       }
@@ -339,7 +358,11 @@ final class SettlementWatch {
 
   private void fire(ReplayedTurn turn) {
     rounds.drop(turn);
-    if (turn.trigger.order == null) {
+    if (turn.ends() && turn.trigger.isNextPrice()) {
+      effects.release(turn.trigger, turn.trigger.lapsedStatus(), turn.trigger.number, now);
+    } else if (turn.ends()) {
+      effects.revoke(turn.trigger, "RULES_CHANGED", turn.trigger.number, now);
+    } else if (turn.trigger.order == null) {
       effects.fire(turn.trigger, turn.priceCents);
     } else {
       effects.execute(turn.trigger, turn.priceCents, now);

@@ -6,9 +6,15 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import com.google.protobuf.TextFormat;
 import io.rialto.proto.calls.CancelOrderRequest;
+import io.rialto.proto.calls.Event;
+import io.rialto.proto.calls.HaltSymbolRequest;
 import io.rialto.proto.calls.MakeTransferRequest;
 import io.rialto.proto.calls.PlaceOrderRequest;
+import io.rialto.proto.calls.ResetAccountRequest;
+import io.rialto.proto.calls.ResumeSymbolRequest;
 import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.calls.SettleSymbolRequest;
+import io.rialto.proto.calls.SplitSymbolRequest;
 import io.rialto.proto.trading.MachineCall;
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +26,12 @@ public final class TypedCalls {
           PlaceOrderRequest.getDefaultInstance(),
           CancelOrderRequest.getDefaultInstance(),
           MakeTransferRequest.getDefaultInstance(),
-          SetRulesRequest.getDefaultInstance());
+          SetRulesRequest.getDefaultInstance(),
+          ResetAccountRequest.getDefaultInstance(),
+          SplitSymbolRequest.getDefaultInstance(),
+          SettleSymbolRequest.getDefaultInstance(),
+          HaltSymbolRequest.getDefaultInstance(),
+          ResumeSymbolRequest.getDefaultInstance());
 
   private TypedCalls() {}
 
@@ -57,6 +68,18 @@ public final class TypedCalls {
       throw new IllegalArgumentException(
           "a typed call or its reply is malformed: " + e.getMessage(), e);
     }
+  }
+
+  /** As the replay has it: the audit log does not show which id an action's call was given. */
+  public static Event withoutActionIds(Event event) {
+    Event.Builder plain = event.toBuilder();
+    if (event.hasAction()) {
+      plain.getActionBuilder().clearId();
+    }
+    if (event.hasHalt()) {
+      plain.getHaltBuilder().clearActionId();
+    }
+    return plain.build();
   }
 
   /** In one line, for people. */

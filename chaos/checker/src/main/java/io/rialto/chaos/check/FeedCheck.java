@@ -55,7 +55,9 @@ final class FeedCheck {
   /** Takes the replay's next event. */
   void expect(Event event) {
     feed("").add(event);
-    feed(event.getUser()).add(event);
+    if (!event.getUser().isEmpty()) {
+      feed(event.getUser()).add(event);
+    }
   }
 
   private List<Event> feed(String user) {
@@ -138,7 +140,10 @@ final class FeedCheck {
   }
 
   private Event plain(Event event) {
-    return ids.aligned(event).toBuilder().clearCursor().clearLogIndex().build();
+    return TypedCalls.withoutActionIds(ids.aligned(event)).toBuilder()
+        .clearCursor()
+        .clearLogIndex()
+        .build();
   }
 
   private void report(Operation operation, long number, String what) {

@@ -209,6 +209,7 @@ final class LogWalk implements Consumer<AuditEvent> {
     return event instanceof AuditEvent.UserCommand
         || event instanceof AuditEvent.QuoteServer
         || event instanceof AuditEvent.Change
+        || event instanceof AuditEvent.Intervention
         || event instanceof AuditEvent.SystemEvent;
   }
 

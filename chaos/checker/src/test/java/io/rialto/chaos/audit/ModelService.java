@@ -265,7 +265,8 @@ public final class ModelService {
 
   private void begin(String symbol, long priceCents) {
     Round round = new Round(symbol, priceCents, new ArrayList<>());
-    for (ReplayedTrigger trigger : effects.reached(symbol, priceCents)) {
+    for (ReplayedTrigger trigger :
+        effects.reached(symbol, priceCents, new QuoteTerms(true, false, 0, 0))) {
       round.waiting.add(new Turn(trigger, trigger.armedPlace));
     }
     rounds.add(round);
