@@ -38,16 +38,12 @@ await picture("console-trade", "#trade/alice", async (page) => {
   };
   await page.fill("form[name=add] input", "100,000");
   await page.click("form[name=add] button");
-  for (const symbol of ["NVDA", "AMZN", "KO"]) await page.getByLabel(`Quote ${symbol}`).click();
-  for (const [symbol, shares, limit] of [["MSFT", "40"], ["KO", "12"], ["AMZN", "10", "0.95"]]) {
+  for (const [symbol, shares, limit] of [["MSFT", "400"], ["KO", "250"], ["NVDA", "900"], ["AAPL", "600"], ["AMZN", "100", "0.50"]]) {
     await review("BUY", symbol, shares, limit);
     await page.click(".review button.main");
   }
   // A quote lasts a minute, so the chart gets a point no sooner.
-  for (let minute = 0; minute < 2; minute++) {
-    await page.waitForTimeout(61_000);
-    for (const symbol of ["MSFT", "KO", "AAPL"]) await page.getByLabel(`Quote ${symbol}`).click();
-  }
+  await page.waitForTimeout(5 * 62_000);
   await review("BUY", "MSFT", "15");
   await page.waitForSelector(".review button.main[aria-disabled=false]");
 });

@@ -181,7 +181,7 @@ class ConsoleIT {
     shows(screen.ticket(), "Your buying power is 10,000.00.");
     screen.fill("Buy", "Market", "m&m-b/c:1.x", "USD", "6,000");
     screen.review();
-    shows(page.locator(".countdown"), " s");
+    shows(page.locator(".review"), "Simulated prices");
     screen.confirm();
     shows(page.locator(".holdings"), "M&M-B/C:1.X");
   }

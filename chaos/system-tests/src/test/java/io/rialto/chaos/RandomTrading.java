@@ -23,18 +23,17 @@ final class RandomTrading {
       let clicked = "";
       addEventListener("click", ({ target }) => {
         if (target.ariaLabel !== "Confirm") return;
-        const parts = target.closest(".review").querySelectorAll("h3, dd");
-        clicked = [...parts].map((part) => part.textContent.replaceAll(",", "")).join(" ");
+        clicked = target.closest(".review").querySelector("h3").textContent;
       }, true);
       const plain = fetch;
       window.fetch = async (address, options) => {
-        const { command = "", requestId } = JSON.parse(options?.body ?? "{}");
-        if (!command.startsWith("COMMIT")) return plain(address, options);
-        if (!shown.has(requestId)) shown.set(requestId, clicked);
+        const { method, request } = JSON.parse(options?.body ?? "{}");
+        if (method !== "PlaceOrder") return plain(address, options);
+        if (!shown.has(request.clientId)) shown.set(request.clientId, clicked);
         const response = await plain(address, options);
-        const { kind, shares, symbol, price, amount } = await response.clone().json();
-        const done = `${command === "COMMIT_BUY" ? "Buy" : "Sell"} ${shares} ${symbol} ${price} ${amount}`;
-        if (kind === "done") fills.set(requestId, { shown: shown.get(requestId), done });
+        const { status, side, shares, symbol, clientId } = (await response.clone().json()).reply?.order ?? {};
+        const done = `${side === "buy" ? "Buy" : "Sell"} ${shares} ${symbol}`;
+        if (status === "filled") fills.set(clientId, { shown: shown.get(clientId), done });
         return response;
       };
       """;
@@ -43,7 +42,7 @@ final class RandomTrading {
 
   private static final Pattern AUDITED_FILL =
       Pattern.compile(
-          "(?s)<userCommand>(?:(?!</userCommand>).)*COMMIT_(BUY|SELL)(?:(?!</userCommand>).)*</userCommand>\\s*<accountTransaction>.*?<funds>([0-9.]+)<");
+          "(BUY|SELL)</command>\\s*<username>\\w+</username>\\s*<stockSymbol>(\\w+)</stockSymbol>\\s*<debugMessage>order=\\S+ status=filled type=market shares=(\\d+)");
 
   private final List<TradingScreen> tabs;
   private final Random random;
@@ -73,12 +72,6 @@ final class RandomTrading {
     if (page.locator(".review").count() > 0) {
       boolean confirms = random.nextInt(8) > 0 && page.locator(".review .main.off").count() == 0;
       click(tab, tab.ticket().locator(".review button").nth(confirms ? 0 : 1));
-      return;
-    }
-    Locator others = page.locator(".open-orders button[aria-label^=Review]");
-    if (random.nextInt(10) == 0 && others.count() > 0) {
-      // The other tab's order: both may now confirm it.
-      click(tab, others);
       return;
     }
     boolean sells = random.nextInt(3) == 0;
@@ -151,13 +144,17 @@ final class RandomTrading {
   void check(String auditLog) {
     List<Map<?, ?>> fills = fills();
     assertThat(fills).allSatisfy(fill -> assertThat(fill.get("done")).isEqualTo(fill.get("shown")));
-    List<String> confirmed =
-        fills.stream().map(fill -> fill.get("shown").toString().replaceFirst(" .* ", " ")).toList();
+    List<String> confirmed = fills.stream().map(fill -> fill.get("shown").toString()).toList();
     assertThat(
             AUDITED_FILL
                 .matcher(auditLog)
                 .results()
-                .map(fill -> (fill.group(1).equals("BUY") ? "Buy " : "Sell ") + fill.group(2)))
+                .map(
+                    fill ->
+                        (fill.group(1).equals("BUY") ? "Buy " : "Sell ")
+                            + fill.group(3)
+                            + " "
+                            + fill.group(2)))
         .containsExactlyInAnyOrderElementsOf(confirmed);
   }
 }

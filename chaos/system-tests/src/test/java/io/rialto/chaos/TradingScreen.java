@@ -13,6 +13,15 @@ record TradingScreen(Page page) {
     return page.locator(".ticket");
   }
 
+  Locator openOrders() {
+    return page.locator(".open-orders");
+  }
+
+  /** On a phone. */
+  void showSection(String name) {
+    button(page.locator(".sections"), name).click();
+  }
+
   static Locator button(Locator place, String name) {
     return place.getByRole(
         AriaRole.BUTTON, new Locator.GetByRoleOptions().setName(name).setExact(true));
@@ -49,10 +58,19 @@ record TradingScreen(Page page) {
     assertThat(page.locator(".review")).hasCount(0);
   }
 
-  void buy(String symbol, int shares) {
-    fill("Buy", "Market", symbol, "Shares", Integer.toString(shares));
+  /** The price is empty for a market order. */
+  void place(String side, String type, String symbol, int shares, String price) {
+    fill(side, type, symbol, "Shares", Integer.toString(shares));
+    if (!price.isEmpty()) {
+      ticket().locator("[name=limit]").fill(price);
+    }
     review();
     confirm();
+    assertThat(ticket().locator(".outcome")).hasClass("outcome done");
+  }
+
+  void buy(String symbol, int shares) {
+    place("Buy", "Market", symbol, shares, "");
     assertThat(page.locator(".holdings")).containsText(symbol);
   }
 

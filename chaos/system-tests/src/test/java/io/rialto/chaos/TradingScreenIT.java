@@ -125,7 +125,7 @@ class TradingScreenIT {
     first.doubleClick(button(first.ticket(), "Confirm"), 200);
 
     assertThat(first.page().locator(".holdings tbody th")).hasText(new String[] {"ABC"});
-    assertThat(first.page().locator(".open-orders tbody th")).hasText(new String[] {"Buy NEW"});
+    assertThat(first.page().locator(".open-orders tbody th")).hasText(new String[] {"Buy 41 NEW"});
     assertThat(first.page().locator(".activity tbody tr").first()).containsText("Bought ABC");
     button(first.page().locator(".open-orders"), "Cancel buy of 41 NEW").click();
     assertThat(first.page().locator(".open-orders")).containsText("No open orders.");
@@ -134,14 +134,45 @@ class TradingScreenIT {
   @Test
   void anOrderThatEndedElsewhereCannotBeConfirmedAndIsNotCalledExpired() {
     TradingScreen screen = funded("els");
-    screen.fill("Buy", "Market", "DIS", "Shares", "1");
-    screen.review();
+    cli.ok("buy", "els", "DIS", "--shares", "1");
+    button(screen.openOrders(), "Review buy of 1 DIS").click();
 
     cli.ok("commit-buy", "els");
 
     assertThat(screen.ticket())
         .containsText("no longer pending. Activity shows whether it was filled");
     assertThat(button(screen.ticket(), "Confirm")).isDisabled();
+  }
+
+  @Test
+  void anOrderWhoseReplyWasLostIsPlacedOnceEvenAfterAReload() {
+    TradingScreen screen = funded("lou");
+    Page page = screen.page();
+    page.evaluate(
+        """
+        () => {
+          const plain = fetch;
+          window.fetch = async (address, options) => {
+            const response = await plain(address, options);
+            if (options.body?.includes("PlaceOrder")) throw new Error("lost");
+            return response;
+          };
+        }
+        """);
+    screen.fill("Buy", "Stop", "LOU", "Shares", "2");
+    page.getByLabel("Stop price").fill("100,000");
+    page.getByLabel("Expires").selectOption("In 7 days");
+    screen.review();
+    button(screen.ticket(), "Confirm").click();
+    assertThat(screen.ticket()).containsText("No reply yet.");
+    assertThat(screen.openOrders()).containsText(Pattern.compile("Stop ≥ 100,000.00 until \\d"));
+
+    page.reload();
+    assertThat(screen.ticket()).containsText("may have been placed");
+    screen.confirm();
+
+    assertThat(screen.ticket()).containsText("Order placed: stop buy of 2 LOU");
+    assertThat(cli.ok("summary", "lou", "--json")).containsPattern("\"reserved\" ?: ?\"210000.00");
   }
 
   @Test
@@ -159,7 +190,7 @@ class TradingScreenIT {
   }
 
   @Test
-  void aLimitOrderWarnsBeforeItReplacesOrExecutesAndItsFillIsListed() throws IOException {
+  void aLimitOrderWarnsBeforeItExecutesAndItsFillIsListed() throws IOException {
     TradingScreen screen = funded("lim");
     Page page = screen.page();
     screen.buy("LIM", 121);
@@ -169,13 +200,13 @@ class TradingScreenIT {
     assertThat(page.locator(".open-orders")).containsText("≥ 9,000.00");
 
     screen.fillLimit("Sell", "LIM", "160", "8,000");
+    button(screen.ticket(), "Cancel limit sell of 100 LIM at 9,000.00").click();
     assertThat(screen.ticket()).containsText("You can sell 121 LIM.");
     assertThat(button(screen.ticket(), "Review")).isDisabled();
     screen.fillLimit("Sell", "LIM", "1", "0.01");
     button(screen.ticket(), "Sell all 121").click();
     screen.review();
-    assertThat(page.locator(".review .caution"))
-        .containsText(new String[] {"would execute at once", "replaces your sell order"});
+    assertThat(page.locator(".review .caution")).containsText("would execute at once");
     screen.confirm();
 
     Locator newest = page.locator(".activity tbody tr").first();
@@ -185,7 +216,13 @@ class TradingScreenIT {
     assertThat(
             Files.readString(
                 page.waitForDownload(() -> page.getByText("Export CSV").click()).path()))
-        .containsSubsequence("Deposit", "Bought,\"LIM\",121,", "Sold,\"LIM\",121,");
+        .containsSubsequence(
+            "Deposit",
+            "Bought,\"LIM\",121,",
+            "Placed",
+            "Canceled",
+            "limit sell at 9,000.00",
+            "Sold,\"LIM\",121,");
   }
 
   @Test
@@ -222,7 +259,8 @@ class TradingScreenIT {
     screen.deposit("100");
     screen.fill("Buy", "Market", "def", "USD", "0.01");
     button(screen.ticket(), "Review").click();
-    assertThat(screen.ticket()).containsText(Pattern.compile("one DEF at [\\d,]+\\.\\d\\d"));
+    assertThat(screen.ticket())
+        .containsText(Pattern.compile("One share of DEF costs [\\d,]+\\.\\d\\d"));
     assertThat(screen.ticket().locator("[name=quantity]")).hasValue("0.01");
 
     screen.fillLimit("Buy", "ABC", "999999", "10");
@@ -278,6 +316,7 @@ class TradingScreenIT {
     assertThat(page.locator(".next")).isVisible();
     assertThat(Chromium.faults(page)).isEmpty();
     screen.deposit("1,000,000");
+    screen.showSection("Order");
     screen.buy("BRK.B", 3);
     screen.fill("Sell", "Market", "BRK.B", "Shares", "1");
     assertThat(button(screen.ticket(), "Review")).isEnabled();

@@ -18,6 +18,7 @@ import io.rialto.client.console.ops.Refusals;
 import io.rialto.client.console.policy.PolicyFilter;
 import io.rialto.client.console.trade.AccountFeed;
 import io.rialto.client.console.trade.AuditLogFile;
+import io.rialto.client.console.trade.RankingCsvCall;
 import io.rialto.client.console.trade.TradeCalls;
 import io.rialto.client.console.view.History;
 import io.rialto.client.console.view.NodePoller;
@@ -194,6 +195,7 @@ public final class ConsoleServer implements AutoCloseable {
     calls.putAll(new OrderCalls(visitors, broadcast::latest).all());
     calls.putAll(playground.all());
     calls.put("method", api.pageCall());
+    calls.put("ranking-csv", new RankingCsvCall(visitors));
     calls.put("history", this::history);
     calls.put("invite", this::invite);
     return calls;

@@ -202,6 +202,8 @@ class PageTest {
     page.locator(".watchlist .symbol").getByText("KO").click();
 
     assertThat(page.locator(".price-chart")).containsText("3 quotes, low 7.00, high 9.00");
+    assertThat(page.locator(".price-chart .price")).containsText(new String[] {"7.00", "9.00"});
+    assertThat(page.locator(".price-chart .time")).hasCount(3);
   }
 
   @Test
@@ -255,6 +257,12 @@ class PageTest {
               "order=5 status=expired type=limit shares=7 price=1.00 clientId=e status=rejected",
               { tag: "userCommand", command: "COMMIT_BUY" },
               { tag: "errorEvent", errorMessage: "none" },
+              { tag: "systemEvent", command: "ADD", funds: "50.00" },
+              "shares=4 limit=2.00",
+              { tag: "userCommand", command: "SET_BUY_AMOUNT" },
+              { tag: "systemEvent", command: "CANCEL_SET_BUY", funds: "8.00" },
+              "action=6 type=split ratio=1:2 price=3.00 sharesChange=-3 clientId=f",
+              { tag: "accountTransaction", action: "add", funds: "1.50" },
             ].map((it) => it.tag ? it : { tag: "debugEvent", command: "SELL", debugMessage: it }))
               .map(({ kind, shares, amount, detail }) => [kind, shares, amount, detail].join())
             """);
@@ -266,8 +274,13 @@ class PageTest {
                 "Withdrawal,0,2.00,",
                 "Rejected,0,8.00,withdrawal: insufficient funds",
                 "Sold,3,3.00,stop order",
-                "Expired,7,,limit sell",
-                "Rejected,0,,COMMIT_BUY: none"));
+                "Placed,7,,limit sell at 1.00",
+                "Expired,7,,limit sell at 1.00",
+                "Rejected,0,,COMMIT_BUY: none",
+                "Deposit,0,50.00,starting cash",
+                "Placed,4,,limit buy at 2.00",
+                "Canceled,0,,limit buy",
+                "Split,-3,1.50,1:2"));
   }
 
   @Test
@@ -377,15 +390,15 @@ class PageTest {
     feed.send(account(7, 10, "1000.00", "6.00").replace("[]", held));
     assertThat(page.locator("#total")).hasText("1,018.00");
     assertThat(page.locator("#gain")).hasText("−2.00");
-    assertThat(page.locator("[data-heading='Average cost']")).hasText("6.67");
+    assertThat(page.locator("[data-heading='Avg. cost']")).hasText("6.67");
 
     feed.send(account(7, 11, "1000.00", "8.00").replace("[]", held));
     assertThat(page.locator("#total")).hasText("1,024.00");
-    assertThat(page.locator("[data-heading='P&L']")).hasText("+4.00");
+    assertThat(page.locator("[data-heading='P&L'] > span")).hasText("+4.00");
 
     feed.send(account(7, 12, "1000.00", "8.00").replace("[]", held.replace("\"20.00\"", "null")));
-    assertThat(page.locator("[data-heading='Average cost']")).hasText("unknown");
-    assertThat(page.locator("#gain")).containsText("without 1 of 1 positions");
+    assertThat(page.locator("[data-heading='Avg. cost']")).hasText("unknown");
+    assertThat(page.locator("#gain")).hasText("unknown");
   }
 
   /** The quote is always newer, and shows that the page has taken the message in. */
@@ -500,7 +513,18 @@ class PageTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
-      value = {"1,000|1000", "1.50|1.50", "5.|5", ".5|0.5", "1.000|", "0,500|", "1,00,0|", "two|"})
+      value = {
+        "1,000|1000",
+        "1.50|1.50",
+        "5.|5",
+        ".5|0.5",
+        "1.000|",
+        "0,500|",
+        "1,00,0|",
+        "two|",
+        "12 50|",
+        "1 250|1250"
+      })
   void whatCouldMeanTwoThingsIsNoAmount(String typed, String amount) {
     assertThat(
             page.evaluate(

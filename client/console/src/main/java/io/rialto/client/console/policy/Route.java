@@ -36,6 +36,7 @@ public enum Route {
   API_KEYS("/api/v1/keys /api/v1/keys/*", Caller.NODE_DECIDES, CALL_BYTES_MAX, 64, 8, 32),
   COMMAND("/call/command", Caller.NODE_DECIDES, CALL_BYTES_MAX, 512, 64, 128),
   METHOD("/call/method", Caller.NODE_DECIDES, CALL_BYTES_MAX, 1_024, 64, 128),
+  RANKING_CSV("/call/ranking-csv", Caller.LOGIN, CALL_BYTES_MAX, 16, 2, 4),
   API(
       "/api/v1/commands /api/v1/summary /api/v1/methods/*",
       Caller.NODE_DECIDES,

@@ -49,6 +49,13 @@ public final class PageFiles {
           "machines.js",
           "open-orders.js",
           "orders.js",
+          "csv.js",
+          "order-status.js",
+          "place-order.js",
+          "portfolio.js",
+          "price-chart.js",
+          "profit.js",
+          "ranking.js",
           "calls.js",
           "positions.js",
           "review.js",
@@ -71,6 +78,7 @@ public final class PageFiles {
     put("/admin.css", STYLE, "page/admin.css");
     put("/console.css", STYLE, "page/console.css");
     put("/trade.css", STYLE, "page/trade.css");
+    put("/trade-layout.css", STYLE, "page/trade-layout.css");
     put("/icon.svg", "image/svg+xml", "page/icon.svg");
     put("/exit-codes.md", "text/plain; charset=utf-8", "runbook/exit-codes.md");
     for (String module : MODULES) {

@@ -66,12 +66,7 @@ function heard(news) {
   // Log indexes compare only within a cluster incarnation. A node that has replayed nothing knows none.
   const life = news.life === "0" ? state.life : news.life;
   if (life !== state.life) change(state.life === "" ? { life } : blank(life));
-  for (const { symbol, price, time, sourceTime } of news.quotes) {
-    // The source's own time says how old a price is: Friday's close is fetched again all weekend.
-    if (time > (state.quotes.get(symbol)?.fetchedAt ?? 0)) {
-      state.quotes.set(symbol, { price, time: sourceTime || time, fetchedAt: time });
-    }
-  }
+  news.quotes.forEach(keepQuote);
   if (news.logIndex < state.logIndex) return;
   change({
     account: news.accounts[0] ?? state.account,
@@ -81,6 +76,14 @@ function heard(news) {
     logTime: news.logTime,
     heardAt: performance.now(),
   });
+}
+
+/** @param {{ symbol: string, price: string, time: number, sourceTime: number }} quote */
+export function keepQuote({ symbol, price, time, sourceTime }) {
+  // The source's own time says how old a price is: Friday's close is fetched again all weekend.
+  if (time > (state.quotes.get(symbol)?.fetchedAt ?? 0)) {
+    state.quotes.set(symbol, { price, time: Math.min(sourceTime || time, time), fetchedAt: time, sourceTime });
+  }
 }
 
 /** The cluster's own time, by which a pending order expires. */
@@ -101,7 +104,7 @@ export const standingOf = (side) => (side === "BUY" ? state.account?.buyTriggers
 export const isCounting = () => pendingOf("BUY").length + pendingOf("SELL").length > 0;
 
 /** Whether the cluster takes order ids, shares and atomic limit orders. */
-export const hasOrderTerms = () => (state.frames.at(-1)?.storageFormat ?? 0) >= 6;
+export const hasOrderTerms = () => state.frames.some(({ storageFormat }) => storageFormat >= 6);
 
 /** Viewers can look at other accounts, but not act for them. */
 export const mayTrade = () => state.who?.role === "administrator" || state.who?.user === state.person;

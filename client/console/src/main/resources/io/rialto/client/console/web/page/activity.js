@@ -1,25 +1,25 @@
 // An account's history from its audit log: paged, and as CSV.
 import { html } from "./lit-html.js";
-import { mayTrade } from "./account.js";
+import { logTime, mayTrade } from "./account.js";
 import { cents, money, moneyOfCents } from "./amounts.js";
 import { Archived, auditLog, auditLogAddress } from "./audit-log.js";
+import { download, textCell } from "./csv.js";
 import { whole } from "./figures.js";
+import { moment } from "./profit.js";
 import { change, say, state } from "./state.js";
 import { table } from "./table.js";
 
 /** @typedef {import("./ledger.js").Entry} Entry */
 
 const PAGE_ENTRIES = 8;
-const DOWNLOAD_MILLIS = 30_000;
+const FILLS_SHOWN = 4;
+const NEWS_MILLIS = 8_000;
 
 let pageNumber = 0;
 
 /** @param {Entry} entry @returns {string} of a fill whose shares are known; else empty */
 const priceOf = ({ kind, shares, amount }) =>
   shares > 0 && (kind === "Bought" || kind === "Sold") ? moneyOfCents(BigInt(cents(amount)) / BigInt(shares)) : "";
-
-/** Spreadsheets run a cell that begins like a formula, even in quotes. @param {string} text */
-const textCell = (text) => `"${text.replace(/^\s*[=+\-@]/u, "'$&").replaceAll('"', '""')}"`;
 
 /** @param {string} user @param {Entry[]} entries */
 export function csv(user, entries) {
@@ -33,18 +33,14 @@ export function csv(user, entries) {
 
 async function exportCsv() {
   const log = auditLog();
-  const link = document.createElement("a");
   say("export", "Exporting…");
   try {
-    link.href = URL.createObjectURL(new Blob([csv(log.user, await log.all())], { type: "text/csv" }));
+    download("activity.csv", csv(log.user, await log.all()));
   } catch (failure) {
     say("export", `Nothing was exported. ${failure instanceof Archived ? failure.message : "The activity cannot be read now"}.`);
     return;
   }
   say("export", "");
-  link.download = "activity.csv";
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), DOWNLOAD_MILLIS);
 }
 
 /** @param {Entry} entry */
@@ -52,10 +48,10 @@ function row(entry) {
   const { time, kind, symbol, shares, amount, detail } = entry;
   return [
     html`<span class=${kind.toLowerCase()}>${kind}</span> ${symbol}${detail ? html`<small>${detail}</small>` : ""}`,
-    new Date(time).toLocaleString("sv"),
-    shares ? whole(shares) : "–",
-    priceOf(entry) || "–",
-    amount ? money(amount) : "–",
+    html`<span title=${new Date(time).toLocaleString("sv")}>${moment(time)}</span>`,
+    shares ? whole(shares) : "",
+    priceOf(entry),
+    amount ? money(amount) : "",
   ];
 }
 
@@ -66,6 +62,28 @@ function turn(text, to, pages) {
     change({});
   };
   return html`<button ?disabled=${to < 0 || to >= pages} @click=${show}>${text}</button>`;
+}
+
+/** @param {Entry} entry */
+function headline(entry) {
+  const { kind, shares, symbol, detail } = entry;
+  return html`<span class=${kind.toLowerCase()}>${kind}</span> ${shares ? whole(shares) : ""} ${symbol}
+    ${priceOf(entry) ? `at ${priceOf(entry)}` : detail && `(${detail})`}`;
+}
+
+export function latestFills() {
+  const fills = auditLog().entries.filter(priceOf).slice(-FILLS_SHOWN).reverse();
+  if (fills.length === 0) return "";
+  return html`<section class="panel fills" aria-labelledby="fills">
+    <h2 id="fills">Latest fills</h2>
+    <ol>${fills.map((fill) => html`<li>${headline(fill)}<small>${moment(fill.time)}, ${fill.detail}</small></li>`)}</ol>
+  </section>`;
+}
+
+/** Announces how an order has just ended, wherever the page is scrolled to. */
+export function news() {
+  const ended = auditLog().entries.slice(-PAGE_ENTRIES).filter(({ endsOrder, time }) => endsOrder && logTime() - time < NEWS_MILLIS);
+  return html`<div class="news" role="status">${ended.slice(-2).map((entry) => html`<p>${headline(entry)}</p>`)}</div>`;
 }
 
 export function activity() {
@@ -80,7 +98,7 @@ export function activity() {
     <h2 id="activity">Activity</h2>
     ${trouble ? html`<p class="caution">${trouble}</p>` : ""}
     <p class="faint" id="older" role="status">${notice}</p>
-    ${table(["Event", "Time", "#Shares", "#Price", "#Amount"], rows, (entry) => entry, row, trouble ? "" : "Deposits, fills and rejections appear here.")}
+    ${table(["Event", "Time", "#Shares", "#Price", "#Amount"], rows, (entry) => entry, row, trouble ? "" : "Orders, fills and deposits appear here.")}
     ${state.account === null || !mayTrade()
       ? ""
       : html`<div class="buttons">

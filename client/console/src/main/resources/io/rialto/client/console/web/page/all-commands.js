@@ -1,5 +1,6 @@
 // Each of the sixteen commands as it is, with what the audit log says of it.
 import { html } from "./lit-html.js";
+import { repeat } from "./directives/repeat.js";
 import { parseAmount } from "./amounts.js";
 import { COMMANDS, nameOf, words } from "./commands.js";
 import { whole } from "./figures.js";
@@ -21,7 +22,7 @@ const symbolField = () =>
 
 function answers() {
   return html`<ol class="answers" aria-live="polite">
-    ${state.sent.filter(({ order, origin }) => origin === "all" && [state.person, ""].includes(order.user)).map(answerOf)}
+    ${repeat(state.sent.filter(({ order, origin }) => origin === "all" && [state.person, ""].includes(order.user)), ({ id }) => id, answerOf)}
   </ol>`;
 }
 

@@ -8,7 +8,11 @@ const CENTS_MAX = 1_000_000_000_000;
  * @returns {{ amount: string, fault: string }} the amount as the service takes it, or why it is none
  */
 export function parseAmount(typed) {
-  const bare = typed.replace(/^[$€£]|[$€£]$/gu, "").replace(/[\s'’_]|[.,]$/gu, "");
+  const spaced = typed.trim().replace(/^[$€£]|[$€£]$/gu, "").trim();
+  if (/[\s'’_]/u.test(spaced) && !/^-?[1-9]\d{0,2}(?:[\s'’_]\d{3})+(?:[.,]\d{0,2})?$/u.test(spaced)) {
+    return fault("Digits are grouped in threes. Write an amount as 1,000.50.");
+  }
+  const bare = spaced.replace(/[\s'’_]|[.,]$/gu, "");
   if (bare === "") return fault("");
   if (bare.startsWith("-")) return fault("An amount is more than nothing.");
   if (!/^\d*(?:[.,]\d+)*$/u.test(bare)) return fault("Write an amount as 1,000.50.");

@@ -17,6 +17,9 @@ const POLLS_MAX = 100;
 
 export const hasTypedCalls = () => state.frames.some(({ storageFormat }) => storageFormat >= 7);
 
+/** False too while no node has told its storage format. */
+export const isBeforeTypedCalls = () => !hasTypedCalls() && state.frames.some(({ nodes }) => nodes.some((node) => node.answers));
+
 /**
  * A linearizable read.
  *

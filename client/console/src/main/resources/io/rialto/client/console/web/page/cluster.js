@@ -1,5 +1,6 @@
 // The Cluster tab.
 import { html } from "./lit-html.js";
+import { repeat } from "./directives/repeat.js";
 import { adminPage, panel } from "./admin.js";
 import { startButtons } from "./break.js";
 import { chart, past } from "./chart.js";
@@ -45,7 +46,7 @@ const nodes = (now) =>
       </tr>
     </thead>
     <tbody>
-      ${now.nodes.map((node) => row(node, now))}
+      ${repeat(now.nodes, ({ id }) => id, (node) => row(node, now))}
     </tbody>
   </table>`;
 

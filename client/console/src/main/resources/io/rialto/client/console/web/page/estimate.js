@@ -1,16 +1,21 @@
 // What the order in the ticket would do, by the account and the last price.
 import { hasOrderTerms, logTime, pendingOf, standingOf } from "./account.js";
 import { cents, money, moneyOfCents, parseAmount } from "./amounts.js";
-import { age, whole } from "./figures.js";
+import { hasTypedCalls, rules } from "./calls.js";
+import { whole } from "./figures.js";
+import { haltNotice, isNextPrice } from "./prices.js";
+import { dollars, period } from "./profit.js";
 import { state } from "./state.js";
 
 /**
  * @typedef {import("./state.js").Ticket} Ticket
+ * @typedef {Pick<Ticket, "type" | "side" | "symbol">} Terms
  * @typedef {{ fault: string, isComplete: boolean, size: Record<string, string>, limit: string, shares: number | null,
  *   total: bigint | null, basis: string, warnings: string[] }} Estimate
  */
 
 const QUOTE_MILLIS = 60_000;
+const RESERVE_PERCENT = 105n;
 
 /** @param {string} symbol in upper case @returns {string} why the cluster would refuse it; empty if it would not */
 export function symbolFault(symbol) {
@@ -18,9 +23,9 @@ export function symbolFault(symbol) {
   return /^([A-Z0-9^][A-Z0-9.\-:/^&]{0,19})?$/u.test(symbol) ? "" : "A symbol has up to 20 letters, digits and . - : / ^ &";
 }
 
-/** The order that a limit order would replace. @param {Ticket} ticket */
+/** The order that a limit order would replace. @param {Terms} ticket */
 const earlier = ({ type, side, symbol }) =>
-  type === "limit" ? standingOf(side).find((order) => order.symbol === symbol) : undefined;
+  type === "limit" && !hasTypedCalls() ? standingOf(side).find((order) => order.symbol === symbol) : undefined;
 
 /**
  * Before storage format 6 a replacement takes two commands: the first disarms the order, and the second can be refused.
@@ -44,9 +49,13 @@ function parseShares(typed) {
   return /^([1-9]\d{0,11})?$/u.test(digits) ? { amount: digits, fault: "" } : { amount: "", fault: "Shares are a whole number from 1." };
 }
 
+/** A buy whose price has no upper limit reserves a margin. @param {Terms} terms @param {bigint} total cents */
+export const reserveOf = ({ side, type }, total) =>
+  side === "BUY" && (type === "stop" || (type === "market" && isNextPrice())) ? (total * RESERVE_PERCENT + 99n) / 100n : total;
+
 /** @param {Ticket} ticket @returns {Estimate} */
 export function estimate(ticket) {
-  const isLimit = ticket.type === "limit";
+  const isLimit = ticket.type !== "market";
   const inShares = isInShares(ticket);
   const size = (inShares ? parseShares : parseAmount)(ticket.quantity.trim());
   const limit = parseAmount(isLimit ? ticket.limit : "");
@@ -60,16 +69,19 @@ export function estimate(ticket) {
   // An expired quote is only a guess: the order fetches a new one.
   const isFirm = isLimit || logTime() - (quote?.fetchedAt ?? 0) < QUOTE_MILLIS;
   const firmTotal = isFirm ? total : null;
-  const needed = inShares || size.amount === "" ? firmTotal : BigInt(cents(size.amount));
+  const needed = inShares || size.amount === "" || (hasTypedCalls() && firmTotal !== null) ? firmTotal : BigInt(cents(size.amount));
   const lack = isComplete ? shortage(ticket, isFirm || inShares ? shares : null, needed, price) : "";
+  const minimum = ticket.side === "BUY" ? Number(rules()?.minimumPriceCents ?? 0) : 0;
+  const tooLow = isFirm && price > 0 && price < minimum ? `The rules allow no buys below ${dollars(minimum)}.` : "";
+  const ruleFault = haltNotice(ticket.symbol) || tooLow || (isComplete && replacementFault(ticket));
   return {
-    fault: symbolFault(ticket.symbol) || size.fault || limit.fault || (isComplete && replacementFault(ticket)) || lack,
+    fault: symbolFault(ticket.symbol) || size.fault || limit.fault || ruleFault || lack,
     isComplete,
     size: { [inShares ? "shares" : "amount"]: size.amount },
     limit: limit.amount,
     shares,
     total,
-    basis: isLimit || !quote ? "" : `at ${money(quote.price)}, ${age(logTime() - quote.time)} ago`,
+    basis: isLimit || !quote ? "" : `at ${money(quote.price)}, ${period(logTime() - quote.time)} old`,
     warnings: isComplete && isLimit ? warnings(ticket, price) : [],
   };
 }
@@ -84,7 +96,7 @@ export function estimate(ticket) {
  */
 function shortage(ticket, shares, needed, price) {
   const { account } = state;
-  if (account === null) return "Deposit money first.";
+  if (account === null) return "This account has no money yet.";
   if (ticket.type === "market" && !hasOrderTerms() && pendingOf(ticket.side).length > 0) {
     return "Confirm or cancel the pending order first.";
   }
@@ -93,17 +105,23 @@ function shortage(ticket, shares, needed, price) {
     return (shares ?? 1) > sellable(ticket) ? `You can sell ${whole(sellable(ticket))} ${ticket.symbol}.` : "";
   }
   const power = BigInt(cents(account.available) + cents(earlier(ticket)?.amount ?? "0"));
-  return needed !== null && needed > power ? `Your buying power is ${moneyOfCents(power)}.` : "";
+  if (needed === null || reserveOf(ticket, needed) <= power) return "";
+  const margin = needed > power ? "" : ` This order reserves ${dollars(reserveOf(ticket, needed))}, in case the price rises.`;
+  return `Your buying power is ${moneyOfCents(power)}.${margin}`;
 }
 
-/** @param {Ticket} ticket @param {number} limit cents */
+/** @param {Terms} ticket @param {number} limit cents */
 export function warnings(ticket, limit) {
   const found = [];
   const quote = state.quotes.get(ticket.symbol);
+  const when = isNextPrice() ? "at the next price" : "at once";
+  const isLimit = ticket.type === "limit";
   if (quote === undefined) {
-    found.push(`${ticket.symbol} has no price yet, so this order may execute at once.`);
-  } else if (ticket.side === "BUY" ? cents(quote.price) <= limit : cents(quote.price) >= limit) {
-    found.push(`The last price is ${money(quote.price)}, so this order would execute at once. It is not a stop order.`);
+    found.push(`${ticket.symbol} has no price yet, so this order may execute ${when}.`);
+  } else if (logTime() - quote.fetchedAt >= QUOTE_MILLIS) {
+    found.push(`The last price was fetched ${period(logTime() - quote.fetchedAt)} ago, so this order may execute ${when}.`);
+  } else if (isLimit === (ticket.side === "BUY") ? cents(quote.price) <= limit : cents(quote.price) >= limit) {
+    found.push(`The last price is ${money(quote.price)}, so this order would execute ${when}. It is not a ${isLimit ? "stop" : "limit"} order.`);
   }
   const replaced = earlier(ticket);
   if (replaced) {

@@ -35,7 +35,8 @@ function pauseMovedRows() {
   }
 }
 
-new MutationObserver(pauseMovedRows).observe(document.body, { subtree: true, childList: true, characterData: true, attributeFilter: ["open", "class"] });
+new MutationObserver(pauseMovedRows).observe(document.body, { subtree: true, childList: true, characterData: true, attributeFilter: ["open", "data-section"] });
+addEventListener("resize", pauseMovedRows);
 
 export function settle() {
   clearTimeout(timer);

@@ -1,10 +1,12 @@
-// Turns a user's audit events into transfers, fills and rejections.
+// Turns a user's audit events into transfers, orders, fills, rejections and splits.
+import { money } from "./amounts.js";
 
 /**
  * `shares` is 0 where the audit log does not tell them: for fills before storage format 6.
  *
  * @typedef {Record<string, string>} AuditEvent its fields, and its element's name as `tag`
- * @typedef {{ time: number, kind: string, symbol: string, shares: number, amount: string, detail: string }} Entry
+ * @typedef {{ time: number, kind: string, symbol: string, shares: number, amount: string, detail: string,
+ *   endsOrder?: boolean }} Entry
  */
 
 /** A client id is the user's own text, and comes last. @param {AuditEvent | undefined} event @returns {Record<string, string>} */
@@ -24,14 +26,45 @@ const entry = ({ timestamp, stockSymbol = "", funds = "" }, kind, more = {}) => 
   ...more,
 });
 
-/** @param {AuditEvent} event a debugEvent @returns {Entry[]} of a transfer, or of an order that was rejected or has expired */
+/** By an order's status, or a transfer's or an action's type. @type {Record<string, string>} */
+const KINDS = {
+  open: "Placed",
+  canceled: "Canceled",
+  expired: "Expired",
+  rejected: "Rejected",
+  deposit: "Deposit",
+  withdrawal: "Withdrawal",
+  split: "Split",
+  settlement: "Settled",
+  reset: "Reset",
+};
+
+/** @param {string | undefined} price */
+const at = (price) => (price ? ` at ${money(price)}` : "");
+
+/** @param {AuditEvent} event a debugEvent @returns {Entry[]} of a transfer, or of a change of an order other than its fill */
 function outcomeOf(event) {
-  const { transfer, status, type, shares = "0", amount = "", reason = "" } = fieldsOf(event);
-  const what = transfer ? type : `${type} ${event.command?.toLowerCase()}`;
-  const figures = { shares: Number(shares), amount };
-  if (status === "rejected") return [entry(event, "Rejected", { ...figures, detail: `${what}: ${reason.toLowerCase().replaceAll("_", " ")}` })];
-  if (status === "expired") return [entry(event, "Expired", { ...figures, detail: what })];
-  return transfer ? [entry(event, type === "deposit" ? "Deposit" : "Withdrawal", figures)] : [];
+  const { transfer, status, type, shares = "0", amount = "", reason = "", price, cancelRequested } = fieldsOf(event);
+  const why = reason && `: ${reason.toLowerCase().replaceAll("_", " ")}`;
+  if (transfer) return [entry(event, KINDS[status] ?? KINDS[type], { amount, detail: why && type + why })];
+  const kind = status === "open" && cancelRequested ? "Cancel requested" : KINDS[status];
+  const detail = `${type} ${event.command?.toLowerCase()}${at(price)}${why}`;
+  return kind ? [entry(event, kind, { shares: Number(shares), detail, endsOrder: status !== "open" })] : [];
+}
+
+/** What a split, settlement or reset has added to the shares and the cash. @param {AuditEvent} event @param {AuditEvent} next */
+function adjustmentOf(event, next) {
+  const { type, ratio = "", price, sharesChange } = fieldsOf(event);
+  const amount = next.tag === "accountTransaction" ? `${next.action === "add" ? "" : "-"}${next.funds}` : "";
+  return entry(event, KINDS[type], { shares: Number(sharesChange), amount, detail: ratio || at(price).trim() });
+}
+
+/** @param {AuditEvent} event a command that was done @param {AuditEvent | undefined} before @param {string} side @returns {Entry[]} */
+function triggerChangeOf(event, before, side) {
+  const what = `limit ${side.toLowerCase()}`;
+  if (event.command === `CANCEL_SET_${side}`) return [entry(event, "Canceled", { amount: "", detail: what })];
+  const limit = event.command === `SET_${side}_TRIGGER` ? event.funds : fieldsOf(before).limit;
+  return limit ? [entry(event, "Placed", { shares: figure(before, "shares"), amount: "", detail: what + at(limit) })] : [];
 }
 
 /** @param {AuditEvent[]} events of whole, consecutive log entries @returns {Entry[]} oldest first */
@@ -48,17 +81,20 @@ export function entriesOf(events) {
       pending[side] = pending[side].filter(({ transactionNum }) => transactionNum !== event.transactionNum);
       return entry(event, "Expired", { detail: `unconfirmed ${side.toLowerCase()}` });
     }
+    if (tag === "systemEvent" && command === "ADD") return entry(event, "Deposit", { detail: "starting cash" });
+    if (tag === "systemEvent" && command.startsWith("CANCEL_SET")) return triggerChangeOf(event, undefined, side);
     if (tag === "systemEvent") {
       const { status, type } = fieldsOf(events[i - 1]);
-      return entry(event, fill, { shares, detail: `${status === "filled" ? type : "limit"} order` });
+      return entry(event, fill, { shares, detail: `${status === "filled" ? type : "limit"} order`, endsOrder: true });
     }
-    if (tag === "debugEvent") return outcomeOf(event);
+    if (tag === "debugEvent") return fieldsOf(event).sharesChange ? adjustmentOf(event, next) : outcomeOf(event);
     if (tag !== "userCommand") return [];
     if (next.tag === "errorEvent") {
       const why = next.errorMessage.replace(/^[A-Z_]+: /u, "");
       return entry(event, "Rejected", { shares: figure(events[i - 1], "shares"), detail: `${command}: ${why}` });
     }
     if (command === "ADD") return entry(event, "Deposit");
+    if (command.includes("SET_")) return triggerChangeOf(event, events[i - 1], side);
     if (command === side) pending[side].push(event);
     const ended = [`COMMIT_${side}`, `CANCEL_${side}`].includes(command) ? pending[side].pop() : undefined;
     if (command !== `COMMIT_${side}`) return [];

@@ -1,5 +1,6 @@
 // Other computers than the nodes', each as it tells of itself.
 import { html } from "./lit-html.js";
+import { repeat } from "./directives/repeat.js";
 import { copyable, panel, tell } from "./admin.js";
 import { age } from "./figures.js";
 import { hostCells, hostHeadings } from "./host.js";
@@ -18,7 +19,9 @@ export function machines() {
             <tr><th scope="col">Host</th>${hostHeadings()}</tr>
           </thead>
           <tbody>
-            ${now.map(
+            ${repeat(
+              now,
+              ({ id }) => id,
               (machine) => html`<tr class=${machine.answers ? "" : "missing"}>
                 <th scope="row" title="Host id: ${machine.id}">
                   ${machine.name}

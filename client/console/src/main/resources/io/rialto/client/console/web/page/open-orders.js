@@ -1,70 +1,120 @@
-// Orders that have not ended: market orders that await confirmation, and limit orders.
+// Orders that have not ended: those with a client id, and the triggers and unconfirmed orders of the sixteen commands.
 import { html } from "./lit-html.js";
 import { mayTrade, pendingOf, secondsLeft, standingOf } from "./account.js";
-import { cents, money } from "./amounts.js";
+import { money } from "./amounts.js";
+import { call } from "./calls.js";
 import { whole } from "./figures.js";
 import { action } from "./gesture.js";
-import { forget, isSending, outcome, send } from "./orders.js";
+import { orderStatus, pendingEnd } from "./order-status.js";
+import { forget, isSending, outcomes, send } from "./orders.js";
+import { placedOrders } from "./portfolio.js";
+import { dollars, moment } from "./profit.js";
 import { ending, isAddressable, showReview } from "./review.js";
 import { state } from "./state.js";
 import { table } from "./table.js";
 
+/**
+ * @typedef {{ key: string, side: string, symbol: string, size: string, name: string, terms: string, note: string, status: unknown,
+ *   cancel: ((origin: string) => unknown) | null, review?: unknown, reserves: boolean }} OpenOrder
+ */
+
 const SIDES = ["BUY", "SELL"];
 
-/** @param {string} side @param {string} symbol */
-const title = (side, symbol) => html`<span class=${side.toLowerCase()}>${side === "BUY" ? "Buy" : "Sell"}</span> ${symbol}`;
+/** @param {import("./portfolio.js").Order} order @returns {OpenOrder} */
+function placed(order) {
+  const { id, symbol, side, type, priceCents } = order;
+  const size = `${whole(Number(order.shares))} ${symbol}`;
+  const name = `${type} ${side} of ${size}${type === "market" ? "" : ` at ${dollars(priceCents)}`}`;
+  const until = Number(order.fillsUntilMillis) || Number(order.expiresMillis);
+  const done = (/** @type {any} */ reply) => `${reply.order.status === "open" ? "Cancel requested" : "Canceled"}: ${name}.`;
+  return {
+    key: id,
+    side: side.toUpperCase(),
+    symbol,
+    size,
+    name,
+    terms: type === "market" ? "Market" : `${type === "limit" ? "Limit" : "Stop"} ${(type === "limit") === (side === "buy") ? "≤" : "≥"} ${dollars(priceCents)}`,
+    note: until ? `until ${moment(until)}` : "until canceled",
+    status: orderStatus(symbol, order),
+    cancel: pendingEnd(order) ? null : (origin) => call("CancelOrder", state.person, { id }, origin, done),
+    reserves: true,
+  };
+}
 
-/** @param {Record<string, string>} command @param {string} what */
-const cancel = (command, what, isOff = false) =>
-  action("Cancel", () => send(command, "orders"), { isOff: isOff || !mayTrade() || isSending("orders"), label: `Cancel ${what}` });
-
-/** @param {string} side @param {import("./state.js").Pending} order */
-function pendingRow(side, order) {
-  const what = `${side.toLowerCase()} of ${whole(order.shares)} ${order.symbol}`;
+/** @param {string} side @param {import("./state.js").Pending} order @returns {OpenOrder} */
+function unconfirmed(side, order) {
+  const { symbol } = order;
+  const size = `${whole(order.shares)} ${symbol}`;
+  const name = `${side.toLowerCase()} of ${size}`;
   const isOff = !isAddressable(side, order);
   const review = () => {
     forget("ticket");
-    showReview({ side, pending: order, logIndex: state.logIndex });
+    showReview({ side, symbol, pending: order, logIndex: state.logIndex });
   };
-  return [
-    title(side, order.symbol),
-    html`Market<small>unconfirmed, ${secondsLeft(order)} s left</small>`,
-    whole(order.shares),
-    money(order.price),
-    money(order.amount),
-    html`${action("Review", review, { isOff: isOff || !mayTrade() || isSending("ticket"), label: `Review ${what}` })}
-    ${cancel(ending("CANCEL", side, order), what, isOff)}`,
-  ];
+  return {
+    key: `${side} ${order.order ?? `${order.expiresAt} ${pendingOf(side).indexOf(order)}`}`,
+    side,
+    symbol,
+    size,
+    name,
+    terms: `Market at ${money(order.price)}`,
+    note: `${money(order.amount)} in all`,
+    status: html`Unconfirmed <small>${secondsLeft(order)} s left</small>`,
+    cancel: isOff ? null : (origin) => send(ending("CANCEL", side, order), origin),
+    review: action("Review", review, { isOff: isOff || !mayTrade() || isSending("ticket"), label: `Review ${name}` }),
+    reserves: true,
+  };
 }
 
-/** @param {string} side @param {import("./state.js").Standing} order */
-const standingRow = (side, { symbol, amount, trigger, shares }) => [
-  title(side, symbol),
-  html`Limit${trigger === null ? html`<small>inactive without a price</small>` : ""}`,
-  shares ? whole(shares) : "–",
-  trigger === null ? "–" : `${side === "BUY" ? "≤" : "≥"} ${money(trigger)}`,
-  money(amount),
-  cancel({ command: `CANCEL_SET_${side}`, user: state.person, symbol }, `limit ${side.toLowerCase()} of ${symbol}`),
+/** @param {string} side @param {import("./state.js").Standing} order @returns {OpenOrder} */
+function trigger(side, { symbol, amount, trigger: limit, shares }) {
+  const size = shares ? `${whole(shares)} ${symbol}` : symbol;
+  return {
+    key: `trigger ${side} ${symbol}`,
+    side,
+    symbol,
+    size,
+    name: `limit ${side.toLowerCase()} of ${size}${limit === null ? "" : ` at ${money(limit)}`}`,
+    terms: limit === null ? "Limit" : `Limit ${side === "BUY" ? "≤" : "≥"} ${money(limit)}`,
+    note: `for ${money(amount)}`,
+    status: limit === null ? "Inactive without a limit price" : orderStatus(symbol),
+    cancel: (origin) => send({ command: `CANCEL_SET_${side}`, user: state.person, symbol }, origin),
+    reserves: side === "BUY" || limit !== null,
+  };
+}
+
+export const allOpenOrders = () => [
+  ...SIDES.flatMap((side) => pendingOf(side).map((order) => unconfirmed(side, order))),
+  ...(placedOrders().value ?? []).map(placed),
+  ...SIDES.flatMap((side) => standingOf(side).map((order) => trigger(side, order))),
 ];
 
-/** A summary does not list the orders that have a client id, but it counts their reserves. */
-function hasUnlistedOrders() {
-  const { reserved = "0", holdings = [] } = state.account ?? {};
-  const cash = standingOf("BUY").reduce((sum, { amount }) => sum + cents(amount), 0);
-  const shares = standingOf("SELL").reduce((sum, { trigger, shares = 0 }) => sum + (trigger === null ? 0 : shares), 0);
-  return cents(reserved) > cash || holdings.reduce((sum, holding) => sum + holding.reserved, 0) > shares;
+/** @param {OpenOrder} order */
+export function cancelButton({ key, name, cancel }) {
+  const origin = `orders ${key}`;
+  const act = () => {
+    forget("orders");
+    cancel?.(origin);
+  };
+  return action("Cancel", act, { isOff: cancel === null || !mayTrade() || isSending(origin), label: `Cancel ${name}` });
 }
 
+/** @param {OpenOrder} order */
+const row = (order) => [
+  html`<span class=${order.side.toLowerCase()}>${order.side === "BUY" ? "Buy" : "Sell"}</span> ${order.size}`,
+  html`${order.terms} <small>${order.note}</small>`,
+  order.status,
+  html`${order.review} ${cancelButton(order)}`,
+];
+
 export function openOrders() {
-  const hasMore = hasUnlistedOrders();
-  const rows = [
-    ...SIDES.flatMap((side) => pendingOf(side).map((order) => ({ key: `${side} ${order.order} ${order.expiresAt}`, cells: pendingRow(side, order) }))),
-    ...SIDES.flatMap((side) => standingOf(side).map((order) => ({ key: `${side} ${order.symbol}`, cells: standingRow(side, order) }))),
-  ];
+  const { value, fault } = placedOrders();
   return html`<section class="panel open-orders" aria-labelledby="open-orders">
-    <h2 id="open-orders">Open orders</h2>
-    ${table(["Order", "Type", "#Shares", "#Price", "#Amount", "#Action"], rows, ({ key }) => key, ({ cells }) => cells, hasMore ? "" : "No open orders.")}
-    ${hasMore ? html`<p class="faint">This account has open orders from the API or the command line, which are not listed here.</p>` : ""}
-    ${outcome("orders")}
+    <h2 id="open-orders">Open orders ${fault ? html`<small class="old">not current: ${fault}</small>` : ""}</h2>
+    ${table(["Order", "Type", "Status", "#Action"], allOpenOrders(), ({ key }) => key, row, value ? "No open orders." : "Reading the orders…")}
+    ${value?.some(pendingEnd)
+      ? html`<p class="note">Prices arrive late. Until a cancel or expiry is final, a price from before it can still fill the order.</p>`
+      : ""}
+    ${outcomes("orders")}
   </section>`;
 }

@@ -33,8 +33,17 @@ const latest = (origin) => state.sent.find((each) => each.origin === origin && e
 /** @param {string} origin */
 export const isSending = (origin) => latest(origin)?.isOver === false;
 
-/** Stops showing an outcome. @param {string} origin */
-export const forget = (origin) => change({ sent: state.sent.filter((each) => each.origin !== origin || !each.isOver) });
+/** Each row of a list is an origin of its own, such as "quote KO" within "quote". @param {string} origin @param {string} list */
+const isWithin = (origin, list) => `${origin} `.startsWith(`${list} `);
+
+/** Stops showing an outcome, or those of a list. @param {string} origin */
+export const forget = (origin) => change({ sent: state.sent.filter((each) => !isWithin(each.origin, origin) || !each.isOver) });
+
+/** What became of the commands from a list's rows. @param {string} list */
+export function outcomes(list, hidesSuccess = false) {
+  const origins = new Set(state.sent.map(({ origin }) => origin).filter((origin) => isWithin(origin, list)));
+  return html`<div aria-live="polite">${[...origins].map((origin) => outcome(origin, hidesSuccess))}</div>`;
+}
 
 /** What became of the latest command from a part of the page. @param {string} origin */
 export function outcome(origin, hidesSuccess = false) {

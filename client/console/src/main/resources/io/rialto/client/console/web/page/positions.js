@@ -1,66 +1,75 @@
-// What an account is worth: its totals and its positions, at the last known prices.
+// What an account is worth: its totals and its positions.
 import { html } from "./lit-html.js";
-import { logTime } from "./account.js";
-import { cents, money, moneyOfCents } from "./amounts.js";
-import { age, whole } from "./figures.js";
-import { state } from "./state.js";
+import { logTime, mayTrade } from "./account.js";
+import { cents, money } from "./amounts.js";
+import { whole } from "./figures.js";
+import { action } from "./gesture.js";
+import { portfolio } from "./portfolio.js";
+import { haltTag } from "./prices.js";
+import { amountOf, divided, dollars, percentOf, priceAge, signed } from "./profit.js";
+import { NEW_TICKET, state } from "./state.js";
 import { table } from "./table.js";
-import { symbolButton } from "./watchlist.js";
+import { showTicket, symbolButton } from "./watchlist.js";
 
-/** @param {string} amount */
-const exact = (amount) => BigInt(cents(amount));
+/** @param {string} id @param {string} name @param {unknown} figure @param {unknown} note */
+const total = (id, name, figure, note = "") =>
+  html`<div><dt>${name}</dt><dd><span id=${id}>${figure ?? "–"}</span><small>${note}</small></dd></div>`;
 
-/** @param {import("./state.js").Holding} holding */
-function valued(holding) {
-  const shares = holding.shares + holding.reserved;
-  const quote = state.quotes.get(holding.symbol);
-  const cost = holding.cost ? exact(holding.cost) : null;
-  const value = quote ? BigInt(shares) * exact(quote.price) : null;
-  return { ...holding, shares, quote, cost, value, gain: cost === null || value === null ? null : value - cost };
-}
-
-/** @param {bigint} gain cents */
-function signed(gain) {
-  if (gain === 0n) return "0.00";
-  return gain > 0n ? html`<span class="gain">+${moneyOfCents(gain)}</span>` : html`<span class="loss">−${moneyOfCents(-gain)}</span>`;
-}
-
-/** @param {(bigint | null)[]} parts */
-function sum(parts) {
-  const known = parts.filter((part) => part !== null);
-  const missing = parts.length - known.length;
-  return {
-    cents: known.reduce((all, part) => all + part, 0n),
-    note: missing === 0 ? "" : html`<small>without ${missing} of ${parts.length} positions</small>`,
-  };
+/** @param {import("./portfolio.js").Portfolio} valued */
+function valueNote({ positions, priceTimeMillis }) {
+  const unpriced = positions.find(({ priceCents }) => priceCents === undefined);
+  if (unpriced) return `${unpriced.symbol} has no price`;
+  return positions.length === 0 ? "" : html`prices ${priceAge(logTime() - Number(priceTimeMillis))}`;
 }
 
 export function totals() {
-  const { cash = "0", reserved = "0", available = "0", holdings = [] } = state.account ?? {};
-  const held = holdings.map(valued);
-  const funds = exact(cash) + exact(reserved);
-  const value = sum(held.map((position) => position.value));
-  const gain = sum(held.map((position) => position.gain));
-  return html`<dl class="totals">
-    <div><dt>Total value, USD</dt><dd id="total">${moneyOfCents(funds + value.cents)}${value.note}</dd></div>
-    <div><dt>Cash</dt><dd>${moneyOfCents(funds)}${cents(reserved) > 0 ? html`<small>${money(reserved)} reserved</small>` : ""}</dd></div>
-    <div><dt>Buying power</dt><dd id="available">${money(available)}</dd></div>
-    <div><dt>Unrealized P&amp;L</dt><dd id="gain">${signed(gain.cents)}${gain.note}</dd></div>
+  const { cash = "0", reserved = "0", available = "0" } = state.account ?? {};
+  const valued = state.account && portfolio().value;
+  return html`<dl class="figures">
+    ${total("total", "Value, USD", valued && amountOf(valued.valueCents), valued && valueNote(valued))}
+    ${total("return", "Return", valued && percentOf(valued.profitCents, valued.grossDepositsCents), valued?.profitCents && signed(valued.profitCents))}
+    ${total("available", "Buying power", money(available), `cash ${dollars(cents(cash) + cents(reserved))}`)}
+    ${total("deposits", "Net deposits", valued && amountOf(valued.netDepositsCents))}
+    ${total("gain", "Unrealized P&L", valued && signed(valued.unrealizedCents))}
+    ${total("realized", "Realized P&L", valued && signed(valued.realizedCents))}
   </dl>`;
 }
 
-export function positions() {
-  const held = (state.account?.holdings ?? []).map(valued);
-  const row = (/** @type {ReturnType<typeof valued>} */ { symbol, shares, available, quote, cost, value, gain }) => [
-    symbolButton(symbol),
-    html`${whole(shares)}${available < shares ? html`<small>${whole(shares - available)} in orders</small>` : ""}`,
-    cost === null ? "unknown" : moneyOfCents((2n * cost + BigInt(shares)) / (2n * BigInt(shares))),
-    quote ? html`${money(quote.price)}<small>${age(logTime() - quote.time)} ago</small>` : "unknown",
-    value === null ? "–" : moneyOfCents(value),
-    gain === null ? "–" : signed(gain),
+/** @param {import("./portfolio.js").Position} position @param {number} available shares @param {number} accountCents 0 if unknown */
+function row({ symbol, shares, costCents, priceCents, priceTimeMillis, valueCents, unrealizedCents }, available, accountCents) {
+  const inOrders = Number(shares) - available;
+  const sell = () => showTicket({ ...NEW_TICKET, side: "SELL", symbol, quantity: String(available || shares) });
+  return [
+    html`${symbolButton(symbol)} ${haltTag(symbol)}`,
+    html`${whole(Number(shares))}${inOrders > 0 ? html`<small>${whole(inOrders)} in orders</small>` : ""}`,
+    amountOf(costCents === undefined ? undefined : divided(BigInt(costCents), BigInt(shares))),
+    html`${amountOf(priceCents)}${priceCents ? html`<small>${priceAge(logTime() - Number(priceTimeMillis))}</small>` : ""}`,
+    html`${amountOf(valueCents)}${accountCents ? html`<small>${Math.round((100 * Number(valueCents)) / accountCents)}% of total</small>` : ""}`,
+    unrealizedCents === undefined ? "–" : html`<span>${signed(unrealizedCents)}</span><small>${percentOf(unrealizedCents, costCents)}</small>`,
+    mayTrade() ? action("Sell", sell, { isOff: state.review !== null, label: `Sell ${symbol}` }) : "",
   ];
+}
+
+export function positions() {
+  const { value, fault } = portfolio();
+  const available = new Map(state.account?.holdings.map((holding) => [holding.symbol, holding.available]));
+  /** The summary still has shares and costs while there is no quorum. @type {import("./portfolio.js").Position[]} */
+  const held =
+    value?.positions ??
+    (state.account?.holdings ?? []).map(({ symbol, shares, reserved, cost }) => ({
+      symbol,
+      shares: BigInt(shares + reserved),
+      costCents: cost ? BigInt(cents(cost)) : undefined,
+      priceTimeMillis: 0,
+    }));
   return html`<section class="panel holdings" aria-labelledby="positions">
-    <h2 id="positions">Positions</h2>
-    ${table(["Symbol", "#Shares", "#Average cost", "#Last price", "#Value", "#P&L"], held, ({ symbol }) => symbol, row, "No positions yet.")}
+    <h2 id="positions">Positions ${fault ? html`<small class="old">not current: ${fault}</small>` : ""}</h2>
+    ${table(
+      ["Symbol", "#Shares", "#Avg. cost", "#Price", "#Value", "#P&L", "#Action"],
+      held,
+      ({ symbol }) => symbol,
+      (position) => row(position, available.get(position.symbol) ?? Number(position.shares), Number(value?.valueCents ?? 0)),
+      "No positions yet.",
+    )}
   </section>`;
 }

@@ -1,19 +1,69 @@
-// Past prices for the chart: those in the log, read again when a new one arrives.
-import { ask } from "./link.js";
-import { change, state } from "./state.js";
+// What is known of a symbol's price: its past, and why it cannot fill an order.
+import { html } from "./lit-html.js";
+import { keepQuote } from "./account.js";
+import { halts, hasTypedCalls, polled, query, rules } from "./calls.js";
+import { Refused, ask } from "./link.js";
+import { send } from "./orders.js";
+import { state } from "./state.js";
 
-const PRICES_MAX = 300;
+const AGAIN_MILLIS = 30_000;
+const SEEN_MAX = 300;
 
-/** By cluster incarnation and symbol, then by time. @type {Map<string, Map<number, string>>} */
-const known = new Map();
+/** The log's history is coarser than the quotes that arrive while a symbol is shown. */
+let seen = { key: "", prices: /** @type {Map<number, string>} */ (new Map()) };
 
-/** @param {string} symbol @param {Map<number, string>} prices */
-async function load(symbol, prices) {
-  try {
-    for (const [time, price] of await ask("prices", { symbol })) prices.set(time, price);
-    change({});
-  } catch {
-    // Nodes of earlier releases keep no history: the chart has the prices that arrive.
+export const isNextPrice = () => rules()?.fills === "next-price";
+
+/** @param {string} symbol @param {string} origin the part of the page that shows a failure */
+export async function fetchQuote(symbol, origin) {
+  const answer = await send({ command: "QUOTE", user: state.person, symbol }, origin);
+  // The account's feed may come from a node that has not applied it yet.
+  if (answer?.price && answer.quoteTime) keepQuote({ symbol, price: answer.price, time: answer.quoteTime, sourceTime: answer.sourceTime ?? 0 });
+  return answer;
+}
+
+/**
+ * Also forgets a price that a split has made void, which the account's feed does not tell.
+ *
+ * @param {string} symbol
+ * @returns {string} QuoteReply.unusable_reason
+ */
+export function unusableReason(symbol) {
+  const last = state.quotes.get(symbol);
+  if (!last || !hasTypedCalls()) return "";
+  const load = () =>
+    query("GetQuote", { symbol }).catch((failure) => {
+      if (failure instanceof Refused && failure.cause === "NO_QUOTE" && state.quotes.get(symbol) === last) state.quotes.delete(symbol);
+      throw failure;
+    });
+  return polled(`quote ${symbol}`, AGAIN_MILLIS, load, `${last.fetchedAt} ${halts().length} ${state.account?.logIndex}`).value?.unusableReason ?? "";
+}
+
+/** The cluster decides whether a longer spelling, such as NYSE:KO, is the same stock. @param {string} symbol */
+export function haltOf(symbol) {
+  const dotted = symbol.replace(/[.:/-]+/gu, ".");
+  return halts().find((halt) => halt.symbol === dotted || (`.${dotted}.`.includes(`.${halt.symbol}.`) && unusableReason(symbol) === "SYMBOL_HALTED"));
+}
+
+/** @param {string} symbol */
+export function haltTag(symbol) {
+  const halt = haltOf(symbol);
+  return halt ? html`<span class="halt">${halt.reason === "delisted" ? "delisted" : "halted"}</span>` : "";
+}
+
+/** @param {string} symbol @returns {string} empty if it trades */
+export function haltNotice(symbol) {
+  switch (haltOf(symbol)?.reason) {
+    case undefined:
+      return "";
+    case "delisted":
+      return `${symbol} is delisted.`;
+    case "split":
+      return `${symbol} is halted while its split is carried out.`;
+    case "move":
+      return `${symbol} is halted after a large price move, until an administrator has checked it.`;
+    default:
+      return `${symbol} is halted by an administrator.`;
   }
 }
 
@@ -21,11 +71,13 @@ async function load(symbol, prices) {
 export function pricesOf(symbol) {
   const last = state.quotes.get(symbol);
   if (!last) return [];
-  const key = `${state.life} ${symbol}`;
-  const prices = known.get(key) ?? new Map();
-  // A price that arrived while another symbol was shown is only in the log.
-  if (!prices.has(last.fetchedAt)) void load(symbol, prices);
-  known.set(key, prices.set(last.fetchedAt, last.price));
-  while (prices.size > PRICES_MAX) prices.delete(Math.min(...prices.keys()));
-  return [...prices].sort(([one], [other]) => one - other);
+  const key = `prices ${state.life} ${symbol}`;
+  if (seen.key !== key) seen = { key, prices: new Map() };
+  seen.prices.set(last.fetchedAt, last.price);
+  if (seen.prices.size > SEEN_MAX) seen.prices.delete(Math.min(...seen.prices.keys()));
+  /** Nodes of earlier releases keep no history. @type {[number, string][]} */
+  const past = polled(key, AGAIN_MILLIS, () => ask("prices", { symbol }), last.fetchedAt).value ?? [];
+  // The history begins again after a split.
+  const start = past[0]?.[0] ?? 0;
+  return [...new Map([...past, ...seen.prices])].filter(([time]) => time >= start).sort(([one], [other]) => one - other);
 }

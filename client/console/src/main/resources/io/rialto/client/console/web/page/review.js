@@ -1,11 +1,13 @@
 // The last step of an order. Confirm sends what this panel shows, under one request id.
 import { html } from "./lit-html.js";
-import { hasOrderTerms, pendingOf, secondsLeft } from "./account.js";
+import { hasOrderTerms, logTime, pendingOf, secondsLeft } from "./account.js";
 import { cents, money } from "./amounts.js";
 import { replacementFault, warnings } from "./estimate.js";
 import { whole } from "./figures.js";
 import { action, settle } from "./gesture.js";
 import { isSending, newRequestId, send } from "./orders.js";
+import { sourceName } from "./price-source.js";
+import { OLD_PRICE_MILLIS, period, priceAge } from "./profit.js";
 import { change, state } from "./state.js";
 
 /**
@@ -13,12 +15,13 @@ import { change, state } from "./state.js";
  * @typedef {import("./state.js").Review} Review
  * @typedef {import("./state.js").MarketReview} MarketReview
  * @typedef {import("./state.js").LimitReview} LimitReview
+ * @typedef {import("./state.js").OrderReview} OrderReview
  */
 
-/** @param {Omit<MarketReview, "requestId"> | Omit<LimitReview, "requestId">} review */
+/** @param {Omit<MarketReview, "requestId"> | Omit<LimitReview, "requestId"> | Omit<OrderReview, "requestId">} review */
 export function showReview(review) {
   settle();
-  change({ review: { ...review, requestId: newRequestId() } });
+  change({ review: { ...review, requestId: newRequestId() }, section: "order" });
   requestAnimationFrame(() => document.getElementById("review")?.focus());
 }
 
@@ -36,7 +39,7 @@ export const ending = (verb, side, { order }) => ({
 });
 
 /** @param {Review} review @param {boolean} isDone whether the ticket is emptied for the next order */
-function close(review, isDone) {
+export function close(review, isDone) {
   if (state.review !== review) return;
   settle();
   change({ review: null, ticket: isDone ? { ...state.ticket, quantity: "", limit: "" } : state.ticket });
@@ -66,7 +69,25 @@ async function placeLimit(review) {
   }
 }
 
-/** @param {Review} review */
+/** @param {string} symbol @returns {unknown[]} the last price, with its source and its age */
+export function priceLine(symbol) {
+  const quote = state.quotes.get(symbol);
+  return [
+    html`Last price<small>${sourceName()}</small>`,
+    quote ? html`${money(quote.price)}<small>${priceAge(logTime() - quote.time)}</small>` : "unknown",
+  ];
+}
+
+/** @param {string} symbol @returns {string} empty unless the last price is old */
+export function oldPriceWarning(symbol) {
+  const millis = logTime() - (state.quotes.get(symbol)?.time ?? logTime());
+  return millis < OLD_PRICE_MILLIS ? "" : `This price is ${period(millis)} old. The market may be closed.`;
+}
+
+/** @param {string} text */
+const caution = (text) => text && html`<p class="caution">${text}</p>`;
+
+/** Of the sixteen commands. @param {MarketReview | LimitReview} review */
 export const reviewPanel = (review) => ("pending" in review ? market(review) : limitOrder(review));
 
 /** @param {MarketReview} review */
@@ -88,9 +109,10 @@ function market(review) {
   return panel(
     side,
     `${whole(pending.shares)} ${pending.symbol}`,
-    [["Price", money(pending.price)], ["Total", money(pending.amount)]],
+    [priceLine(pending.symbol), ["Locked price", money(pending.price)], ["Total", money(pending.amount)]],
     html`<p class="countdown">${isOff && isKnown && !isSending("ticket") ? why : `This price holds for ${left} s.`}</p>
-      <progress max="60" value=${isOver ? 0 : left} aria-label="Seconds left"></progress>`,
+      <progress max="60" value=${isOver ? 0 : left} aria-label="Seconds left"></progress>
+      ${caution(oldPriceWarning(pending.symbol))}`,
     { isOff, act: () => confirm(review, ending("COMMIT", side, pending)), drop, dropText: isOff ? "Back" : "Cancel" },
   );
 }
@@ -106,8 +128,8 @@ function limitOrder(review) {
   return panel(
     side,
     shares ? `${whole(shares)} ${symbol}` : `${symbol} for ${money(size.amount)}`,
-    [["Limit", `${money(limit)} or ${side === "BUY" ? "less" : "more"}`], ["Total at the limit", total]],
-    fault ? html`<p class="fault">${fault}</p>` : warnings(ticket, cents(limit)).map((text) => html`<p class="caution">${text}</p>`),
+    [priceLine(symbol), ["Limit", `${money(limit)} or ${side === "BUY" ? "less" : "more"}`], ["Total at the limit", total]],
+    fault ? html`<p class="fault">${fault}</p>` : [oldPriceWarning(symbol), ...warnings(ticket, cents(limit))].map(caution),
     { isOff: fault !== "", act: () => placeLimit(review), drop: () => close(review, false), dropText: "Back" },
   );
 }
@@ -115,11 +137,11 @@ function limitOrder(review) {
 /**
  * @param {string} side
  * @param {string} what
- * @param {string[][]} lines
+ * @param {unknown[][]} lines
  * @param {unknown} notes
  * @param {{ isOff: boolean, act: () => unknown, drop: () => unknown, dropText: string }} buttons
  */
-function panel(side, what, lines, notes, { isOff, act, drop, dropText }) {
+export function panel(side, what, lines, notes, { isOff, act, drop, dropText }) {
   const isBusy = isSending("ticket");
   const kind = side.toLowerCase();
   return html`<div class="review">

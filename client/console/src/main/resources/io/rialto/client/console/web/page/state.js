@@ -33,12 +33,14 @@
  * @typedef {{ user: string, logIndex: number, cash: string, available: string, reserved: string, holdings: Holding[],
  *   pendingBuys: Pending[], pendingSells: Pending[], buyTriggers: Standing[], sellTriggers: Standing[],
  *   transactions: Transaction[] }} Account
- * @typedef {{ price: string, time: number, fetchedAt: number }} Quote
- * @typedef {{ side: string, type: string, unit: string, symbol: string, quantity: string, limit: string }} Ticket
- * @typedef {{ requestId: string, side: string, pending: Pending, logIndex: number }} MarketReview
+ * @typedef {{ price: string, time: number, fetchedAt: number, sourceTime: number }} Quote
+ * @typedef {{ side: string, type: string, unit: string, symbol: string, quantity: string, limit: string, expiry: string }} Ticket
+ * @typedef {{ requestId: string, side: string, symbol: string, pending: Pending, logIndex: number }} MarketReview
  * @typedef {{ requestId: string, side: string, symbol: string, size: Record<string, string>, limit: string,
  *   total: string }} LimitReview
- * @typedef {MarketReview | LimitReview} Review
+ * @typedef {{ requestId: string, side: string, symbol: string, type: string, shares: number, limit: string, expiresMillis: number,
+ *   isInDoubt?: boolean }} OrderReview
+ * @typedef {MarketReview | LimitReview | OrderReview} Review
  * @typedef {{ command: string, name: string, kind: string, message: string, logIndex: number | null,
  *   detail?: string | null, sourceTime?: number | null, order: number | null, expiresAt: number | null,
  *   symbol: string | null, price: string | null, shares: number | null, amount: string | null,
@@ -49,7 +51,7 @@
  */
 
 /** @type {Ticket} */
-export const NEW_TICKET = { side: "BUY", type: "market", unit: "shares", symbol: "", quantity: "", limit: "" };
+export const NEW_TICKET = { side: "BUY", type: "market", unit: "shares", symbol: "", quantity: "", limit: "", expiry: "Never" };
 
 export const state = {
   /** The last minute, the latest last. @type {Frame[]} */
@@ -79,6 +81,8 @@ export const state = {
   life: "",
   logIndex: 0,
   ticket: NEW_TICKET,
+  /** The part of Trade that a narrow screen shows. */
+  section: "portfolio",
   /** The order that awaits Confirm. @type {Review | null} */
   review: null,
   /** Whether a click now may be the second half of a double click. */

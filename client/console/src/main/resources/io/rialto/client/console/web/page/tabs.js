@@ -4,6 +4,7 @@ import { mayBreak, operations } from "./break.js";
 import { hasTypedCalls } from "./calls.js";
 import { cluster } from "./cluster.js";
 import { changePassword, invitationInAddress, isAnonymous, join, logIn } from "./log-in.js";
+import { ranking, seesRanking } from "./ranking.js";
 import { rulesTab } from "./rules.js";
 import { isAdministrator, isOperator, state } from "./state.js";
 import { trade } from "./trade.js";
@@ -15,6 +16,7 @@ import { users } from "./users.js";
 export const tabs = () =>
   [
     { view: "trade", name: isAnonymous() ? "Log in" : "Trade", show: trade, isOffered: true },
+    { view: "ranking", name: "Ranking", show: ranking, isOffered: seesRanking() },
     { view: "rules", name: "Rules", show: rulesTab, isOffered: isAdministrator() && hasTypedCalls() },
     { view: "users", name: "Users", show: users, isOffered: isAdministrator() && state.who?.isClosed },
     { view: "cluster", name: "Cluster", show: cluster, isOffered: true },

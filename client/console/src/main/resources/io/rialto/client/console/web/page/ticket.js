@@ -1,15 +1,32 @@
 // The order ticket: what to buy or sell, and what that would cost.
 import { html } from "./lit-html.js";
-import { hasOrderTerms } from "./account.js";
-import { moneyOfCents } from "./amounts.js";
+import { repeat } from "./directives/repeat.js";
+import { hasOrderTerms, logTime } from "./account.js";
+import { money, moneyOfCents } from "./amounts.js";
+import { hasTypedCalls } from "./calls.js";
 import { estimate, isInShares, sellable } from "./estimate.js";
 import { whole } from "./figures.js";
 import { once, submit } from "./gesture.js";
+import { allOpenOrders, cancelButton } from "./open-orders.js";
 import { forget, isSending, outcome, send } from "./orders.js";
+import { orderReview, unsettledOrder } from "./place-order.js";
+import { fetchQuote, isNextPrice } from "./prices.js";
+import { DAY_MILLIS } from "./profit.js";
 import { reviewPanel, showReview } from "./review.js";
 import { change, state } from "./state.js";
 
 /** @typedef {import("./state.js").Ticket} Ticket */
+
+const HOLDERS_MAX = 3;
+
+/** The last millisecond of an order that is reviewed now. @type {Record<string, (now: number) => number>} */
+const EXPIRIES = {
+  Never: () => 0,
+  "In 1 hour": (now) => now + DAY_MILLIS / 24,
+  "At midnight": (now) => new Date(now).setHours(23, 59, 59, 999),
+  "In 7 days": (now) => now + 7 * DAY_MILLIS,
+  "In 30 days": (now) => now + 30 * DAY_MILLIS,
+};
 
 /** @param {Partial<Ticket>} news */
 const fillTicket = (news) => change({ ticket: { ...state.ticket, ...news } });
@@ -23,9 +40,11 @@ function edited(event) {
 }
 
 export function ticket() {
+  const unsettled = state.review ? null : unsettledOrder();
+  if (unsettled) change({ review: unsettled, section: "order" });
   return html`<section class="panel ticket" aria-labelledby="ticket">
     <h2 id="ticket" tabindex="-1">${state.review ? "Review your order" : "Order"}</h2>
-    ${state.review ? reviewPanel(state.review) : form(state.ticket)} ${outcome("ticket")}
+    ${state.review ? ("shares" in state.review ? orderReview(state.review) : reviewPanel(state.review)) : form(state.ticket)} ${outcome("ticket")}
   </section>`;
 }
 
@@ -43,9 +62,28 @@ const choice = (name, legend, options) =>
 /** @param {"symbol" | "quantity" | "limit"} name @param {string} label */
 const field = (name, label) =>
   html`<label class="field">${label}
-    <input name=${name} .value=${state.ticket[name]} autocomplete="off" spellcheck="false"
+    <input name=${name} .value=${state.ticket[name]} autocomplete="off" autocapitalize="characters" spellcheck="false"
       inputmode=${name === "symbol" ? "text" : "decimal"} required>
   </label>`;
+
+/** @param {Ticket} order */
+function priceFields({ type, side, expiry }) {
+  const options = Object.keys(EXPIRIES).map((name) => html`<option .selected=${name === expiry}>${name}</option>`);
+  const move = (type === "limit") === (side === "BUY") ? "falls" : "rises";
+  return html`<div class="pair">
+      ${field("limit", type === "limit" ? "Limit price" : "Stop price")}
+      ${hasTypedCalls() ? html`<label class="field">Expires <select name="expiry">${options}</select></label>` : ""}
+    </div>
+    <p class="note">${side === "BUY" ? "Buys" : "Sells"} when the price ${move} to the ${type}.</p>`;
+}
+
+/** The orders that reserve the shares which a sell lacks. @param {Ticket} ticket */
+function holders({ symbol }) {
+  const orders = allOpenOrders().filter((order) => order.reserves && order.side === "SELL" && order.symbol === symbol);
+  return html`<ul class="holders">
+    ${repeat(orders.slice(0, HOLDERS_MAX), ({ key }) => key, (order) => html`<li>Reserved by your ${order.name}. ${cancelButton(order)}</li>`)}
+  </ul>`;
+}
 
 /** @param {Ticket} order */
 function form(order) {
@@ -55,7 +93,8 @@ function form(order) {
   const count = shares === null || isInShares(order) ? "" : `${whole(shares)} ${shares === 1 ? "share" : "shares"} `;
   return html`<form name="ticket" @input=${edited} @submit=${once(review, isOff)}>
     ${choice("side", "Side", [["BUY", "Buy"], ["SELL", "Sell"]])}
-    ${choice("type", "Order type", [["market", "Market"], ["limit", "Limit"]])} ${field("symbol", "Symbol")}
+    ${choice("type", "Order type", [["market", "Market"], ["limit", "Limit"], ...(hasTypedCalls() ? [["stop", "Stop"]] : [])])}
+    ${field("symbol", "Symbol")}
     <div class="pair">
       ${field("quantity", isInShares(order) ? "Shares" : "Amount in USD")}
       ${hasOrderTerms() ? choice("unit", "Quantity in", [["shares", "Shares"], ["amount", "USD"]]) : ""}
@@ -65,8 +104,9 @@ function form(order) {
       : html`<button type="button" class="plain" @click=${() => fillTicket({ unit: "shares", quantity: String(all) })}>
           Sell all ${whole(all)}
         </button>`}
-    ${order.type === "limit" ? field("limit", order.side === "BUY" ? "Limit: buy at this price or less" : "Limit: sell at this price or more") : ""}
+    ${order.type === "market" ? "" : priceFields(order)}
     <dl class="lines">
+      ${order.side === "BUY" ? html`<div><dt>Buying power</dt><dd>${money(state.account?.available ?? "0")}</dd></div>` : ""}
       <div>
         <dt>Estimated total<small>${count}${basis}</small></dt>
         <dd id="estimate">${total === null ? "–" : moneyOfCents(total)}</dd>
@@ -74,28 +114,45 @@ function form(order) {
     </dl>
     <div aria-live="polite">
       ${fault === "" ? warnings.map((text) => html`<p class="caution">${text}</p>`) : html`<p class="fault">${fault}</p>`}
+      ${fault !== "" && order.side === "SELL" && (shares ?? 1) > sellable(order) ? holders(order) : ""}
     </div>
     ${submit("Review", `main ${order.side.toLowerCase()}`, isOff)}
   </form>`;
 }
 
-/** A market order locks its price now; a limit order sends nothing before it is confirmed. */
+/** Fetches a price first, so that no warning rests on an expired one and no order is placed for an unknown symbol. */
 async function review() {
   const { person, ticket: order } = state;
-  const { side, symbol } = order;
-  const { fault, isComplete, size, limit, total } = estimate(order);
-  if (fault !== "" || !isComplete) return;
-  if (order.type === "limit") {
-    forget("ticket");
-    showReview({ side, symbol, size, limit, total: moneyOfCents(total ?? 0n) });
+  const { side, symbol, type } = order;
+  const typed = estimate(order);
+  if (typed.fault !== "" || !typed.isComplete) return;
+  if (type === "market" && !hasTypedCalls()) {
+    await lockPrice(person, order, typed.size);
     return;
   }
+  const answer = await fetchQuote(symbol, "ticket");
+  const mayPriceLater = answer?.kind === "retry" || answer?.detail === "STALE_PRICE";
+  const canWait = isNextPrice() ? state.quotes.has(symbol) : type !== "market";
+  if (person !== state.person || !(answer?.kind === "done" || (mayPriceLater && canWait))) return;
+  forget("ticket");
+  const { fault, shares, size, limit, total } = estimate(order);
+  if (fault !== "" || shares === null) return;
+  if (hasTypedCalls()) {
+    showReview({ side, symbol, type, shares, limit, expiresMillis: type === "market" ? 0 : EXPIRIES[order.expiry](Math.round(logTime())) });
+  } else {
+    showReview({ side, symbol, size, limit, total: moneyOfCents(total ?? 0n) });
+  }
+}
+
+/** A market order before storage format 7. @param {string} person @param {Ticket} order @param {Record<string, string>} size */
+async function lockPrice(person, { side, symbol }, size) {
   const answer = await send({ command: side, user: person, symbol, ...size }, "ticket");
   if (answer?.kind !== "done" || person !== state.person) return;
   const { shares, price, amount, expiresAt, logIndex } = answer;
   forget("ticket");
   showReview({
     side,
+    symbol,
     logIndex: logIndex ?? 0,
     pending: { symbol, shares: shares ?? 0, price: price ?? "", amount: amount ?? "", expiresAt: expiresAt ?? 0, order: answer.order },
   });

@@ -1,24 +1,27 @@
 // The trading screen: whose account it shows, and where its panels stand.
 import { html } from "./lit-html.js";
+import { repeat } from "./directives/repeat.js";
 import { mayTrade, userFault } from "./account.js";
-import { activity } from "./activity.js";
+import { activity, latestFills, news } from "./activity.js";
 import { allCommands } from "./all-commands.js";
 import { parseAmount } from "./amounts.js";
+import { isBeforeTypedCalls, rules } from "./calls.js";
 import { once, submit } from "./gesture.js";
 import { ask } from "./link.js";
 import { logIn, seesAllAccounts } from "./log-in.js";
 import { openOrders } from "./open-orders.js";
 import { outcome, send } from "./orders.js";
 import { positions, totals } from "./positions.js";
-import { say, state, submitted, typing } from "./state.js";
+import { priceChart } from "./price-chart.js";
+import { change, say, state, submitted, typing } from "./state.js";
 import { ticket } from "./ticket.js";
-import { priceChart, watchlist } from "./watchlist.js";
+import { watchlist } from "./watchlist.js";
 
 export function trade() {
   const { who } = state;
   if (who === null) return html`<p class="empty">Asking the nodes who may trade.</p>`;
   if (who.isClosed && who.user === "") return logIn();
-  return html`<div class="trading">${chooser()} ${state.person === "" ? "" : screen()}</div>`;
+  return html`<div class="trading trade" data-section=${state.section}>${chooser()} ${state.person === "" ? "" : screen()}</div>`;
 }
 
 function chooser() {
@@ -31,7 +34,7 @@ function chooser() {
     <button type="button" @click=${findAccounts}>Search</button>
     <span class=${fault ? "fault" : "faint"} role="status">${fault || hint}</span>
     <span class="found" role="status">
-      ${found.map((user) => html`<a href="#trade/${encodeURIComponent(user)}">${user}</a> `)} ${state.said.found ?? ""}
+      ${repeat(found, (user) => user, (user) => html`<a href="#trade/${encodeURIComponent(user)}">${user}</a> `)} ${state.said.found ?? ""}
     </span>
   </form>`;
 }
@@ -64,21 +67,37 @@ function screen() {
   const { person, account, refusal, isAccountThere } = state;
   if (refusal !== "") return html`<p class="panel fault">The account of ${person} cannot be shown. ${refusal}</p>`;
   if (!isAccountThere) return html`<p class="empty">Reading the account of ${person}.</p>`;
+  const firstStep = mayDeposit()
+    ? "Start with a deposit of play money. Then choose a symbol and review an order."
+    : "You can trade once an administrator has funded your account.";
   return html`
     <section class="panel summary" aria-label="Account">
       <h2>${person}${mayTrade() ? "" : html` <small>read only</small>`}</h2>
-      ${totals()} ${mayTrade() ? deposit() : ""}
-      ${account === null && mayTrade()
-        ? html`<p class="next">Start with a deposit of play money. Then choose a symbol and review an order.</p>`
-        : ""}
+      ${totals()} ${mayDeposit() ? deposit() : ""}
+      ${account === null && mayTrade() ? html`<p class="next">${firstStep}</p>` : ""}
     </section>
     <div class="columns">
-      ${watchlist()} ${mayTrade() ? ticket() : ""}
-      <div class="middle">${priceChart()} ${positions()}</div>
+      <div class="ordering">${mayTrade() ? ticket() : ""} ${latestFills()}</div>
+      <div class="middle">${positions()} ${openOrders()} ${activity()} ${mayTrade() ? allCommands() : ""}</div>
+      <div class="market">${priceChart()} ${watchlist()}</div>
     </div>
-    ${openOrders()} ${activity()} ${mayTrade() ? allCommands() : ""}
+    ${news()} ${sections()}
   `;
 }
+
+/** A narrow screen shows one section at a time. */
+function sections() {
+  const names = { portfolio: "Portfolio", order: mayTrade() ? "Order" : "Chart", watchlist: "Watchlist", activity: "Activity" };
+  const show = (/** @type {string} */ section) => {
+    change({ section });
+    scrollTo(0, 0);
+  };
+  return html`<div class="sections" role="group" aria-label="Sections">
+    ${Object.entries(names).map(([section, name]) => html`<button aria-pressed=${state.section === section} @click=${() => show(section)}>${name}</button>`)}
+  </div>`;
+}
+
+const mayDeposit = () => mayTrade() && (state.who?.role === "administrator" || isBeforeTypedCalls() || rules()?.deposits === "anyone");
 
 function deposit() {
   return html`<form name="add" @submit=${once(sendDeposit)}>
