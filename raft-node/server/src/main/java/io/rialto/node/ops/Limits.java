@@ -418,12 +418,6 @@ public final class Limits {
   /** Characters in the name of an API key. */
   public static final int API_KEY_NAME_LENGTH_MAX = 64;
 
-  /** People who can sign up with one invitation. */
-  public static final int INVITATION_SEATS_MAX = 10_000;
-
-  /** The longest life of an invitation. */
-  public static final int INVITATION_DAYS_MAX = 365;
-
   /** Log-ins refused within so long make one line in the list of such events. */
   public static final int LOG_INS_REFUSED_MILLIS = 1_000;
 

@@ -60,6 +60,12 @@ public record ChassisLimits(int sessionsMax, int sequenceWindow, int requestsMax
   /** Stored invitations. The oldest one that has ended makes room for a new one. */
   public static final int INVITATIONS_MAX = 100;
 
+  /** People who can sign up with one invitation. */
+  public static final int INVITATION_SEATS_MAX = 10_000;
+
+  /** The longest life of an invitation. */
+  public static final int INVITATION_DAYS_MAX = 365;
+
   /** The state says to so much when a log-in was used last. */
   public static final long LOG_IN_USE_MILLIS = 5 * 60_000;
 

@@ -7,12 +7,12 @@ import io.rialto.node.access.Token;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.Body;
+import io.rialto.node.machine.chassis.ChassisLimits;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Invitation;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Reply;
 import io.rialto.node.machine.chassis.Result;
-import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Caller;
@@ -88,12 +88,13 @@ public final class InvitationService extends InvitationsGrpc.InvitationsImplBase
   }
 
   private static Optional<String> fault(CreateInvitationRequest request) {
-    if (request.getSeats() < 1 || request.getSeats() > Limits.INVITATION_SEATS_MAX) {
-      return Optional.of("an invitation has 1 to " + Limits.INVITATION_SEATS_MAX + " seats");
+    if (request.getSeats() < 1 || request.getSeats() > ChassisLimits.INVITATION_SEATS_MAX) {
+      return Optional.of("an invitation has 1 to " + ChassisLimits.INVITATION_SEATS_MAX + " seats");
     }
     if (request.getLifeMillis() < TimeUnit.MINUTES.toMillis(1)
-        || request.getLifeMillis() > TimeUnit.DAYS.toMillis(Limits.INVITATION_DAYS_MAX)) {
-      return Optional.of("an invitation expires in 1m to " + Limits.INVITATION_DAYS_MAX + "d");
+        || request.getLifeMillis() > TimeUnit.DAYS.toMillis(ChassisLimits.INVITATION_DAYS_MAX)) {
+      return Optional.of(
+          "an invitation expires in 1m to " + ChassisLimits.INVITATION_DAYS_MAX + "d");
     }
     return Optional.empty();
   }
