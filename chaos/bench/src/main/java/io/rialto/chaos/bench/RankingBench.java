@@ -80,11 +80,14 @@ public record RankingBench(LoadPlan plan, int rounds) {
       openAccounts(client, screen);
       measured.awaitIdle();
       load.start();
-      rankDuring(client, () -> load.warmUp(plan.warmUp().toSeconds()));
+      List<RankingOutcome.Read> warmUp =
+          rankDuring(client, 0, () -> load.warmUp(plan.warmUp().toSeconds()));
+      long warmIndex = warmUp.get(warmUp.size() - 1).logIndex();
       long seconds = plan.window().toSeconds();
       for (int round = 0; round < rounds; round++) {
         alone.addAll(load.measure(seconds).latencies());
-        reads.addAll(rankDuring(client, () -> beside.addAll(load.measure(seconds).latencies())));
+        reads.addAll(
+            rankDuring(client, warmIndex, () -> beside.addAll(load.measure(seconds).latencies())));
       }
       load.drain();
       LoadCounts counts = load.counts();
@@ -147,8 +150,11 @@ public record RankingBench(LoadPlan plan, int rounds) {
     void run() throws IOException, InterruptedException;
   }
 
-  /** Reads whole rankings back to back, and finishes the last one before the next phase. */
-  private List<RankingOutcome.Read> rankDuring(RialtoClient client, Phase phase)
+  /**
+   * Reads whole rankings back to back, and finishes the last one before the next phase. One up to
+   * {@code warmIndex} is left out: the node has kept it from the warm-up.
+   */
+  private List<RankingOutcome.Read> rankDuring(RialtoClient client, long warmIndex, Phase phase)
       throws IOException, InterruptedException {
     AtomicBoolean isOver = new AtomicBoolean();
     FutureTask<List<RankingOutcome.Read>> reader =
@@ -156,8 +162,11 @@ public record RankingBench(LoadPlan plan, int rounds) {
             () -> {
               List<RankingOutcome.Read> reads = new ArrayList<>();
               do {
-                reads.add(readRanking(client));
-              } while (!isOver.get());
+                RankingOutcome.Read read = readRanking(client);
+                if (read.logIndex() > warmIndex) {
+                  reads.add(read);
+                }
+              } while (!isOver.get() || reads.isEmpty());
               return reads;
             });
     new Thread(reader, "ranking-reader").start();
