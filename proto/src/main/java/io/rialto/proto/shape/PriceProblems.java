@@ -1,7 +1,5 @@
 package io.rialto.proto.shape;
 
-import io.rialto.proto.cluster.PriceHealth;
-
 /** Why a symbol gets no usable price: the values of {@code MissingPrice.reason}, and their text. */
 public final class PriceProblems {
   public static final String KEY_REJECTED = "KEY_REJECTED";
@@ -41,15 +39,12 @@ public final class PriceProblems {
   }
 
   /** A sentence that says why orders are not being checked; empty if they are. */
-  public static String unchecked(PriceHealth health) {
-    return health.getUncheckedReason().isEmpty()
-        ? ""
-        : "Open orders are not being checked: " + text(health.getUncheckedReason()) + ".";
+  public static String unchecked(String reason) {
+    return reason.isEmpty() ? "" : "Open orders are not being checked: " + text(reason) + ".";
   }
 
   /** A sentence that counts the symbols that a move has halted; empty if there are none. */
-  public static String halted(PriceHealth health) {
-    long count = health.getHaltedByMove();
+  public static String halted(long count) {
     return count == 0
         ? ""
         : "A price move has halted " + count + (count == 1 ? " symbol." : " symbols.");

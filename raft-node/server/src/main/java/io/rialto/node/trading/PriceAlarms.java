@@ -21,13 +21,14 @@ final class PriceAlarms {
 
   void saw(PriceHealth health, long nowNanos) {
     warnedNanos.values().removeIf(warned -> nowNanos - warned >= REPEAT_NANOS);
-    String unchecked = PriceProblems.unchecked(health);
+    String unchecked = PriceProblems.unchecked(health.getUncheckedReason());
     if (!unchecked.isEmpty() && warnedNanos.putIfAbsent(unchecked, nowNanos) == null) {
       warn.accept(unchecked);
     }
     if (health.getHaltedByMove() > halted) {
       warn.accept(
-          PriceProblems.halted(health) + " See `rialto halts`, then enter the split or resume.");
+          PriceProblems.halted(health.getHaltedByMove())
+              + " See `rialto halts`, then enter the split or resume.");
     }
     halted = health.getHaltedByMove();
   }

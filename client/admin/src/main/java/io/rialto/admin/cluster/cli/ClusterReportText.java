@@ -51,7 +51,7 @@ final class ClusterReportText {
     report.quoteFigures().ifPresent(figures -> text.append(line(figures)));
     service(text, "quote simulator", report.quoteSimulator());
     PriceHealth prices = prices(report);
-    Stream.of(unchecked(prices), PriceProblems.halted(prices))
+    Stream.of(unchecked(prices), PriceProblems.halted(prices.getHaltedByMove()))
         .filter(sentence -> !sentence.isEmpty())
         .forEach(sentence -> text.append(sentence).append(System.lineSeparator()));
     text.append(builds(report));
@@ -92,7 +92,7 @@ final class ClusterReportText {
   private static String unchecked(PriceHealth prices) {
     return prices.getUncheckedSymbols() == 0
         ? ""
-        : (PriceProblems.unchecked(prices)
+        : (PriceProblems.unchecked(prices.getUncheckedReason())
                 + " Symbols with open orders and no price: "
                 + prices.getUncheckedSymbols()
                 + ".")

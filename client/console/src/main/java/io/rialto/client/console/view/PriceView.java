@@ -22,13 +22,13 @@ record PriceView(PriceHealth health) {
         .put("perDay", source.hasPerDay() ? Long.valueOf(source.getPerDay()) : null)
         .put("dayLeft", source.hasPerDay() ? Long.valueOf(source.getDayLeft()) : null)
         .put("uncheckedReason", health.getUncheckedReason())
-        .put("uncheckedText", PriceProblems.unchecked(health))
+        .put("uncheckedText", PriceProblems.unchecked(health.getUncheckedReason()))
         .put("uncheckedSymbols", health.getUncheckedSymbols())
         .put("haltedByMove", health.getHaltedByMove());
   }
 
   Optional<Verdict> trouble() {
-    return warning(PriceProblems.unchecked(health), HELP)
+    return warning(PriceProblems.unchecked(health.getUncheckedReason()), HELP)
         .or(
             () ->
                 warning(
@@ -44,7 +44,7 @@ record PriceView(PriceHealth health) {
         .or(
             () ->
                 warning(
-                    PriceProblems.halted(health),
+                    PriceProblems.halted(health.getHaltedByMove()),
                     "See ./rialto halts, then enter the split or resume."))
         .or(
             () ->
