@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.workloads.cli.VirtualReplay;
 import io.rialto.workloads.cli.WorkloadVerbs;
@@ -67,6 +68,19 @@ class ReplayVerbTest {
     assertThat(json.at("/dump/events").asInt()).isEqualTo(1);
     assertThat(error.toString())
         .contains("malformed line 2: amount \"-5\" is not an amount", "[2] ADD,alice,-5");
+  }
+
+  @Test
+  void itWarnsOnlyWhereItUsesAPriceBudget() throws IOException {
+    assertThat(replay()).isZero();
+    assertThat(error.toString()).doesNotContain("price budget");
+
+    NodeStatus.Builder status = NodeStatus.newBuilder();
+    status.getQuotesBuilder().getHealthBuilder().getHttpSourceBuilder();
+    server.status = status.build();
+
+    assertThat(replay()).isZero();
+    assertThat(error.toString()).contains("price budget");
   }
 
   @Test

@@ -6,6 +6,9 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.rialto.client.scripted.InMemoryServer;
+import io.rialto.proto.cluster.ClusterGrpc;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.StatusRequest;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandBatch;
 import io.rialto.proto.trading.DumpLogChunk;
@@ -60,6 +63,7 @@ final class ScriptedTrading extends TradingGrpc.TradingImplBase implements InMem
   private volatile Function<SessionCommand, CompletableFuture<Reply>> script =
       command -> CompletableFuture.completedFuture(done());
   private volatile Function<Long, Reply> resolution = this::recorded;
+  volatile NodeStatus status = NodeStatus.getDefaultInstance();
   volatile ResultCode openingSessions = ResultCode.OK;
   private volatile String dump = "<?xml version=\"1.0\"?>\n<log/>";
 
@@ -67,6 +71,14 @@ final class ScriptedTrading extends TradingGrpc.TradingImplBase implements InMem
     server =
         NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
             .addService(this)
+            .addService(
+                new ClusterGrpc.ClusterImplBase() {
+                  @Override
+                  public void status(StatusRequest request, StreamObserver<NodeStatus> reply) {
+                    reply.onNext(status);
+                    reply.onCompleted();
+                  }
+                })
             .build()
             .start();
   }

@@ -4,6 +4,7 @@ import io.rialto.client.cli.ClusterPlace;
 import io.rialto.client.cli.Terminal;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.workloads.MalformedLine;
 import io.rialto.workloads.ReplayOptions;
 import io.rialto.workloads.ReplayReport;
@@ -18,9 +19,11 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -207,11 +210,25 @@ final class ReplayVerb implements Callable<Integer> {
         error.println("malformed " + unfit.get() + System.lineSeparator() + "nothing was sent");
         return ExitCodes.USAGE;
       }
+      if (hasPriceBudget(client, nodes.endpoints())) {
+        error.println(
+            "replay: warning: this cluster has a real price source. The file's quotes, and the triggers"
+                + " that it leaves armed, use the traders' price budget. Ctrl-C stops the replay.");
+        error.flush();
+      }
       return print(new Replayer(client, symbols.checked(source), options, view).run());
     } catch (IOException fault) {
       error.println("replay: stopped reading in the middle: " + Messages.of(fault));
       return ExitCodes.INCOMPLETE;
     }
+  }
+
+  private static boolean hasPriceBudget(RialtoClient client, List<String> endpoints) {
+    List<CompletableFuture<NodeStatus>> asked =
+        endpoints.stream().map(endpoint -> client.status(endpoint, 0)).toList();
+    return asked.stream()
+        .map(status -> status.exceptionally(silent -> NodeStatus.getDefaultInstance()).join())
+        .anyMatch(node -> node.getQuotes().getHealth().hasHttpSource());
   }
 
   private int print(ReplayReport report) {

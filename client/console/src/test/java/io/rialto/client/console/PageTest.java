@@ -17,6 +17,7 @@ import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.cluster.BackupFigures;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.PriceHealth;
 import io.rialto.proto.cluster.QuoteFigures;
 import io.rialto.proto.cluster.Role;
 import io.rialto.proto.trading.ResultCode;
@@ -174,6 +175,37 @@ class PageTest {
 
     node.status = leading("n1").build();
     assertThat(page.locator("#outage")).hasCount(0);
+  }
+
+  @Test
+  void theHeaderNamesThePriceSourceAndWarnsOfUncheckedOrders() {
+    NodeStatus.Builder status = leading("n1");
+    PriceHealth.Builder health = status.getQuotesBuilder().getHealthBuilder();
+    health.setSourceName("simulated");
+    node.status = status.build();
+    assertThat(page.locator("#source")).hasText("Simulated prices");
+
+    health.setSourceName("finnhub").setUncheckedSymbols(1).setUncheckedReason("KEY_REJECTED");
+    health.getHttpSourceBuilder().setKeyRejected(true);
+    node.status = status.build();
+
+    assertThat(page.locator("#source")).hasText("Prices: Finnhub");
+    assertThat(page.locator("#outage")).containsText("not being checked");
+    assertThat(page.locator("#link")).hasText("degraded");
+    assertThat(page.locator("#proxy")).hasText("API key rejected");
+  }
+
+  @Test
+  void anAdministratorIsToldOfHaltsByAMove() {
+    String halts =
+        """
+        {"kind": "done", "reply": {"halts": [{"symbol": "NVDA", "reason": "move"}, {"symbol": "OLD", "reason": "delisted"}]}}
+        """;
+    page.route("**/call/method", call -> call.fulfill(new Route.FulfillOptions().setBody(halts)));
+
+    node.status = leading("n1").setRowForm(7).build();
+
+    assertThat(page.locator("#halted")).containsText("A price move has halted NVDA.");
   }
 
   @Test
