@@ -128,7 +128,7 @@ export function logIn() {
       : ""}
     <details>
       <summary>Forgot your password, or have a code?</summary>
-      <p class="faint">An administrator can give you a reset code.</p>
+      <p class="faint">Enter a reset code from an administrator.</p>
       <form @submit=${entry("password")}>
         ${nameField()}
         <label>Code <input name="code" autocomplete="one-time-code" spellcheck="false" required></label>

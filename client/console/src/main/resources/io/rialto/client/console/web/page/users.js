@@ -4,6 +4,7 @@ import { userFault } from "./account.js";
 import { adminPage, apply, field, panel, select, tell, when } from "./admin.js";
 import { polled, refresh } from "./calls.js";
 import { confirmed } from "./dialog.js";
+import { age } from "./figures.js";
 import { action, once, submit } from "./gesture.js";
 import { invitations, seatsTaken } from "./invitations.js";
 import { ask } from "./link.js";
@@ -75,7 +76,7 @@ function find(event) {
 /** @param {User} entry */
 function row(entry) {
   const { user, role, isPremium, isDisabled, hasPassword, lastUsed } = entry;
-  const seen = lastUsed === 0 ? "logged out" : `seen ${when(lastUsed)}`;
+  const seen = lastUsed === 0 ? "logged out" : `seen ${age((state.frames.at(-1)?.timeMillis ?? lastUsed) - lastUsed)} ago`;
   const status = hasPassword ? seen : "no password";
   return [
     html`<a href="#trade/${encodeURIComponent(user)}">${user}</a>`,
