@@ -24,6 +24,7 @@ await picture("console-break", "#break", async (page) => {
   await page.click("text=Kill the leader");
   await page.click("button[aria-label^=Start]");
   await page.waitForSelector(".claims .holds", { timeout: 120_000 });
+  await page.getByLabel("Dismiss").click();
 });
 await picture("console-trade", "#trade/alice", async (page) => {
   /** @param {string} side @param {string} symbol @param {string} shares @param {string} [limit] */

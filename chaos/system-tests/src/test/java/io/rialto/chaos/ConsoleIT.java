@@ -207,24 +207,15 @@ class ConsoleIT {
     Locator gone = page.locator("tr:has(.down)");
     assertThat(gone.locator("th")).hasText(leader);
     assertThat(page.locator("#killed")).hasText(leader);
-    gone.getByText("Start").click();
-    shows(page.locator(".claims"), "state hashes match");
+    press("Stop");
     assertThat(page.locator(".claims .holds")).hasCount(4);
+    assertThat(page.locator("#answered")).not().containsText("6,000");
+    gone.getByText("Start").click();
+    shows(page.locator("#said"), "started");
     page.navigate(address);
     shows(page.locator(".verdict"), "3 of 3 nodes");
     shows(page.locator(".events"), "after the previous one was lost");
-  }
-
-  @Test
-  void aStoppedTestChecksWhatItSentAndTheSearchLeavesOutItsAccounts() {
-    page.navigate(address + "#break");
-    press("Send commands");
-    assertThat(page.locator("progress")).hasAttribute("value", Pattern.compile("^[1-9]"));
-
-    press("Stop");
-
-    assertThat(page.locator(".claims .holds")).hasCount(4);
-    assertThat(page.locator("#answered")).not().containsText("6,000");
+    assertThat(page.locator(".nodes td:text-is('matches')")).hasCount(3);
     String search =
         "async (search) => (await (await import('/link.js')).ask('accounts', { search })).users";
     assertThat(page.evaluate(search, "001")).isEqualTo(List.of());

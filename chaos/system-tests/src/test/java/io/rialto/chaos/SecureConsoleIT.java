@@ -305,6 +305,8 @@ class SecureConsoleIT {
           busy -> busy.fulfill(new Route.FulfillOptions().setStatus(503)),
           new Page.RouteOptions().setTimes(1));
       guest.navigate(link);
+      logIn(guest, "prove-001", PASSWORD);
+      assertThat(guest.locator(".log-in .fault")).containsText("reserved");
       logIn(guest, "kim", PASSWORD);
       assertThat(guest.locator(".menu")).containsText("kim");
       assertThat(guest.url()).endsWith("#trade");

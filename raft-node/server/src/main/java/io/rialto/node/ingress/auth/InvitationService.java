@@ -141,7 +141,9 @@ public final class InvitationService extends InvitationsGrpc.InvitationsImplBase
   public void acceptInvitation(
       AcceptInvitationRequest request, StreamObserver<InvitationReply> out) {
     if (isRefused(
-        CommandShape.checkUser(request.getUser()).or(() -> passwords.fault(request.getPassword())),
+        CommandShape.checkUser(request.getUser())
+            .or(() -> reserved(request.getUser()))
+            .or(() -> passwords.fault(request.getPassword())),
         out)) {
       return;
     }
@@ -161,6 +163,13 @@ public final class InvitationService extends InvitationsGrpc.InvitationsImplBase
             call.run(() -> signUp(secret, request, out));
           }
         });
+  }
+
+  /** The ranking would leave such a trader out. */
+  private static Optional<String> reserved(String user) {
+    return user.startsWith("prove-")
+        ? Optional.of("names that begin with prove- are reserved for test accounts")
+        : Optional.empty();
   }
 
   private void signUp(
