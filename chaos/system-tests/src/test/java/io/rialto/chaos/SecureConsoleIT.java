@@ -289,6 +289,10 @@ class SecureConsoleIT {
       Locator administrators = page.locator(".users tr:has-text('administrator') a");
       assertThat(administrators).hasText(new String[] {"carol", "root"});
       assertThat(administrators.first()).hasAttribute("href", "#trade/carol");
+      page.setViewportSize(360, 740);
+      assertThat(page.locator(".users").evaluate("it => it.scrollWidth - it.clientWidth"))
+          .as("the buttons fit a phone")
+          .isEqualTo(0);
     }
   }
 

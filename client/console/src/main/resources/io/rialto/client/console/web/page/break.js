@@ -75,7 +75,7 @@ function test({ members, proof }) {
 
 /** @param {Proof} proof */
 function verdict(proof) {
-  return html`<dl class="figures">
+  return html`<dl class="metrics">
       <div><dt>Replies</dt><dd id="answered">${whole(proof.answered)} <span>${proof.sent ? `of ${whole(proof.sent)}` : ""}</span></dd></div>
       <div><dt>Longest stall</dt><dd id="silence">${whole(proof.silenceMillis)} ms</dd></div>
       <div><dt>In flight then</dt><dd>${whole(proof.underWayThen)}</dd></div>

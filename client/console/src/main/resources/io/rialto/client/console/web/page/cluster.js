@@ -74,7 +74,7 @@ function verdict({ verdict: { level, text, help } }) {
 /** @param {Frame} frame */
 function service(frame) {
   const { service: now, backup } = frame;
-  return html`<dl class="figures">
+  return html`<dl class="metrics">
     <div><dt>${past("commandsPerSecond", "Commands/s")}</dt><dd>${whole(now.commandsPerSecond)}</dd></div>
     <div><dt>${past("halfMillis", "Latency, p50")}</dt><dd>${duration(now.halfMillis)}</dd></div>
     <div><dt>${past("mostMillis", "Latency, p99")}</dt><dd>${duration(now.mostMillis)}</dd></div>
