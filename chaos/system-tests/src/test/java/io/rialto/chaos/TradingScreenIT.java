@@ -249,6 +249,11 @@ class TradingScreenIT {
       assertThat(rows).hasCount(6);
       assertThat(rows.nth(4)).containsText("Bought PAM");
       assertThat(rows.nth(4).locator("[data-heading=Shares]")).hasText(Long.toString(shares));
+      String log = address + "audit-log.xml?user=pam";
+      assertThat(page.request().get(log).text()).contains("<quoteServer>");
+      assertThat(page.request().get(log + "&quotes=0").text())
+          .contains("COMMIT_BUY")
+          .doesNotContain("<quoteServer>");
       assertThat(client.priceHistory("pam")).isNotEmpty();
     }
   }

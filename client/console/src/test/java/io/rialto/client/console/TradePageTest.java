@@ -169,14 +169,16 @@ class TradePageTest {
   @Test
   void whenRowsMoveTheFocusFollowsAndThePointerIsIgnored() throws IOException {
     open(7);
-    page.getByLabel("Cancel limit buy of 100 APPL").hover();
+    page.getByLabel("Cancel limit sell of 100 KO").hover();
     page.getByLabel("Cancel limit buy of 100 APPL").focus();
     page.evaluate(
         """
         () => {
-          const { x, y } = document.activeElement.getBoundingClientRect();
-          new MutationObserver(() => (window.hit ??= document.elementFromPoint(x + 9, y + 9)))
-            .observe(document.querySelector(".open-orders tbody"), { childList: true });
+          const rows = document.querySelector(".open-orders tbody");
+          new MutationObserver(() => {
+            const { x, y } = rows.lastElementChild.querySelector("button").getBoundingClientRect();
+            window.hit ??= document.elementFromPoint(x + 9, y + 9);
+          }).observe(rows, { childList: true });
         }
         """);
 

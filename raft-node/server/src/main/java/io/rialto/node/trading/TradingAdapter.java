@@ -247,6 +247,9 @@ public final class TradingAdapter implements MachineAdapter {
     TradingXml events = new TradingXml(xml);
     for (AuditEvent event :
         request.getWithFills() ? AuditBlocks.decodeWithFills(block) : AuditBlocks.decode(block)) {
+      if (request.getWithoutQuotes() && event instanceof AuditEvent.QuoteServer) {
+        continue;
+      }
       if (user.isEmpty() || event.user().equals(user)) {
         events.write(event);
       }

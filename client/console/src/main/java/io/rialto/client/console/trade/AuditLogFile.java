@@ -23,7 +23,8 @@ import org.eclipse.jetty.util.Callback;
  * The audit log as a file to keep: {@code /audit-log.xml?user=NAME&from=INDEX&up-to=INDEX}; without
  * a user everybody's. It passes through no faster than the browser takes it. With {@code latest=N}
  * it is one page, and a header says where that begins; {@code fills=1} adds the shares of fills,
- * and {@code limited=1} accepts a history that the visitor's tier cuts short.
+ * {@code quotes=0} leaves quotes out, and {@code limited=1} accepts a history that the visitor's
+ * tier cuts short.
  */
 public final class AuditLogFile implements Request.Handler {
 
@@ -53,6 +54,7 @@ public final class AuditLogFile implements Request.Handler {
             .setUpToLogIndex(number(request, "up-to"))
             .setLatestEntries((int) Math.min(Integer.MAX_VALUE, number(request, "latest")))
             .setWithFills(number(request, "fills") == 1)
+            .setWithoutQuotes(Query.text(request, "quotes").equals("0"))
             .setAcceptsLimitedHistory(number(request, "limited") == 1)
             .build();
     response

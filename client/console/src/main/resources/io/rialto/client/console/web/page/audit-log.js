@@ -8,6 +8,9 @@ import { change, state } from "./state.js";
 const PAGE_LOG_ENTRIES = 100;
 const EXPORT_LOG_ENTRIES = 5_000;
 const AGAIN_MILLIS = 3_000;
+
+/** When one price fills a whole group's orders, the console turns some of their pages away for a moment. */
+const QUIET_FAILURES = 2;
 const UPGRADE_LOOK_MILLIS = 5_000;
 const READ_MILLIS = 60_000;
 
@@ -29,7 +32,7 @@ export const auditLogAddress = (user) => `${place()}/audit-log.xml?user=${encode
  *   nothing older can be read; limitedBefore: the log index before which the tier hides events, or 0
  */
 async function read(user, range) {
-  const address = `${auditLogAddress(user)}&fills=1&${range}`;
+  const address = `${auditLogAddress(user)}&fills=1&quotes=0&${range}`;
   const response = await fetch(address, { credentials: "include", signal: AbortSignal.timeout(READ_MILLIS) });
   if (response.status === 403) throw new Unreadable("You may not see this account's activity.");
   if ([409, 502].includes(response.status) && response.headers.get("Content-Type")?.startsWith("text/plain")) {
@@ -70,6 +73,8 @@ class AuditLog {
   /** @type {AuditEvent[]} */
   #events = [];
   #upTo = 0;
+  #olderCount = PAGE_LOG_ENTRIES;
+  #failures = 0;
   #isReading = false;
   #isUnreadable = false;
 
@@ -89,18 +94,19 @@ class AuditLog {
     try {
       if (isBehind) await this.#readNewer(upTo);
       else if (mayBeUpgraded) await this.#lookForUpgrade();
-      else await this.#readOlder(PAGE_LOG_ENTRIES);
+      else await this.#readOlder(this.#olderCount);
+      this.#failures = 0;
       this.trouble = "";
     } catch (failure) {
       this.#isUnreadable = failure instanceof Unreadable;
       const isExplained = failure instanceof Unreadable || failure instanceof Archived;
-      this.trouble = isExplained ? failure.message : "The activity cannot be read now.";
+      if (++this.#failures > QUIET_FAILURES || isExplained) this.trouble = isExplained ? failure.message : "The activity cannot be read now.";
       if (failure instanceof Archived) this.notice = "";
     }
     setTimeout(() => {
       this.#isReading = false;
       change({});
-    }, this.trouble ? AGAIN_MILLIS : 0);
+    }, this.trouble ? AGAIN_MILLIS : (Math.random() * this.#failures * AGAIN_MILLIS) / QUIET_FAILURES);
     change({});
   }
 
@@ -118,6 +124,8 @@ class AuditLog {
     const { events, from, limitedBefore } = await read(this.user, `latest=${count}&up-to=${this.from - 1}`);
     this.#begin(from, Math.min(limitedBefore, this.from));
     this.#keep([...events, ...this.#events]);
+    // Every quote for an open order is an entry, so thousands can lie between two events.
+    this.#olderCount = events.length < PAGE_LOG_ENTRIES ? Math.min(EXPORT_LOG_ENTRIES, 4 * count) : PAGE_LOG_ENTRIES;
   }
 
   /** @param {number} from @param {number} limitedBefore */
