@@ -2,8 +2,14 @@ package io.rialto.node.simulation;
 
 import com.google.protobuf.Message;
 import io.rialto.client.sdk.Commands;
+import io.rialto.proto.calls.HaltSymbolRequest;
 import io.rialto.proto.calls.MakeTransferRequest;
 import io.rialto.proto.calls.PlaceOrderRequest;
+import io.rialto.proto.calls.ResetAccountRequest;
+import io.rialto.proto.calls.ResumeSymbolRequest;
+import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.calls.SettleSymbolRequest;
+import io.rialto.proto.calls.SplitSymbolRequest;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
 import java.util.ArrayList;
@@ -49,7 +55,7 @@ final class CommandMix {
   private final Chance chance;
   private final boolean hasTypedCalls;
 
-  /** Each with a client id of its own; any client repeats them. */
+  /** No two have the same client id; any client repeats them. */
   private final List<Command> calls = new ArrayList<>();
 
   CommandMix(World world) {
@@ -62,8 +68,37 @@ final class CommandMix {
       return chance.of(calls).toBuilder().setNumber(number).build();
     }
     Message request = chance.percent(30) ? transfer("t" + number) : order("o" + number);
+    if (chance.percent(10)) {
+      request = administration("a" + number);
+    }
     calls.add(Commands.call(user, request).toBuilder().setNumber(number).build());
     return calls.get(calls.size() - 1);
+  }
+
+  /** Only the last symbol is halted, so that the others keep trading. */
+  private Message administration(String clientId) {
+    String symbol = SYMBOLS.get(SYMBOLS.size() - 1);
+    return chance.of(
+        List.<Message>of(
+            SetRulesRequest.newBuilder()
+                .setStartingCashCents(9_000)
+                .setFills(chance.percent(30) ? "next-price" : "latest-price")
+                .build(),
+            ResetAccountRequest.newBuilder().setClientId(clientId).build(),
+            SplitSymbolRequest.newBuilder()
+                .setClientId(clientId)
+                .setSymbol(symbol)
+                .setNewShares(chance.of(List.of(1, 3)))
+                .setOldShares(2)
+                .setPriceCents(700)
+                .build(),
+            SettleSymbolRequest.newBuilder()
+                .setClientId(clientId)
+                .setSymbol(symbol)
+                .setPriceCents(700)
+                .build(),
+            HaltSymbolRequest.newBuilder().setSymbol(symbol).build(),
+            ResumeSymbolRequest.newBuilder().setSymbol(symbol).build()));
   }
 
   private Message transfer(String clientId) {

@@ -275,14 +275,18 @@ final class Simulation {
     } else if (event instanceof AuditEvent.TransferMade made) {
       Examiner.check(audited.add(made.transfer().getClientId()), "%s is made twice", made);
     }
-    if (event instanceof AuditEvent.SystemEvent system) {
+    if (event instanceof AuditEvent.SystemEvent system
+        && system.command() != CommandKind.ADD
+        && system.fundsCents() > 0) {
       boolean expired = system.command() == CommandKind.BUY || system.command() == CommandKind.SELL;
       world.met(expired ? Happening.ORDER_EXPIRED : Happening.TRIGGER_FIRED);
     }
   }
 
   private void seeOrder(Order order) {
-    String step = order.getStatus().equals("open") ? " is placed" : " ends";
+    String ofOpen =
+        order.getCancelRequestedMillis() == 0 ? " is placed" : " has its cancel requested";
+    String step = order.getStatus().equals("open") ? ofOpen : " ends";
     Examiner.check(audited.add(order.getClientId() + step), "%s%s twice", order, step);
     if (order.getStatus().equals("filled")) {
       world.met(Happening.ORDER_FILLED);
