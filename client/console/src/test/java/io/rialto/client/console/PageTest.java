@@ -164,6 +164,7 @@ class PageTest {
     node.status = leading("n1").setQuotes(QuoteFigures.newBuilder().setFetched(1)).build();
 
     assertThat(page.locator("#fetched")).hasText("950");
+    assertThat(page.locator(".price-source")).containsText("47.50");
   }
 
   @Test

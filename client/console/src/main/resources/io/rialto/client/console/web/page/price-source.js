@@ -54,7 +54,7 @@ export function priceSource(frame) {
       <div><dt>Source</dt><dd>${source() || "unknown"}</dd></div>
       <div><dt>Status</dt><dd id="proxy">${verdict.level === "trouble" ? "unknown" : status}</dd></div>
       <div><dt>Prices fetched</dt><dd id="fetched">${whole(service.pricesFetched)}</dd></div>
-      ${lastSource === "quote-server" ? html`<div><dt>Cost, USD</dt><dd>${cost}</dd></div>` : ""}
+      ${!frame.hasRealPrices && service.pricesFetched > 0 ? html`<div><dt>Cost at ${REQUEST_CENTS} cents each</dt><dd>${cost}</dd></div>` : ""}
       ${budget("Budget left this minute", prices?.minuteLeft, prices?.perMinute)} ${budget("Budget left today", prices?.dayLeft, prices?.perDay)}
     </dl>
   </section>`;
