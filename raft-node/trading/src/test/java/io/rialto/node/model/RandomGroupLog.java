@@ -135,7 +135,7 @@ final class RandomGroupLog {
   private Operation operation() {
     Command command = calls.commands.next();
     sent.add(
-        index < upgradeIndex || random.nextBoolean()
+        index < upgradeIndex || random.nextBoolean() || command.user().isEmpty()
             ? command
             : calls.next(command.user(), command.number()));
     MachineCommand chosen =
