@@ -18,7 +18,7 @@ import java.util.List;
  * pages.
  */
 public final class Ranking {
-  /** Of the accounts that `prove` creates. */
+  /** Of the accounts into which `prove` deposits, whoever has signed up under such a name. */
   private static final String TEST_PREFIX = "prove-";
 
   /**
@@ -63,9 +63,8 @@ public final class Ranking {
     AccountReader.users(
         state,
         user -> {
-          if (needsUser
-              ? isEnabled(AccessReader.user(state, user))
-              : !user.startsWith(TEST_PREFIX)) {
+          if (!user.startsWith(TEST_PREFIX)
+              && (!needsUser || isEnabled(AccessReader.user(state, user)))) {
             lines.add(Line.of(valuation.of(user, 0).orElseThrow()));
           }
           if (lines.size() == 2 * MachineLimits.RANKED_MAX) {
