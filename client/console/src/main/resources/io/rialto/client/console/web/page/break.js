@@ -78,7 +78,7 @@ function verdict(proof) {
   return html`<dl class="metrics">
       <div><dt>Replies</dt><dd id="answered">${whole(proof.answered)} <span>${proof.sent ? `of ${whole(proof.sent)}` : ""}</span></dd></div>
       <div><dt>Longest stall</dt><dd id="silence">${whole(proof.silenceMillis)} ms</dd></div>
-      <div><dt>In flight then</dt><dd>${whole(proof.underWayThen)}</dd></div>
+      <div><dt>Stalled commands</dt><dd>${whole(proof.underWayThen)}</dd></div>
       <div><dt>Killed</dt><dd id="killed">${proof.killed || "none"}</dd></div>
     </dl>
     ${proof.isOver ? "" : html`<progress aria-label="Replies" max=${proof.sent || 1} value=${proof.answered}></progress>`}

@@ -36,6 +36,8 @@ const EVENTS = new Map([
 /** A node lists all of its users for each read. */
 const POLL_MILLIS = 30_000;
 
+const TIERS_NOTE = html`<p class="note">History is how far back a user can read, such as 30m or 90d.</p>`;
+
 let search = "";
 
 /** @returns {Promise<{ users: User[], count: number, tiers: Tier[], log: AccessEvent[], logFault?: string }>} */
@@ -96,7 +98,7 @@ function tierForm({ tier, history, commandsPerSecond, burst, quotesPerMinute }) 
     field(label, name, { value: String(value || ""), placeholder, isRequired: false });
   return html`<h3>${tier === "premium" ? "Premium" : "Free"}</h3>
     <form name=${tier} class="form-row" aria-label="The ${tier} tier" @submit=${once(save)}>
-      ${limit("History (90d)", "history", history)} ${limit("Commands/s", "commandsPerSecond", commandsPerSecond)}
+      ${limit("History", "history", history)} ${limit("Commands/s", "commandsPerSecond", commandsPerSecond)}
       ${limit("Burst", "burst", burst, "default")} ${limit("Quotes/min", "quotesPerMinute", quotesPerMinute)} ${submit("Save")}
     </form>`;
 }
@@ -124,7 +126,7 @@ export function users() {
           ${table(["User", "Role", "Tier", "Status", "#Actions"], shown, ({ user }) => user, row, "No users found.")}
           ${count > shown.length ? html`<p class="empty">${shown.length} of ${count} users. Search to see others.</p>` : ""}`,
       )}
-      <div class="stack">${invitations()} ${tiers.length === 0 ? "" : panel("tiers", "Tiers", tiers.map(tierForm))}</div>
+      <div class="stack">${invitations()} ${tiers.length === 0 ? "" : panel("tiers", "Tiers", [TIERS_NOTE, tiers.map(tierForm)])}</div>
     </div>
     ${panel(
       "access-log",
