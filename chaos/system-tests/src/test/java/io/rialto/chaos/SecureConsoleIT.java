@@ -454,6 +454,7 @@ class SecureConsoleIT {
       page.navigate(url + "#trade/nina");
       logIn(page, "root", rootPassword);
       new TradingScreen(page).deposit("7");
+      assertThat(page.locator("form[name=add]")).containsText("Warning: there is no user nina");
       assertThat(page.locator("#available")).hasText("7.00");
       assertThat(context.cookies()).singleElement().matches(cookie -> cookie.secure);
 

@@ -34,7 +34,7 @@ export const nameOf = (kind) => COMMANDS.find((command) => command.kind === kind
 
 /** @param {Answer} answer @returns {string} what became of it */
 export function words(answer) {
-  if (answer.kind === "done") return answer.text ?? done(answer);
+  if (answer.kind === "done") return (answer.text ?? done(answer)) + (answer.warning ? ` Warning: ${answer.warning}` : "");
   return answer.kind === "retry" ? `Nothing happened: ${answer.message.replace(/^[A-Z_]+: /u, "")}.` : refused(answer);
 }
 

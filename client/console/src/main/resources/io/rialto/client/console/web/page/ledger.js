@@ -44,9 +44,11 @@ const at = (price) => (price ? ` at ${money(price)}` : "");
 
 /** @param {AuditEvent} event a debugEvent @returns {Entry[]} of a transfer, or of a change of an order other than its fill */
 function outcomeOf(event) {
-  const { transfer, status, type, shares = "0", amount = "", reason = "", price, cancelRequested } = fieldsOf(event);
+  const { transfer, status, type, shares = "0", amount = "", reason = "", price, fills, cancelRequested } = fieldsOf(event);
   const why = reason && `: ${reason.toLowerCase().replaceAll("_", " ")}`;
   if (transfer) return [entry(event, KINDS[status] ?? KINDS[type], { amount, detail: why && type + why })];
+  // Its fill follows at once.
+  if (status === "open" && type === "market" && fills !== "next-price") return [];
   const kind = status === "open" && cancelRequested ? "Cancel requested" : KINDS[status];
   const detail = `${type} ${event.command?.toLowerCase()}${at(price)}${why}`;
   return kind ? [entry(event, kind, { shares: Number(shares), detail, endsOrder: status !== "open" })] : [];

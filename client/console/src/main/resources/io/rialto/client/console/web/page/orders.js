@@ -49,7 +49,7 @@ export function outcomes(list, hidesSuccess = false) {
 export function outcome(origin, hidesSuccess = false) {
   const sent = latest(origin);
   let text = "";
-  if (sent && !(hidesSuccess && sent.answer?.kind === "done")) text = sent.answer ? words(sent.answer) : sent.trouble || "Sending…";
+  if (sent && !(hidesSuccess && sent.answer?.kind === "done" && !sent.answer.warning)) text = sent.answer ? words(sent.answer) : sent.trouble || "Sending…";
   return html`<p class="outcome ${sent?.answer?.kind ?? "waits"}" role="status">${text}</p>`;
 }
 

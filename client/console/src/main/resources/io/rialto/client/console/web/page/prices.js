@@ -7,6 +7,7 @@ import { send } from "./orders.js";
 import { state } from "./state.js";
 
 const AGAIN_MILLIS = 30_000;
+const MINUTE_MILLIS = 60_000;
 const SEEN_MAX = 300;
 
 /** The log's history is coarser than the quotes that arrive while a symbol is shown. */
@@ -79,5 +80,7 @@ export function pricesOf(symbol) {
   const past = polled(key, AGAIN_MILLIS, () => ask("prices", { symbol }), last.fetchedAt).value ?? [];
   // The history begins again after a split.
   const start = past[0]?.[0] ?? 0;
+  // Its first minute has one price, which each quote replaces.
+  if (past.length === 1 && Math.floor(start / MINUTE_MILLIS) === Math.floor(last.fetchedAt / MINUTE_MILLIS)) return [[last.fetchedAt, last.price]];
   return [...new Map([...past, ...seen.prices])].filter(([time]) => time >= start).sort(([one], [other]) => one - other);
 }

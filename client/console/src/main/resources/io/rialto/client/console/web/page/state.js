@@ -45,7 +45,7 @@
  *   detail?: string | null, sourceTime?: number | null, order: number | null, expiresAt: number | null,
  *   symbol: string | null, price: string | null, shares: number | null, amount: string | null,
  *   needed: string | number | null, available: string | number | null, user: string | null,
- *   text?: string, reply?: any, quoteTime?: number | null }} Answer
+ *   text?: string, warning?: string, reply?: any, quoteTime?: number | null }} Answer
  * @typedef {{ id: string, order: Record<string, string>, answer: Answer | null, trouble: string, isOver: boolean,
  *   origin: string, event: string[][] | null }} Sent
  */
