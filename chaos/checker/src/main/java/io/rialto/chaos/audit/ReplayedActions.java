@@ -88,7 +88,7 @@ final class ReplayedActions {
               halts.referenceCents(symbol) * terms.getOldShares() / terms.getNewShares());
       action.setCashPriceCents(knownCents(terms) > 0 ? knownCents(terms) : expectedCents);
     }
-    String reason = broken(action.build(), errorMessage);
+    String reason = broken(action.build(), expectedCents, errorMessage);
     if (reason.isEmpty()) {
       queue.add(
           new ReplayedAction(
@@ -110,27 +110,32 @@ final class ReplayedActions {
         : halts.of(split.getSymbol()).getToPriceCents();
   }
 
-  private String broken(Action action, String errorMessage) {
+  private String broken(Action action, long expectedCents, String errorMessage) {
     if (isRunning(action.getUser(), action.getSymbol(), errorMessage)) {
       return "ACTION_RUNNING";
     }
     if (queue.size() >= RUNNING_MAX && errorMessage.endsWith("actions run at a time")) {
       return "TOO_MANY_ACTIONS";
     }
-    if (!action.getType().equals("split")) {
-      return action.getType().equals("reset") && effects.account(action.getUser()) == null
-          ? "UNKNOWN_USER"
-          : "";
+    if (action.getType().equals("reset")) {
+      return effects.account(action.getUser()) == null ? "UNKNOWN_USER" : "";
     }
     if (halts.of(action.getSymbol()).getReason().equals("delisted")) {
       return "SYMBOL_DELISTED";
     }
+    return action.getType().equals("split") ? brokenSplit(action, expectedCents) : "";
+  }
+
+  private String brokenSplit(Action action, long expectedCents) {
     if (halts.wasSplitAlike(action)) {
       return "ALREADY_SPLIT";
     }
-    return knownCents(action) == 0 && action.getNewShares() % action.getOldShares() != 0
-        ? "PRICE_NEEDED"
-        : "";
+    long cents = knownCents(action);
+    if (cents != action.getPriceCents()
+        && (2 * cents > 3 * expectedCents || 2 * expectedCents > 3 * cents)) {
+      return "RATIO_MISMATCH";
+    }
+    return cents == 0 && action.getNewShares() % action.getOldShares() != 0 ? "PRICE_NEEDED" : "";
   }
 
   /** Unless the call was rejected for it, an earlier action on its subject must be over. */

@@ -78,6 +78,11 @@ final class GroupText {
             + action.getHoldings()
             + ", orders and triggers canceled: "
             + action.getOrders());
+    if (action.getStatus().equals("completed")
+        && !action.getSymbol().isEmpty()
+        && action.getHoldings() == 0) {
+      lines.add("warning: nobody held " + action.getSymbol() + "; check its spelling");
+    }
     if (action.getCappedHoldings() > 0) {
       lines.add(
           "holdings not paid in full because of the cap on balances: "

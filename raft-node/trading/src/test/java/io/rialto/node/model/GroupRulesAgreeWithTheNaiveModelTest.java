@@ -26,9 +26,8 @@ class GroupRulesAgreeWithTheNaiveModelTest {
 
   @Test
   void randomLogsAgreeAreFairAndReachEveryReason() {
-    runSeeds(0, SEEDS);
-    assertThat(met)
-        .contains(
+    List<String> wanted =
+        List.of(
             "USE_ORDERS",
             "SYMBOL_HALTED",
             "PRICE_BELOW_MINIMUM",
@@ -40,6 +39,7 @@ class GroupRulesAgreeWithTheNaiveModelTest {
             "ACTION_RUNNING",
             "TOO_MANY_ACTIONS",
             "PRICE_NEEDED",
+            "RATIO_MISMATCH",
             "ALREADY_SPLIT",
             "SYMBOL_DELISTED",
             "canceled SPLIT",
@@ -65,6 +65,12 @@ class GroupRulesAgreeWithTheNaiveModelTest {
             "unknown value",
             "unknown deposits",
             "realized profit");
+    runSeeds(0, SEEDS);
+    // Any change of a rule shifts the logs, and with them the seed that has a rare case.
+    for (int seed = SEEDS; seed < 10 * SEEDS && !met.containsAll(wanted); seed++) {
+      runSeeds(seed, seed + 1);
+    }
+    assertThat(met).containsAll(wanted);
   }
 
   @Test

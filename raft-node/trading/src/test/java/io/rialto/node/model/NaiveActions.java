@@ -75,7 +75,9 @@ final class NaiveActions {
             .setSymbol(request.getSymbol())
             .setPriceCents(request.getPriceCents())
             .setCashPriceCents(request.getPriceCents()),
-        Verdict.DONE,
+        rules.halts.of(request.getSymbol()).getReason().equals("delisted")
+            ? Verdict.rejected("SYMBOL_DELISTED")
+            : Verdict.DONE,
         0);
   }
 
@@ -96,6 +98,9 @@ final class NaiveActions {
       verdict = Verdict.rejected("SYMBOL_DELISTED");
     } else if (repeats(request, call.now())) {
       verdict = Verdict.rejected("ALREADY_SPLIT");
+    } else if (price != request.getPriceCents()
+        && (price > 1.5 * expected || expected > 1.5 * price)) {
+      verdict = Verdict.rejected("RATIO_MISMATCH");
     } else if (price == 0 && request.getNewShares() % request.getOldShares() > 0) {
       verdict = Verdict.rejected("PRICE_NEEDED");
     }

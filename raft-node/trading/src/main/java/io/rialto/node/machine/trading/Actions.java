@@ -8,6 +8,7 @@ import io.rialto.node.machine.rows.RowEncoder;
 import io.rialto.node.machine.rows.Table;
 import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.ActionReply;
+import io.rialto.proto.calls.Halt;
 import io.rialto.proto.shape.SymbolSpelling;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -129,6 +130,10 @@ final class Actions {
             CallReply.rejected(
                 "TOO_MANY_ACTIONS",
                 "at most " + MachineLimits.ACTIONS_MAX + " actions run at a time"));
+  }
+
+  static Answer delisted(Halt halt) {
+    return CallReply.rejected("SYMBOL_DELISTED", halt.getSymbol() + " has been settled already");
   }
 
   static Answer running(String subject) {

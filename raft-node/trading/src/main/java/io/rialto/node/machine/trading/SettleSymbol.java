@@ -48,7 +48,14 @@ final class SettleSymbol implements CallRule.OfCommand<SettleSymbolRequest> {
 
   @Override
   public Answer execute(SettleSymbolRequest request, Invocation call) {
-    Answer answer = call.parts().actions().begin(terms(request).build(), Answer.done(), call);
+    Answer verdict =
+        call.parts()
+            .halts()
+            .of(symbol(request))
+            .filter(halt -> halt.getReason().equals(Halts.DELISTED))
+            .map(Actions::delisted)
+            .orElseGet(Answer::done);
+    Answer answer = call.parts().actions().begin(terms(request).build(), verdict, call);
     if (!answer.isRejected()) {
       call.parts().halts().beginAction(ReceiptFolder.actionIn(answer), "", 0, call);
     }

@@ -76,7 +76,7 @@ final class SplitSymbol implements CallRule.OfCommand<SplitSymbolRequest> {
     Answer answer =
         call.parts()
             .actions()
-            .begin(terms, verdict(request, halt, listing, knownCents, call), call);
+            .begin(terms, verdict(request, halt, listing, expectedCents, call), call);
     if (!answer.isRejected()) {
       halts.beginAction(ReceiptFolder.actionIn(answer), ratio(request), expectedCents, call);
     }
@@ -84,9 +84,9 @@ final class SplitSymbol implements CallRule.OfCommand<SplitSymbolRequest> {
   }
 
   private Answer verdict(
-      SplitSymbolRequest request, Halt halt, Listing listing, long knownCents, Invocation call) {
+      SplitSymbolRequest request, Halt halt, Listing listing, long expectedCents, Invocation call) {
     if (halt.getReason().equals(Halts.DELISTED)) {
-      return CallReply.rejected("SYMBOL_DELISTED", symbol(request) + " has been settled");
+      return Actions.delisted(halt);
     }
     if (listing.splitRatio().equals(ratio(request))
         && call.timeMillis() - listing.cutMillis() < Settings.DAY_MILLIS) {
@@ -97,7 +97,27 @@ final class SplitSymbol implements CallRule.OfCommand<SplitSymbolRequest> {
               + ratio(request)
               + " less than 24 hours ago, in all of its spellings");
     }
-    return knownCents == 0 && request.getNewShares() % request.getOldShares() != 0
+    return request.getPriceCents() > 0
+        ? Answer.done()
+        : withoutPrice(request, halt.getToPriceCents(), expectedCents);
+  }
+
+  /** A split cannot be undone, and its ratio is easily entered backwards. */
+  private static Answer withoutPrice(
+      SplitSymbolRequest request, long movedCents, long expectedCents) {
+    if (movedCents > 0
+        && 2 * Math.max(movedCents, expectedCents) > 3 * Math.min(movedCents, expectedCents)) {
+      return CallReply.rejected(
+          "RATIO_MISMATCH",
+          "after a split of "
+              + ratio(request)
+              + " (new shares to old) a share would cost about "
+              + Cents.text(expectedCents)
+              + ", but it costs "
+              + Cents.text(movedCents)
+              + "; if the ratio is right, also give the price of a new share");
+    }
+    return movedCents == 0 && request.getNewShares() % request.getOldShares() != 0
         ? CallReply.rejected(
             "PRICE_NEEDED",
             "this ratio can leave fractions: give the price of a new share, at which they become cash")

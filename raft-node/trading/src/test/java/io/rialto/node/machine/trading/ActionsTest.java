@@ -50,6 +50,7 @@ class ActionsTest {
     assertThat(group.halts()).extracting(Halt::getReason).containsExactly("move");
     assertThat(group.portfolio("ann").getValueCents()).isEqualTo(10_000_00);
 
+    assertThat(group.act(group.split("XYZ", 20, 1)).getReason()).isEqualTo("RATIO_MISMATCH");
     group.act(group.split("XYZ", 1, 20));
 
     assertThat(group.now(order).getReason()).isEqualTo("SPLIT");
@@ -137,6 +138,15 @@ class ActionsTest {
     assertThat(group.portfolio("ann").getRealizedCents()).isEqualTo(cash - 10_000_00);
     group.quote("ABC", 1_00);
     assertThat(group.halts()).extracting(Halt::getReason).containsExactly("delisted");
+    assertThat(
+            group
+                .act(
+                    SettleSymbolRequest.newBuilder()
+                        .setClientId("t")
+                        .setSymbol("ABC")
+                        .setPriceCents(1))
+                .getReason())
+        .isEqualTo("SYMBOL_DELISTED");
   }
 
   @Test

@@ -116,6 +116,7 @@ class GroupRulesTest {
                 .setUnrealizedCents(-200_00)
                 .setProfitCents(-100_00)
                 .setReturnPpm(-10_000)
+                .setPriceSource("feed")
                 .build());
   }
 
