@@ -6,6 +6,8 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -63,6 +65,18 @@ public final class Ports {
             + ClusterLimits.CONSOLE_PORT_FIRST
             + " to "
             + ClusterLimits.CONSOLE_PORT_LAST);
+  }
+
+  /** The same, but the port of the first call with this file whenever that is free. */
+  public static int forConsole(Path remembered) throws IOException {
+    String saved = Files.exists(remembered) ? Files.readString(remembered).strip() : "";
+    if (saved.matches("[1-9][0-9]{3}")) {
+      int port = Integer.parseInt(saved);
+      return lease(port) ? port : forConsole();
+    }
+    int port = forConsole();
+    Files.writeString(remembered, port + "\n");
+    return port;
   }
 
   /** False if somebody listens on the port or has leased it. */

@@ -1,6 +1,5 @@
 package io.rialto.admin.helper;
 
-import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.HealthPorts;
 import io.rialto.admin.cluster.Launch;
 import io.rialto.admin.cluster.Ports;
@@ -30,10 +29,14 @@ final class ConsoleKeeper {
 
   private boolean isOver;
 
-  ConsoleKeeper(Path directory, Programs programs) throws ClusterException {
+  ConsoleKeeper(Path directory, Programs programs) throws IOException {
     this.directory = directory;
     this.programs = programs;
-    this.port = Ports.forConsole();
+    // A reverse proxy has the port in its configuration.
+    this.port =
+        ConsoleUrl.saved(directory).isPresent()
+            ? Ports.forConsole(directory.resolve("console-port"))
+            : Ports.forConsole();
   }
 
   String address() {

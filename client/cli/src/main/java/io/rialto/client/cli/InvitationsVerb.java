@@ -81,7 +81,9 @@ final class InvitationsVerb implements Runnable {
       ObjectNode json = InvitationJson.of(reply, address);
       int exitCode = print(console, reply.getCode(), json, json.path("link").asText());
       if (reply.getCode() == ResultCode.OK && System.out.checkError()) {
-        throw new IOException("standard output cannot be written, so the link is lost");
+        throw new IOException(
+            "standard output cannot be written, so the link is lost; end it with: invitations revoke "
+                + reply.getInvitation().getId());
       }
       return exitCode;
     }

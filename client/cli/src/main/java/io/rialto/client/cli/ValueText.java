@@ -74,6 +74,10 @@ record ValueText(long nowMillis) {
             List.of("rank", "user", "return", "value", "profit", "net deposits", "price age"),
             ranking.getAccountsList().stream().map(this::cells).toList(),
             2));
+    if (ranking.getAccountsList().stream().anyMatch(account -> account.getRank() == 0)) {
+      lines.add(
+          "no rank: the account has no known deposits, or a position without a price, as after a split");
+    }
     return lines;
   }
 

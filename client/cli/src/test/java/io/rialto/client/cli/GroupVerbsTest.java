@@ -88,7 +88,7 @@ class GroupVerbsTest {
     assertThat(String.join("\n", new ValueText(nowMillis).ranking(page.build())))
         .contains("prices from finnhub")
         .containsPattern("1 +bob +-0.0050% +0.00 +unknown +unknown +42h")
-        .containsPattern("- +ann( +unknown){4}$");
+        .containsPattern("- +ann( +unknown){4}\nno rank: ");
     assertThat(RankingCsv.rows(page.build()).lines())
         .containsExactly(
             "1,\"bob\",-0.0050,0.00,,0.00,,,,,1970-01-01T00:00:01Z,\"finnhub\",7,",

@@ -165,8 +165,11 @@ public final class InvitationService extends InvitationsGrpc.InvitationsImplBase
         });
   }
 
-  /** The ranking would leave such a trader out. */
+  /** Names that a command line takes for an option or a file, or that the ranking leaves out. */
   private static Optional<String> reserved(String user) {
+    if (user.startsWith("-") || user.startsWith("@")) {
+      return Optional.of("a name cannot begin with - or @");
+    }
     return user.startsWith("prove-")
         ? Optional.of("names that begin with prove- are reserved for test accounts")
         : Optional.empty();

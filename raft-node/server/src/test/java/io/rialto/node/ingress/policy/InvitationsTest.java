@@ -67,7 +67,10 @@ class InvitationsTest {
                   create(root, 1, 59_999),
                   create(root, 1, 365 * DAY_MILLIS + 1),
                   revoke(root, ""),
-                  accept(node, made.getSecret(), "")))
+                  accept(node, made.getSecret(), ""),
+                  accept(node, made.getSecret(), "@file"),
+                  accept(node, made.getSecret(), "--help"),
+                  accept(node, made.getSecret(), "prove-001")))
           .extracting(InvitationReply::getCode)
           .containsOnly(ResultCode.INVALID_ARGUMENT);
       assertThat(
