@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.zip.CRC32;
 
 /**
  * Makes a local cluster a contest. A marker says that the setup is unfinished from before the
@@ -60,6 +61,7 @@ public record Contest(ClusterFile cluster) {
     if (!Files.exists(seedFile())) {
       DurableFiles.writePrivate(
           seedFile(), System.currentTimeMillis() + " " + HexFormat.of().formatHex(secret) + "\n");
+      DurableFiles.writePrivate(checksumFile(), checksum());
     }
   }
 
@@ -87,10 +89,26 @@ public record Contest(ClusterFile cluster) {
     }
   }
 
+  private Path checksumFile() {
+    return seedFile().resolveSibling("contest-seed.crc");
+  }
+
+  private String checksum() throws IOException {
+    CRC32 crc = new CRC32();
+    crc.update(Files.readString(seedFile()).strip().getBytes(StandardCharsets.UTF_8));
+    return Long.toHexString(crc.getValue());
+  }
+
+  /**
+   * Another seed would move every price. A restored cluster has no checksum unless that was copied
+   * too.
+   */
   private boolean hasSeed() throws IOException {
     return Files.isRegularFile(seedFile())
         && Files.readString(seedFile(), StandardCharsets.ISO_8859_1)
-            .matches("[0-9]{1,15} [0-9a-f]{64}\\s*");
+            .matches("[0-9]{1,15} [0-9a-f]{64}\\s*")
+        && (!Files.exists(checksumFile())
+            || Files.readString(checksumFile()).strip().equals(checksum()));
   }
 
   /** Sets the rules of a running cluster with authentication, and only then invites anybody. */

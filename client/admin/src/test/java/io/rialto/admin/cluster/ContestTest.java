@@ -56,6 +56,10 @@ class ContestTest {
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
         .isEqualTo("rw-------");
     assertThat(contest("b").seedFile()).content().doesNotEndWith(seed.substring(seed.indexOf(' ')));
+    contest("a").requireFit(prices("simulator"));
+    Files.write(file, Files.readAllBytes(contest("b").seedFile()));
+    assertThatThrownBy(() -> contest("a").requireFit(prices("simulator")))
+        .hasMessageContaining("missing or damaged");
     Files.delete(file);
     assertThatThrownBy(() -> contest("a").requireFit(prices("simulator")))
         .hasMessageContaining("missing or damaged");

@@ -43,5 +43,6 @@ final class RankingVerb extends CallVerb {
     out.print(RankingCsv.HEADER);
     ranking.getAccountsList().forEach(account -> out.print(RankingCsv.row(account, ranking)));
     out.flush();
+    ValueText.unranked(ranking).ifPresent(this::complain);
   }
 }

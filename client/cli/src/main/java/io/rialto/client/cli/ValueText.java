@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Portfolios and rankings for people, with the age of their prices at {@code nowMillis}. */
 record ValueText(long nowMillis) {
@@ -74,11 +75,20 @@ record ValueText(long nowMillis) {
             List.of("rank", "user", "return", "value", "profit", "net deposits", "price age"),
             ranking.getAccountsList().stream().map(this::cells).toList(),
             2));
-    if (ranking.getAccountsList().stream().anyMatch(account -> account.getRank() == 0)) {
-      lines.add(
-          "no rank: the account has no known deposits, or a position without a price, as after a split");
-    }
+    unranked(ranking).ifPresent(lines::add);
     return lines;
+  }
+
+  /** Why some accounts have no rank; empty if all have one. */
+  static Optional<String> unranked(RankingPage ranking) {
+    return ranking.getAccountsList().stream()
+        .filter(account -> account.getRank() == 0)
+        .findFirst()
+        .map(
+            first ->
+                "no rank: an account such as "
+                    + first.getPortfolio().getUser()
+                    + " has no known deposits, or a position without a price, as after a split");
   }
 
   private List<String> cells(RankedAccount ranked) {
