@@ -370,8 +370,8 @@ public final class Limits {
   /** Rankings that are kept for their further pages; fewer if they are large. */
   public static final int RANKINGS_KEPT_MAX = 64;
 
-  /** How long a query waits for another one's ranking. */
-  public static final long RANKING_WAIT_MILLIS_MAX = 100;
+  /** Long enough for the retry of the caller who asked for a large ranking. */
+  public static final long RANKING_SHARED_MILLIS_MIN = 5_000;
 
   /** How often a node that waits at a halting entry asks the other members. */
   public static final long TAKEOVER_LOOK_MILLIS = 100;

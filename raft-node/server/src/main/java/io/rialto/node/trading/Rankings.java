@@ -5,61 +5,78 @@ import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Ranking;
 import io.rialto.node.ops.Limits;
+import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Refusal;
+import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /**
- * Computes rankings on query threads, one at a time, and keeps the latest for their further pages.
- * One that has more than a full page is shared for a while, so that viewers together take a
- * fraction of one core. Thread-safe.
+ * Keeps the latest rankings for their further pages. A large one can take longer than a query may,
+ * so it is computed on a thread of its own while callers retry. It is then shared for a while, so
+ * that viewers together take a fraction of one core. Thread-safe.
  */
 final class Rankings {
-  private final ReentrantLock computing = new ReentrantLock(true);
+  private final Supplier<StateView> views;
 
   /** Newest first. */
-  private final Deque<Ranking> kept = new ConcurrentLinkedDeque<>();
+  private final Deque<Ranking> kept = new ArrayDeque<>();
 
-  private long sharedUntilNanos = System.nanoTime();
+  /** The latest large one, or its failure; null before the first. */
+  private CompletableFuture<Ranking> shared;
 
-  Optional<Ranking> named(String id) {
+  private volatile long sharedUntilNanos;
+
+  Rankings(Supplier<StateView> views) {
+    this.views = views;
+  }
+
+  synchronized Optional<Ranking> named(String id) {
     return kept.stream().filter(ranking -> ranking.id().equals(id)).findFirst();
   }
 
-  /** Refuses as overloaded rather than hold a query thread behind a long computation. */
+  /** Refuses as overloaded while a large one is being computed. */
   Ranking current(StateReader state) {
-    Reads.require(takeTurn() ? null : Refusal.overloaded("the ranking is being computed"));
-    try {
-      return System.nanoTime() - sharedUntilNanos < 0 ? kept.getFirst() : compute(state);
+    return Ranking.isLarge(state) ? large() : keep(new Ranking(state));
+  }
+
+  private synchronized Ranking large() {
+    if (shared == null || (shared.isDone() && System.nanoTime() - sharedUntilNanos > 0)) {
+      shared = CompletableFuture.supplyAsync(this::computeLarge, Rankings::runInBackground);
+    }
+    Reads.require(shared.isDone() ? null : Refusal.overloaded("the ranking is being computed"));
+    return shared.join();
+  }
+
+  private static void runInBackground(Runnable task) {
+    Thread thread = new Thread(task, "rialto-ranking");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private Ranking computeLarge() {
+    long beganNanos = System.nanoTime();
+    try (StateView view = views.get()) {
+      return keep(new Ranking(view));
     } finally {
-      computing.unlock();
+      long nowNanos = System.nanoTime();
+      sharedUntilNanos =
+          nowNanos
+              + Math.max(
+                  Limits.RANKING_SHARED_TIMES * (nowNanos - beganNanos),
+                  TimeUnit.MILLISECONDS.toNanos(Limits.RANKING_SHARED_MILLIS_MIN));
     }
   }
 
-  private Ranking compute(StateReader state) {
-    long beganNanos = System.nanoTime();
-    Ranking ranking = new Ranking(state);
-    long nowNanos = System.nanoTime();
-    if (ranking.size() > MachineLimits.PAGE_SIZE_MAX) {
-      sharedUntilNanos = nowNanos + Limits.RANKING_SHARED_TIMES * (nowNanos - beganNanos);
-    }
+  private synchronized Ranking keep(Ranking ranking) {
     kept.addFirst(ranking);
     while (kept.size() > Limits.RANKINGS_KEPT_MAX
         || kept.stream().mapToInt(Ranking::size).sum() > 2 * MachineLimits.RANKED_MAX) {
       kept.removeLast();
     }
     return ranking;
-  }
-
-  private boolean takeTurn() {
-    try {
-      return computing.tryLock(Limits.RANKING_WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException stopping) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
   }
 }

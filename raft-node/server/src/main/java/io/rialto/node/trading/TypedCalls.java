@@ -39,7 +39,7 @@ record TypedCalls(
         rulesOf(machine),
         new EventPolls(machine),
         new Semaphore(Limits.EVENT_ARCHIVE_READERS_MAX),
-        new Rankings(),
+        new Rankings(machine::view),
         wanted);
   }
 

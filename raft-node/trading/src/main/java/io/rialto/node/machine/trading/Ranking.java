@@ -59,9 +59,9 @@ public final class Ranking {
     applied = AppliedMark.read(state);
     incarnation = ClusterLife.idIn(state);
     boolean needsUser = AccessReader.state(state).isClosed();
-    Valuation valuation = new Valuation(state);
-    AccountReader.users(
-        state,
+    AccountBatches accounts = new AccountBatches(state);
+    Valuation valuation = new Valuation(accounts);
+    accounts.forEachUser(
         user -> {
           if (!user.startsWith(TEST_PREFIX)
               && (!needsUser || isEnabled(AccessReader.user(state, user)))) {
@@ -70,11 +70,16 @@ public final class Ranking {
           if (lines.size() == 2 * MachineLimits.RANKED_MAX) {
             keepBest();
           }
-          return true;
         });
     keepBest();
     symbols = valuation.symbols();
     priceSource = valuation.priceSource();
+  }
+
+  /** Whether there are more accounts than one page holds. */
+  public static boolean isLarge(StateReader state) {
+    return AccountReader.usersAfter(state, "", MachineLimits.PAGE_SIZE_MAX + 1).size()
+        > MachineLimits.PAGE_SIZE_MAX;
   }
 
   private static boolean isEnabled(User user) {

@@ -12,6 +12,7 @@ import io.rialto.proto.calls.GetRankingRequest;
 import io.rialto.proto.calls.MakeTransferRequest;
 import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.Portfolio;
+import io.rialto.proto.calls.RankedAccount;
 import io.rialto.proto.calls.RankingPage;
 import io.rialto.proto.calls.ResetAccountRequest;
 import io.rialto.proto.calls.Rules;
@@ -149,5 +150,19 @@ class GroupRulesTest {
         .containsOnly(false);
     assertThat(upgraded.queries.ask(request.setAfter("1-2-1").build()).reason())
         .isEqualTo("RANKING_EXPIRED");
+  }
+
+  @Test
+  void aRankingOfManyAccountsValuesEachAsItsPortfolioDoes() {
+    for (int user = 0; user < 600; user++) {
+      floor.own("u" + user, "S" + user % 7, 1 + user, 10_00 + user);
+    }
+    assertThat(new Ranking(floor.state).page(0, 1_000).getAccountsList())
+        .hasSize(601)
+        .extracting(RankedAccount::getPortfolio)
+        .allSatisfy(
+            ranked ->
+                assertThat(ranked.getValueCents())
+                    .isEqualTo(group.portfolio(ranked.getUser()).getValueCents()));
   }
 }
