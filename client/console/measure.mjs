@@ -17,7 +17,7 @@ const TICKS = 100;
 
 const [folder = "../../.rialto/cluster"] = process.argv.slice(2);
 const { address, console: id } = JSON.parse(readFileSync(`${folder}/helper.json`, "utf8"));
-const browser = await chromium.launch({ executablePath: "/usr/bin/chromium", args: ["--no-sandbox"] });
+const browser = await chromium.launch({ executablePath: "/usr/bin/chromium-headless-shell", args: ["--no-sandbox"] });
 const pause = (/** @type {number} */ millis) => new Promise((done) => setTimeout(done, millis));
 
 /** @param {number[]} figures */
