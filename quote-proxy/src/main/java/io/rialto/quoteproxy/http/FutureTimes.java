@@ -1,5 +1,6 @@
 package io.rialto.quoteproxy.http;
 
+import io.rialto.files.DurableFiles;
 import io.rialto.proto.shape.SymbolSpelling;
 import io.rialto.quoteproxy.Limits;
 import io.rialto.quoteproxy.legacy.HitFault;
@@ -7,7 +8,6 @@ import io.rialto.quoteproxy.legacy.SourceException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -59,9 +59,8 @@ final class FutureTimes {
   }
 
   private void save() {
-    Path fresh = file.resolveSibling(file.getFileName() + ".tmp");
     try {
-      Files.move(Files.write(fresh, refused), file, StandardCopyOption.ATOMIC_MOVE);
+      DurableFiles.write(file, String.join("\n", refused) + "\n");
     } catch (IOException e) {
       LOG.warn("{} cannot be written, so a restart would forget a time: {}", file, e.toString());
     }
