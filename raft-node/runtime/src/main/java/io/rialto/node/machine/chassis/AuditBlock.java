@@ -56,6 +56,7 @@ public record AuditBlock(
   /** Writes the block of one entry's events while they happen. */
   public static final class Writer {
     private final Map<String, Integer> places = new LinkedHashMap<>();
+    private final RowEncoder names = new RowEncoder();
     private final RowEncoder events = new RowEncoder();
     private final List<String> possiblyNewUsers = new ArrayList<>();
     private int count;
@@ -72,7 +73,11 @@ public record AuditBlock(
     /** From 0. Whoever asks writes an event, for the block names the user from now on. */
     public int placeOf(String user) {
       Integer known = places.putIfAbsent(user, places.size());
-      return known == null ? places.size() - 1 : known;
+      if (known != null) {
+        return known;
+      }
+      names.text(user);
+      return places.size() - 1;
     }
 
     /** Begins an event; returns where its fields go. */
@@ -92,8 +97,7 @@ public record AuditBlock(
     byte[] toBytes(Moment moment) {
       RowEncoder block = new RowEncoder();
       block.byte1(FORMAT_VERSION).number(moment.logTimeMillis()).text(moment.server());
-      block.number(places.size());
-      places.keySet().forEach(block::text);
+      block.number(places.size()).append(names);
       return block.number(count).append(events).toBytes();
     }
   }

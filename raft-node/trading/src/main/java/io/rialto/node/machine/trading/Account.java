@@ -229,6 +229,11 @@ final class Account {
     return rows.haveSixthForm() ? transactions.recorded() + 1 : 0;
   }
 
+  /** How many holdings, pending orders, amounts and triggers there are. */
+  long rowCount() {
+    return holdings.count() + pending.count() + standing.count();
+  }
+
   /** How many amounts and triggers there are, of both sides. */
   long standingCount() {
     return standing.count();

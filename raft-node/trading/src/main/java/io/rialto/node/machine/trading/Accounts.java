@@ -13,6 +13,13 @@ import java.util.List;
  * a result: rows hold everything.
  */
 final class Accounts {
+
+  /** With more rows, packing an account for each of its commands costs more than it saves. */
+  static final int SMALL_ROWS_MAX = 64;
+
+  /** A row takes about 100 bytes as objects, so large accounts add 40 % to the packed ones. */
+  private static final int PACKED_BYTES_PER_LARGE_ROW = 256;
+
   private final Rows rows;
   private final UserSlots slots;
   private final Settings settings;
@@ -21,6 +28,10 @@ final class Accounts {
   /** Those that were used last stand last. */
   private final LinkedHashMap<String, Account> accounts = new LinkedHashMap<>(16, 0.75f, true);
 
+  /** Large accounts that have left those, oldest first. */
+  private final LinkedHashMap<String, Account> large = new LinkedHashMap<>();
+
+  private long largeRowsLeft;
   private final PackedAccounts packed;
 
   private final List<Account> inUse = new ArrayList<>();
@@ -34,6 +45,7 @@ final class Accounts {
     this.slots = slots;
     this.cachedMax = cachedMax;
     packed = new PackedAccounts(packedBytesMax);
+    largeRowsLeft = packedBytesMax / PACKED_BYTES_PER_LARGE_ROW;
   }
 
   /** The user's account, or null if the user does not exist. */
@@ -85,17 +97,42 @@ final class Accounts {
 
   /** Checks and writes every account that the entry has used; packs those beyond the bound. */
   void endEntry(Trail trail) {
-    inUse.forEach(account -> account.endEntry(trail.auditedCents(account), row));
+    // An entry that fills the cache by itself has its accounts packed in the same pass.
+    boolean isCacheTooSmall = inUse.size() > cachedMax;
+    for (Account account : inUse) {
+      account.endEntry(trail.auditedCents(account), row);
+      if (isCacheTooSmall) {
+        evict(accounts.remove(account.user()));
+      }
+    }
     inUse.clear();
     Iterator<Account> unusedForLongest = accounts.values().iterator();
     for (int tooMany = accounts.size() - cachedMax; tooMany > 0; tooMany--) {
-      packed.put(unusedForLongest.next());
+      evict(unusedForLongest.next());
       unusedForLongest.remove();
     }
   }
 
+  private void evict(Account account) {
+    if (account.rowCount() <= SMALL_ROWS_MAX) {
+      packed.put(account);
+      return;
+    }
+    large.put(account.user(), account);
+    largeRowsLeft -= account.rowCount();
+    while (largeRowsLeft < 0) {
+      packed.put(takeLarge(large.keySet().iterator().next()));
+    }
+  }
+
+  private Account takeLarge(String user) {
+    Account account = large.remove(user);
+    largeRowsLeft += account.rowCount();
+    return account;
+  }
+
   private Account load(UserRows user) {
-    Account account = packed.take(user);
+    Account account = large.containsKey(user.user()) ? takeLarge(user.user()) : packed.take(user);
     return account == null ? Account.load(user) : account;
   }
 

@@ -18,6 +18,9 @@ abstract class CountedRows<T> {
   /** Null if there are none or they have not been read. */
   private T held;
 
+  /** What was held when the account was packed, until it is asked for; else null. */
+  private byte[] packed;
+
   /**
    * So many, not read.
    *
@@ -59,12 +62,13 @@ abstract class CountedRows<T> {
   /** What there is, read by now. */
   final T held() {
     if (held == null) {
-      T read = none();
-      if (count > 0) {
+      T read = packed == null ? none() : unpack(new RowDecoder(packed), count);
+      if (packed == null && count > 0) {
         rows.scan(table(), into(read));
       }
       check(read);
       held = read;
+      packed = null;
     }
     return held;
   }
@@ -78,19 +82,21 @@ abstract class CountedRows<T> {
 
   /** Writes what is held, if it has been read. */
   final void pack(RowEncoder to) {
-    to.byte1(held == null ? 0 : 1);
-    if (held != null) {
-      pack(held, to);
+    if (packed != null) {
+      to.block(packed);
+    } else if (held == null || count == 0) {
+      to.number(0);
+    } else {
+      RowEncoder all = new RowEncoder();
+      pack(held, all);
+      to.block(all);
     }
   }
 
   /** Takes over what was held when it was packed. */
-  final void unpack(RowDecoder packed) {
-    if (packed.byte1() == 1) {
-      T read = unpack(packed, count);
-      check(read);
-      held = read;
-    }
+  final void unpack(RowDecoder from) {
+    byte[] all = from.block();
+    packed = all.length == 0 ? null : all;
   }
 
   /** Counts what is held after it has changed. */
@@ -104,6 +110,7 @@ abstract class CountedRows<T> {
   /** Takes over what another of the same user holds; what it has not read is read again. */
   final void takeCopyOf(CountedRows<T> other) {
     count = other.count;
+    packed = other.packed;
     held = other.held == null ? null : copyOf(other.held);
   }
 }

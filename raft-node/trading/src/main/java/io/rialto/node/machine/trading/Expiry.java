@@ -4,6 +4,9 @@ package io.rialto.node.machine.trading;
 record Expiry(long expiresAtMillis, long index, int place, String user, Side side)
     implements Comparable<Expiry> {
 
+  /** An entry has no more, as a rule. Prime, so that entries with few orders spread too. */
+  private static final int PLACES = 4_099;
+
   /** Whether the order's last millisecond lies before this log time. */
   boolean isOver(long logTimeMillis) {
     return expiresAtMillis < logTimeMillis;
@@ -22,7 +25,7 @@ record Expiry(long expiresAtMillis, long index, int place, String user, Side sid
   /** The place in the log alone tells orders apart. */
   @Override
   public int hashCode() {
-    return Long.hashCode(index) * 31 + place;
+    return Long.hashCode(index * PLACES + place);
   }
 
   @Override

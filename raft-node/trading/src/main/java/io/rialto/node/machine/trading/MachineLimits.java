@@ -101,11 +101,11 @@ public record MachineLimits(
   /** A user's latest commands that a summary shows. */
   public static final int TRANSACTIONS_KEPT = 20;
 
-  /** Accounts kept as they are used, where the heap has room for so many. */
-  public static final int CACHED_ACCOUNTS_MAX = 20_000;
-
-  /** Such an account is a kilobyte mostly, and accounts may be a quarter of the heap. */
-  private static final int HEAP_BYTES_PER_ACCOUNT_MIN = 4_096;
+  /**
+   * Accounts kept as objects, beside large ones. So few that with many users they are packed while
+   * the processor's caches still hold them, and before the garbage collector has to copy them.
+   */
+  public static final int CACHED_ACCOUNTS_MAX = 2_048;
 
   /**
    * One part in so many of the heap is for packed accounts, and 3 % of that on top for finding
@@ -120,13 +120,13 @@ public record MachineLimits(
 
   /** For a heap of at most so many bytes. */
   public static MachineLimits ofHeap(long bytes) {
-    int cachedAccountsMax = (int) Math.min(CACHED_ACCOUNTS_MAX, bytes / HEAP_BYTES_PER_ACCOUNT_MIN);
+
     ChassisLimits chassis = ChassisLimits.STANDARD;
     return new MachineLimits(
         chassis.sessionsMax(),
         chassis.sequenceWindow(),
         chassis.requestsMax(),
-        cachedAccountsMax,
+        CACHED_ACCOUNTS_MAX,
         bytes / PACKED_ACCOUNTS_SHARE_MAX,
         1_000);
   }

@@ -13,9 +13,10 @@ import java.util.Arrays;
  * collector to visit, and much quicker to have than their rows. Those that have been here for
  * longest are given up when there is no room left; their rows hold everything.
  *
- * <p>Chunks of memory are filled one after the other. When all are full the oldest is used again,
- * behind what of it nobody has taken, or without it if that is most of it. Users whose hashes are
- * the same stand in one chain: they are few unless somebody chooses them so.
+ * <p>Chunks of memory are filled one after the other. When all are full, or half of the memory is
+ * free again, the oldest is used again, behind what of it nobody has taken, or without it if that
+ * is most of it and no more memory may be taken. Users whose hashes are the same stand in one
+ * chain: they are few unless somebody chooses them so.
  */
 final class PackedAccounts {
   static final int CHUNK_BYTES = 1 << 20;
@@ -52,6 +53,8 @@ final class PackedAccounts {
   private int[] chains;
 
   private int current;
+  private int allocated;
+  private long wantedBytes;
 
   /**
    * For up to so many bytes, which are taken when needed; with less than a chunk, for nothing. What
@@ -110,17 +113,23 @@ final class PackedAccounts {
     return null;
   }
 
+  int allocatedChunks() {
+    return allocated;
+  }
+
   private void makeRoom(int bytes) {
     if (chains == null) {
       chains = new int[Integer.highestOneBit(chunks.length * (CHUNK_BYTES / USUAL_BYTES))];
       Arrays.fill(chains, NONE);
-      chunks[0] = new byte[ARRAY_BYTES];
+      chunks[allocated++] = new byte[ARRAY_BYTES];
     }
     while (filled[current] + bytes > ARRAY_BYTES) {
-      current = (current + 1) % chunks.length;
-      if (chunks[current] == null) {
+      boolean isHalfFree = 2 * wantedBytes < (long) allocated * ARRAY_BYTES;
+      if (current + 1 == allocated && allocated < chunks.length && !isHalfFree) {
+        current = allocated++;
         chunks[current] = new byte[ARRAY_BYTES];
       } else {
+        current = (current + 1) % allocated;
         keepWanted();
       }
     }
@@ -133,6 +142,9 @@ final class PackedAccounts {
     int wanted = 0;
     for (int at = 0; at < end; at += bytesAt(chunk, at)) {
       wanted += isTaken(chunk, at) ? 0 : bytesAt(chunk, at);
+    }
+    if (wanted > KEPT_BYTES_MAX && allocated < chunks.length) {
+      return;
     }
     filled[current] = 0;
     int bytes;
@@ -159,6 +171,7 @@ final class PackedAccounts {
 
   /** Puts an account at the head of its chain. */
   private void link(int chunk, int at) {
+    wantedBytes += bytesAt(chunks[chunk], at);
     int chain = chain((int) INT.get(chunks[chunk], at + HASH));
     INT.set(chunks[chunk], at + NEXT, chains[chain]);
     chains[chain] = chunk * CHUNK_BYTES + at;
@@ -166,6 +179,7 @@ final class PackedAccounts {
 
   /** Takes an account out of its chain. */
   private void unlink(int chunk, int at) {
+    wantedBytes -= bytesAt(chunks[chunk], at);
     int address = chunk * CHUNK_BYTES + at;
     int next = (int) INT.get(chunks[chunk], at + NEXT);
     int chain = chain((int) INT.get(chunks[chunk], at + HASH));

@@ -10,7 +10,7 @@ class MachineLimitsTest {
   @Test
   void accountsInMemoryGrowWithTheHeap() {
     MachineLimits small = MachineLimits.ofHeap(64L << 20);
-    assertThat(small.cachedAccountsMax()).isEqualTo(16_384);
+    assertThat(small.cachedAccountsMax()).isEqualTo(MachineLimits.CACHED_ACCOUNTS_MAX);
     assertThat(small.packedAccountsBytesMax()).isEqualTo((64L << 20) / 6);
     MachineLimits large = MachineLimits.ofHeap(64L << 30);
     assertThat(large.cachedAccountsMax()).isEqualTo(MachineLimits.CACHED_ACCOUNTS_MAX);

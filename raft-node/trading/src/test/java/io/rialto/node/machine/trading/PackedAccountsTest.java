@@ -46,6 +46,7 @@ class PackedAccountsTest {
     packed.put(alice);
 
     // There are no rows: all of it comes from what was packed.
+    packed.put(packed.take(user("alice")));
     Account back = packed.take(user("alice"));
     assertThat(AccountReader.summary(back)).isEqualTo(before);
     assertThat(back.pending(Side.BUY, 0)).isEqualTo(second);
@@ -68,6 +69,23 @@ class PackedAccountsTest {
     assertThat(packed.take(user("user-BB")).cashCents()).isEqualTo(2);
     assertThat(packed.take(user("user-Aa")).cashCents()).isEqualTo(1);
     assertThat(packed.take(user("user-C#")).cashCents()).isEqualTo(3);
+  }
+
+  @Test
+  void memoryFollowsTheAccountsAndNoneIsLostWhileThereIsRoom() {
+    PackedAccounts packed = new PackedAccounts(100L * CHUNK);
+    int idle = 40_000;
+    for (int number = 0; number < idle; number++) {
+      packed.put(account("user-" + number, number));
+    }
+    for (int use = 0; use < 300_000; use++) {
+      packed.put(packed.take(user("user-0")));
+    }
+
+    assertThat(packed.allocatedChunks()).isBetween(2, 4);
+    for (int number = 0; number < idle; number++) {
+      assertThat(packed.take(user("user-" + number)).cashCents()).isEqualTo(number);
+    }
   }
 
   @Test
