@@ -18,7 +18,7 @@ final class Lane {
   }
 
   final String user;
-  final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+  final ArrayDeque<Waiting> waiting = new ArrayDeque<>(1);
   State state = State.IDLE;
 
   /** The user's operations in entries that are not yet applied. */

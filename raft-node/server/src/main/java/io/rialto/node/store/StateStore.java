@@ -84,7 +84,9 @@ public final class StateStore implements AutoCloseable {
   /** Changed rows are gathered until they take this share of the memtables, or so many bytes. */
   private static final int UNWRITTEN_SHARE = 4;
 
-  private static final long UNWRITTEN_BYTES_MAX = 8L << 20;
+  /** With their spare buffers and the write batch they take about four times this of the heap. */
+  private static final long UNWRITTEN_BYTES_MAX =
+      Math.min(8L << 20, Runtime.getRuntime().maxMemory() / 32);
 
   /**
    * Of the cache of blocks and of that of open files. Few threads read, so few shards do. Of as
@@ -117,6 +119,10 @@ public final class StateStore implements AutoCloseable {
   private final Object writing = new Object();
 
   private final SerializedBatch batch = new SerializedBatch();
+
+  /** Replaced together with each write. */
+  private volatile ResidentRows resident;
+
   private final LongAdder auditBytes = new LongAdder();
   private final WriteOptions writeOptions;
   private final ReadOptions latest;
@@ -162,6 +168,7 @@ public final class StateStore implements AutoCloseable {
     auditId = audit.getID();
     writeOptions = resources.add(new WriteOptions().setDisableWAL(true));
     latest = resources.add(new ReadOptions());
+    resident = ResidentRows.of(new RowReader(database, this::family, latest, thrown -> {}));
   }
 
   /**
@@ -265,6 +272,7 @@ public final class StateStore implements AutoCloseable {
     } catch (RocksDBException e) {
       throw new StoreException("cannot write the changes of entries", e);
     }
+    resident = resident.after(rows);
     gathered.left();
   }
 
@@ -282,7 +290,7 @@ public final class StateStore implements AutoCloseable {
 
   /** Reads what entries have changed so far; only by the thread that brings them. */
   public StateReader reader() {
-    StateReader written = new RowReader(database, this::family, latest, failed);
+    StateReader written = latestRows(failed);
     StateReader newest = new LayeredReader(gathered, written);
     return new StateReader() {
       @Override
@@ -301,10 +309,25 @@ public final class StateStore implements AutoCloseable {
   /** The rows as they are now, whatever is written later. Any thread. */
   public StoreView view() {
     hold();
-    Snapshot snapshot = presentRows();
+    Snapshot snapshot;
+    ResidentRows residentThen;
+    try {
+      synchronized (writing) {
+        writeGathered();
+        snapshot = database.getSnapshot();
+        residentThen = resident;
+      }
+    } catch (RuntimeException e) {
+      release();
+      if (e instanceof StoreException failure) {
+        failed.accept(failure);
+      }
+      throw e;
+    }
     ReadOptions options = new ReadOptions().setSnapshot(snapshot);
     return new StoreView(
-        new RowReader(database, this::family, options, this::viewFailed),
+        new ResidentRows.Reader(
+            () -> residentThen, new RowReader(database, this::family, options, this::viewFailed)),
         () -> {
           options.close();
           database.releaseSnapshot(snapshot);
@@ -321,29 +344,20 @@ public final class StateStore implements AutoCloseable {
     hold();
     briefViews.readLock().lock();
     return new StoreView(
-        new LayeredReader(
-            gathered, new RowReader(database, this::family, latest, this::viewFailed)),
+        new LayeredReader(gathered, latestRows(this::viewFailed)),
         () -> {
           briefViews.readLock().unlock();
           release();
         });
   }
 
-  private void viewFailed(StoreException failure) {
-    failed.accept(failure.ofView());
+  private StateReader latestRows(Consumer<StoreException> whenFailed) {
+    return new ResidentRows.Reader(
+        () -> resident, new RowReader(database, this::family, latest, whenFailed));
   }
 
-  private Snapshot presentRows() {
-    Snapshot snapshot = null;
-    try {
-      writeOut();
-      snapshot = database.getSnapshot();
-      return snapshot;
-    } finally {
-      if (snapshot == null) {
-        release();
-      }
-    }
+  private void viewFailed(StoreException failure) {
+    failed.accept(failure.ofView());
   }
 
   /**

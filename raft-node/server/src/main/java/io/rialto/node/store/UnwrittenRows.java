@@ -2,11 +2,7 @@ package io.rialto.node.store;
 
 import io.rialto.node.machine.rows.Changes;
 import io.rialto.node.machine.rows.Table;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumMap;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -18,69 +14,16 @@ import java.util.Map;
  * <p>Always holds whole entries. One thread at a time: the owner locks.
  */
 final class UnwrittenRows {
-  private static final byte[] DELETED = new byte[0];
 
-  /** About what a row takes beside its key and value. */
-  static final int ROW_BYTES = 100;
+  private static final byte[] FIRST_KEY = {};
 
-  /**
-   * In the order in which they first came, an entry's after the other and each entry's sorted: it
-   * does not take long to sort what is mostly sorted.
-   */
-  private final Map<Table, Map<RowKey, byte[]>> tables = new EnumMap<>(Table.class);
+  private final Map<Table, RowBuffer> tables = new EnumMap<>(Table.class);
 
   private long bytes;
 
   UnwrittenRows() {
     for (Table table : Table.values()) {
-      tables.put(table, new LinkedHashMap<>());
-    }
-  }
-
-  /** Where a row stands; the array is not changed any more. */
-  private static final class RowKey implements Comparable<RowKey> {
-    private final Table table;
-    private final byte[] key;
-
-    /** The table's id and the key's first bytes, which mostly decide without the array. */
-    private final long head;
-
-    private final int hash;
-
-    RowKey(Table table, byte[] key) {
-      this.table = table;
-      this.key = key;
-      long head = table.id();
-      for (int at = 0; at < Long.BYTES - 1; at++) {
-        head = head << Byte.SIZE | (at < key.length ? key[at] & 0xFF : 0);
-      }
-      this.head = head;
-      this.hash = hash(key);
-    }
-
-    /** Keys end in counters, on which the usual multiplier of 31 collides eight times over. */
-    private static int hash(byte[] key) {
-      int hash = 0;
-      for (byte each : key) {
-        hash = (hash + each) * 0x9E3779B1;
-      }
-      return hash;
-    }
-
-    @Override
-    public boolean equals(Object other) {
-      return other instanceof RowKey row && row.head == head && Arrays.equals(row.key, key);
-    }
-
-    @Override
-    public int hashCode() {
-      return hash;
-    }
-
-    @Override
-    public int compareTo(RowKey other) {
-      int byHead = Long.compareUnsigned(head, other.head);
-      return byHead != 0 ? byHead : Arrays.compareUnsigned(key, other.key);
+      tables.put(table, new RowBuffer(table));
     }
   }
 
@@ -90,29 +33,20 @@ final class UnwrittenRows {
   }
 
   private void add(Table table, byte[] key, byte[] value) {
-    RowKey row = new RowKey(table, key);
-    byte[] newest = value == null ? DELETED : value;
-    Map<RowKey, byte[]> values = tables.get(table);
-    byte[] before = values.put(row, newest);
-    bytes +=
-        before == null ? ROW_BYTES + key.length + newest.length : newest.length - before.length;
-    boolean hadUnwrittenValue = before != null && before != DELETED;
-    if (newest == DELETED && hadUnwrittenValue && table.isWrittenOnce()) {
-      // Its key is this row's alone, so the database has none.
-      values.remove(row);
-      bytes -= ROW_BYTES + key.length;
-    }
+    RowBuffer rows = tables.get(table);
+    bytes -= rows.bytes();
+    rows.put(key, value);
+    bytes += rows.bytes();
   }
 
   /** Whether this row is among them: {@link #value} tells what it is now. */
   boolean contains(Table table, byte[] key) {
-    return tables.get(table).containsKey(new RowKey(table, key));
+    return tables.get(table).contains(key);
   }
 
   /** The row's newest value, null if it is deleted. */
   byte[] value(Table table, byte[] key) {
-    byte[] value = tables.get(table).get(new RowKey(table, key));
-    return value == DELETED ? null : value;
+    return tables.get(table).value(key);
   }
 
   /**
@@ -122,13 +56,7 @@ final class UnwrittenRows {
    * @param to exclusive; null for the table's end
    */
   void copyRange(Table table, byte[] from, byte[] to, Map<byte[], byte[]> into) {
-    for (Map.Entry<RowKey, byte[]> row : tables.get(table).entrySet()) {
-      byte[] key = row.getKey().key;
-      if (Arrays.compareUnsigned(key, from) >= 0
-          && (to == null || Arrays.compareUnsigned(key, to) < 0)) {
-        into.put(key, row.getValue() == DELETED ? null : row.getValue());
-      }
-    }
+    tables.get(table).scan(from, to, into::put);
   }
 
   /** About what they take. */
@@ -144,17 +72,13 @@ final class UnwrittenRows {
    * Visits each row in the database's order, which takes sorted rows more quickly; null deletes.
    */
   void forEach(Changes.RowWriter writer) {
-    List<Map.Entry<RowKey, byte[]>> sorted = new ArrayList<>();
-    tables.values().forEach(values -> sorted.addAll(values.entrySet()));
-    sorted.sort(Map.Entry.comparingByKey());
-    for (Map.Entry<RowKey, byte[]> row : sorted) {
-      RowKey key = row.getKey();
-      writer.write(key.table, key.key, row.getValue() == DELETED ? null : row.getValue());
-    }
+    tables.forEach(
+        (table, rows) ->
+            rows.scan(FIRST_KEY, null, (key, value) -> writer.write(table, key, value)));
   }
 
   void clear() {
-    tables.values().forEach(Map::clear);
+    tables.values().forEach(RowBuffer::clear);
     bytes = 0;
   }
 }

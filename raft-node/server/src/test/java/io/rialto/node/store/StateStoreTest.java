@@ -41,6 +41,44 @@ class StateStoreTest {
   }
 
   @Test
+  void residentTablesAreOfAViewsMomentAndComeBackAfterARestart() {
+    try (StateStore store = open("db")) {
+      store.write(
+          rows(
+              put(Table.META, "m", "1"), put(Table.ROUNDS, "a", "1"), put(Table.ROUNDS, "b", "1")));
+      try (StoreView before = store.view()) {
+        store.write(
+            rows(
+                put(Table.META, "m", "2"), delete(Table.ROUNDS, "a"), put(Table.ROUNDS, "c", "2")));
+        try (StoreView brief = store.briefView()) {
+          store.flush();
+          assertThat(get(brief, Table.META, "m")).isEqualTo("2");
+        }
+        assertThat(get(before, Table.META, "m")).isEqualTo("1");
+        assertThat(roundsBefore('z', before)).isEqualTo("ab");
+        assertThat(roundsBefore('z', store.reader())).isEqualTo("bc");
+      }
+    }
+    try (StateStore store = open("db")) {
+      assertThat(get(store.reader(), Table.META, "m")).isEqualTo("2");
+      assertThat(roundsBefore('c', store.reader())).isEqualTo("b");
+    }
+  }
+
+  private static String roundsBefore(char end, StateReader reader) {
+    StringBuilder keys = new StringBuilder();
+    reader.scan(
+        Table.ROUNDS,
+        new byte[] {'a'},
+        new byte[] {(byte) end},
+        (key, value) -> {
+          keys.append((char) key[0]);
+          return true;
+        });
+    return keys.toString();
+  }
+
+  @Test
   void rowsOfOneBatchAreReadBackAndDeletedOnesAreGone() {
     try (StateStore store = open("db")) {
       store.write(rows(put(Table.ACCOUNTS, "alice", "1"), put(Table.AUDIT, "k", "block")));
