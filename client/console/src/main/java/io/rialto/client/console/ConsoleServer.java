@@ -16,6 +16,7 @@ import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.console.ops.ConsoleOptions;
 import io.rialto.client.console.ops.Refusals;
 import io.rialto.client.console.policy.PolicyFilter;
+import io.rialto.client.console.policy.ThreadChoice;
 import io.rialto.client.console.trade.AccountFeed;
 import io.rialto.client.console.trade.AuditLogFile;
 import io.rialto.client.console.trade.RankingCsvCall;
@@ -149,7 +150,7 @@ public final class ConsoleServer implements AutoCloseable {
         new PolicyFilter(
             router, new RequestCredentials(access, cookie, reports, api), sockets, refusals));
     gracefulStop = new GracefulStop(context);
-    server.setHandler(new OriginGuard(options, refusals, gracefulStop));
+    server.setHandler(new ThreadChoice(new OriginGuard(options, refusals, gracefulStop)));
     start();
   }
 

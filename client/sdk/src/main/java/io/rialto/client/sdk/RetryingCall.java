@@ -1,5 +1,6 @@
 package io.rialto.client.sdk;
 
+import com.google.protobuf.MessageLite;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.rialto.proto.shape.Throttling;
@@ -140,16 +141,44 @@ final class RetryingCall<Q, R> {
     String endpoint =
         isRead() && !isRanking(asked) ? wires.ring().forRead() : wires.ring().preferred();
     attempts++;
-    UnaryCall<R> call =
-        UnaryCall.start(
+    Consumer<UnaryCall.Answer<R>> whenAnswered = answer -> answered(endpoint, answer);
+    if (mayBeBatched(left) && asked instanceof MessageLite message) {
+      wires
+          .batcherTo(endpoint)
+          .add(
+              new CallBatcher.Attempt<>(
+                  method,
+                  wires.token(),
+                  message,
+                  then -> send(endpoint, asked, then),
+                  whenAnswered));
+    } else {
+      send(endpoint, asked, whenAnswered);
+    }
+  }
+
+  /** The calls of a batch share its deadline, and its failure, so only first attempts join one. */
+  private boolean mayBeBatched(long millisLeft) {
+    return wires.isRelay()
+        && failuresInARow == 0
+        && reading.mayRepeat()
+        && millisLeft > wires.pace().attempt() + CallBatcher.HOLD_MILLIS_MAX;
+  }
+
+  private void send(String endpoint, Q asked, Consumer<UnaryCall.Answer<R>> whenAnswered) {
+    if (ended) {
+      return;
+    }
+    long left = millisLeft();
+    UnaryCall.start(
             wires.channelTo(endpoint),
             method,
             asked,
             // Who gives a call up that may not be made again gives up what it was for.
             wires.deadlineAfter(
                 reading.mayRepeat() ? Math.min(left, wires.pace().attempt()) : left),
-            answer -> wires.loop().guarded(() -> answered(endpoint, answer)).run());
-    wires.loop().after(wires.pace().dial(), () -> call.cancelUnlessSent(wires.pace().dial()));
+            answer -> wires.loop().guarded(() -> whenAnswered.accept(answer)).run())
+        .cancelUnlessSentInTime(wires);
   }
 
   /** Only the node that began a ranking has its later pages, and read replicas take turns. */

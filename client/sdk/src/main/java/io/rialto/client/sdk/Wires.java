@@ -8,8 +8,10 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.stub.MetadataUtils;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
@@ -40,6 +42,9 @@ final class Wires {
   private final Channels channels;
   private final EndpointRing ring;
   private final Routes routes;
+
+  /** By endpoint. Loop only. */
+  private final Map<String, CallBatcher> batchers;
 
   /** Shown with calls instead of the identity; null in a client's own wires. */
   private final String token;
@@ -77,6 +82,7 @@ final class Wires {
     this.channels = new Channels(transport, loop, options, identity);
     this.ring = new EndpointRing(options.endpoints(), pace, clock::nanoTime);
     this.routes = new Routes(this);
+    this.batchers = new HashMap<>();
     this.endings = Collections.synchronizedSet(new LinkedHashSet<>());
     this.closed = new AtomicBoolean();
     this.token = null;
@@ -99,6 +105,7 @@ final class Wires {
     this.channels = shared.channels;
     this.ring = shared.ring;
     this.routes = shared.routes;
+    this.batchers = shared.batchers;
     this.endings = shared.endings;
     this.closed = shared.closed;
     this.token = token;
@@ -114,6 +121,16 @@ final class Wires {
         ? anonymous
         : ClientInterceptors.intercept(
             anonymous, MetadataUtils.newAttachHeadersInterceptor(Identity.header(token)));
+  }
+
+  /** On the loop. The batcher outlives this caller, so it keeps nothing of it. */
+  CallBatcher batcherTo(String endpoint) {
+    return batchers.computeIfAbsent(
+        endpoint, first -> new CallBatcher(new Wires(this, "", null), endpoint));
+  }
+
+  String token() {
+    return token;
   }
 
   Scheduler scheduler() {

@@ -23,7 +23,7 @@ class UnaryCallTest {
   @ValueSource(booleans = {false, true})
   void theDialTimeoutEndsOnlyAnAttemptThatHasNoConnection(boolean isConnected) {
     Dialling channel = new Dialling();
-    UnaryCall<?> call =
+    SentMark call =
         UnaryCall.start(
             channel,
             AccessGrpc.getPutUserMethod(),

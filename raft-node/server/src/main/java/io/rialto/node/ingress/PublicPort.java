@@ -2,10 +2,12 @@ package io.rialto.node.ingress;
 
 import io.grpc.BindableService;
 import io.grpc.Server;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.rialto.node.ingress.auth.AccessControl;
+import io.rialto.node.ingress.batch.BatchService;
 import io.rialto.node.ingress.forwarding.Forwarding;
 import io.rialto.node.ingress.peers.Peers;
 import io.rialto.node.ingress.policy.PolicyInterceptor;
@@ -76,9 +78,12 @@ public final class PublicPort {
             .maxConcurrentCallsPerConnection(Limits.CALLS_PER_CONNECTION_MAX)
             .permitKeepAliveTime(Limits.KEEP_ALIVE_SECONDS_MIN, TimeUnit.SECONDS)
             .permitKeepAliveWithoutCalls(true);
-    Stream.concat(
-            services.stream(),
-            Stream.of(health.getHealthService(), ProtoReflectionServiceV1.newInstance()))
+    List<ServerServiceDefinition> guarded = services.stream().map(policy::guard).toList();
+    builder.addServices(guarded);
+    Stream.of(
+            new BatchService(guarded),
+            health.getHealthService(),
+            ProtoReflectionServiceV1.newInstance())
         .map(policy::guard)
         .forEach(builder::addService);
     server = builder.build();

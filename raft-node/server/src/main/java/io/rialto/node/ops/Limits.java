@@ -25,6 +25,9 @@ public final class Limits {
   /** Calls open at once on one connection. */
   public static final int CALLS_PER_CONNECTION_MAX = 256;
 
+  /** Unary calls in one batch of a gateway. */
+  public static final int BATCHED_CALLS_MAX = 64;
+
   /** Command streams of callers without rights that stay open to have each command refused. */
   public static final int REFUSED_STREAMS_MAX = 64;
 

@@ -18,6 +18,8 @@ final class AllowedHosts {
 
   private static final Pattern HOST = Pattern.compile("[\\w-]+(\\.[\\w-]+)*|\\[[0-9a-f:.]+]");
 
+  private static final Pattern PORT = Pattern.compile(":\\d+$");
+
   private final ConsoleOptions options;
   private final Set<String> names = new HashSet<>(List.of("127.0.0.1", "localhost", "[::1]"));
   private final Set<String> listed = new HashSet<>();
@@ -62,6 +64,6 @@ final class AllowedHosts {
   }
 
   private static String name(String host) {
-    return host.replaceFirst(":\\d+$", "").toLowerCase(Locale.ROOT);
+    return PORT.matcher(host).replaceFirst("").toLowerCase(Locale.ROOT);
   }
 }

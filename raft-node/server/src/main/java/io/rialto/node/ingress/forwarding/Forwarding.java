@@ -46,7 +46,7 @@ public final class Forwarding {
   /** On its answer: the follower's id, and the endpoint of the leader that answered. */
   static final Metadata.Key<String> FORWARDED_BY = key("rialto-forwarded-by");
 
-  static final Metadata.Key<String> LEADER = key("rialto-leader");
+  public static final Metadata.Key<String> LEADER = key("rialto-leader");
 
   private static final Refusal LOST = Refusal.unknown("the leader was lost before it answered");
   private static final Refusal READ_LOST =

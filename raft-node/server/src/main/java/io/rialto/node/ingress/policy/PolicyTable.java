@@ -24,6 +24,7 @@ import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.ApiKeysGrpc;
 import io.rialto.proto.access.InvitationsGrpc;
 import io.rialto.proto.archive.ArchiveGrpc;
+import io.rialto.proto.batch.BatchesGrpc;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.MembershipGrpc;
 import io.rialto.proto.cluster.PeersGrpc;
@@ -115,6 +116,7 @@ final class PolicyTable {
     row(MembershipGrpc.getJoinMethod(), NODE, LOCAL, MEDIUM, 64);
     row(MembershipGrpc.getJoinAsReadReplicaMethod(), NODE, LOCAL, MEDIUM, 64);
 
+    row(BatchesGrpc.getRunMethod(), PUBLIC, LOCAL, MEDIUM, 4_096, 1_024);
     row(HealthGrpc.getCheckMethod(), PUBLIC, LOCAL, SMALL, 4_096, 256);
     row(HealthGrpc.getWatchMethod(), PUBLIC, LOCAL, SMALL, 4_096, 256);
 

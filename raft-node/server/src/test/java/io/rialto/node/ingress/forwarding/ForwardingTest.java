@@ -27,6 +27,9 @@ import io.rialto.proto.access.ReadLogRequest;
 import io.rialto.proto.access.Role;
 import io.rialto.proto.access.SetPasswordRequest;
 import io.rialto.proto.access.UserEntry;
+import io.rialto.proto.batch.BatchedResult;
+import io.rialto.proto.batch.BatchesGrpc;
+import io.rialto.proto.batch.CallBatch;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.DumpLogRequest;
@@ -97,6 +100,30 @@ class ForwardingTest {
     assertThat(headers.get().get(Forwarding.FORWARDED_BY)).isEqualTo("n2");
     assertThat(headers.get().get(Forwarding.LEADER)).isEqualTo(leader.endpoint);
     assertThat(follower.proxy.requests()).isEmpty();
+  }
+
+  @Test
+  void aBatchedCommandAndReadArePassedOnAndNameTheLeader() throws Exception {
+    CallBatch.Builder batch = CallBatch.newBuilder();
+    batch
+        .addCallsBuilder()
+        .setMethod(TradingGrpc.getExecuteMethod().getFullMethodName())
+        .setRequest(ExecuteRequest.newBuilder().setCommand(add("bob", 7)).build().toByteString());
+    batch
+        .addCallsBuilder()
+        .setMethod(TradingGrpc.getSummaryMethod().getFullMethodName())
+        .setRequest(SummaryRequest.newBuilder().setUser("alice").build().toByteString());
+    BatchedResult[] results = new BatchedResult[2];
+
+    BatchesGrpc.newBlockingStub(follower.channel)
+        .withDeadlineAfter(PATIENCE)
+        .run(batch.build())
+        .forEachRemaining(result -> results[result.getPosition()] = result);
+
+    assertThat(results).extracting(BatchedResult::getLeader).containsOnly(leader.endpoint);
+    assertThat(Reply.parseFrom(results[0].getReply()).getAmountCents()).isEqualTo(7);
+    assertThat(SummaryReply.parseFrom(results[1].getReply()).getSummary().getCashCents())
+        .isEqualTo(100_00);
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.grpc.health.v1.HealthProto;
 import io.grpc.reflection.v1.ServerReflectionProto;
 import io.rialto.proto.access.LogInRequest;
 import io.rialto.proto.archive.ArchivePolicy;
+import io.rialto.proto.batch.CallBatch;
 import io.rialto.proto.cluster.JoinRequest;
 import io.rialto.proto.cluster.StatusRequest;
 import io.rialto.proto.quotes.QuotesGrpc;
@@ -31,6 +32,7 @@ class PolicyTableTest {
             StatusRequest.getDescriptor().getFile(),
             ArchivePolicy.getDescriptor().getFile(),
             JoinRequest.getDescriptor().getFile(),
+            CallBatch.getDescriptor().getFile(),
             HealthProto.getDescriptor(),
             ServerReflectionProto.getDescriptor())
         .flatMap(file -> file.getServices().stream())

@@ -1,0 +1,118 @@
+package io.rialto.client.sdk;
+
+import com.google.protobuf.ByteString;
+import io.grpc.ClientCall;
+import io.grpc.KnownLength;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.rialto.client.sdk.CallBatcher.Attempt;
+import io.rialto.proto.batch.BatchedRequest;
+import io.rialto.proto.batch.BatchedResult;
+import io.rialto.proto.batch.BatchesGrpc;
+import io.rialto.proto.batch.CallBatch;
+import java.io.ByteArrayInputStream;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * One batch on its way, which ends each of its attempts as a {@link UnaryCall} would. Loop thread
+ * only.
+ */
+final class BatchCall extends ClientCall.Listener<BatchedResult> {
+
+  private final Wires wires;
+  private final Runnable answered;
+  private final Runnable failed;
+  private final SentMark mark = new SentMark();
+
+  /** By position in the batch. */
+  private final Map<Integer, Attempt<?>> open = new LinkedHashMap<>();
+
+  /** Runs {@code answered} before each attempt's end, and {@code failed} if results are missing. */
+  BatchCall(Wires wires, List<Attempt<?>> attempts, Runnable answered, Runnable failed) {
+    this.wires = wires;
+    this.answered = answered;
+    this.failed = failed;
+    attempts.forEach(attempt -> open.put(open.size(), attempt));
+  }
+
+  void start(String endpoint) {
+    CallBatch.Builder batch = CallBatch.newBuilder();
+    for (Attempt<?> attempt : open.values()) {
+      batch.addCalls(
+          BatchedRequest.newBuilder()
+              .setMethod(attempt.method().getFullMethodName())
+              .setToken(attempt.token())
+              .setRequest(attempt.request().toByteString()));
+    }
+    ClientCall<CallBatch, BatchedResult> call =
+        mark.newCall(
+            wires.channels().anonymousTo(endpoint),
+            BatchesGrpc.getRunMethod(),
+            wires.deadlineAfter(wires.pace().attempt()));
+    call.start(this, new Metadata());
+    call.request(open.size() + 1);
+    call.sendMessage(batch.build());
+    call.halfClose();
+    mark.cancelUnlessSentInTime(wires);
+  }
+
+  @Override
+  public void onMessage(BatchedResult result) {
+    Attempt<?> attempt = open.get(result.getPosition());
+    if (attempt != null) {
+      end(attempt, result);
+    }
+  }
+
+  /** A malformed reply throws, and gRPC then fails the batch with this attempt still open. */
+  private <R> void end(Attempt<R> attempt, BatchedResult result) {
+    Status status = Status.fromCodeValue(result.getStatus());
+    R reply =
+        result.hasReply() ? attempt.method().parseResponse(new Bytes(result.getReply())) : null;
+    open.remove(result.getPosition());
+    tell(
+        attempt,
+        UnaryCall.Answer.of(
+            reply,
+            result.getDescription().isEmpty()
+                ? status
+                : status.withDescription(result.getDescription()),
+            true,
+            result.getLeader()));
+  }
+
+  @Override
+  public void onClose(Status status, Metadata trailers) {
+    boolean isUnstarted =
+        status.getCode() == Status.Code.UNIMPLEMENTED
+            || status.getCode() == Status.Code.INVALID_ARGUMENT;
+    for (Attempt<?> attempt : open.values()) {
+      failed.run();
+      if (isUnstarted) {
+        wires.loop().guarded(() -> attempt.alone(answered)).run();
+      } else {
+        tell(attempt, UnaryCall.Answer.of(null, status, mark.isSent(), ""));
+      }
+    }
+  }
+
+  private <R> void tell(Attempt<R> attempt, UnaryCall.Answer<R> answer) {
+    wires
+        .loop()
+        .guarded(
+            () -> {
+              answered.run();
+              attempt.whenDone().accept(answer);
+            })
+        .run();
+  }
+
+  /** Without a known length, gRPC would allocate a buffer of 4 KB for each reply. */
+  private static final class Bytes extends ByteArrayInputStream implements KnownLength {
+    Bytes(ByteString bytes) {
+      super(bytes.toByteArray());
+    }
+  }
+}
