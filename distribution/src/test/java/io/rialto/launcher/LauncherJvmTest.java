@@ -79,6 +79,13 @@ class LauncherJvmTest {
   }
 
   @Test
+  void aNodeLeavesTheChoiceOfItsCollectorToTheJvm() throws Exception {
+    assertThat(checkout.run(checkout.launcher("node")).output())
+        .contains("raft-node.jar")
+        .doesNotContain("SerialGC");
+  }
+
+  @Test
   void nodesAreNotAskedForASecondCollector() throws Exception {
     ProcessBuilder launcher = launcher("summary");
     launcher.environment().put("JAVA_TOOL_OPTIONS", "-Da=b -XX:+UseParallelGC -Dc=d");

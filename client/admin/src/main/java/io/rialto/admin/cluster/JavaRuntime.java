@@ -5,9 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The Java that runs the programs, with flags for several of them on one small machine. */
 public final class JavaRuntime {
@@ -16,6 +19,14 @@ public final class JavaRuntime {
 
   /** Several processes share two cores: one thread collects garbage, and none spins for it. */
   private static final String ONE_COLLECTOR = "-XX:+UseSerialGC";
+
+  /**
+   * The serial collector costs the least CPU, but its full collections take longer with the heap.
+   * Above this, the JVM chooses: G1, unless the host has one core or under 2 GB.
+   */
+  private static final long SERIAL_HEAP_BYTES_MAX = 1L << 30;
+
+  private static final Pattern HEAP = Pattern.compile("-Xmx([0-9]{1,18})([kKmMgGtT]?)");
 
   /** Below the root: what every Java is started with, and what nodes and services are besides. */
   private static final List<String> FLAGS = List.of("jvm/common.flags", "jvm/server.flags");
@@ -68,10 +79,34 @@ public final class JavaRuntime {
     if (wanted.stream().anyMatch(option -> option.matches("-Xm[sx].*|-XX:MaxRAM.*"))) {
       command.removeIf(flag -> flag.matches("-Xm[sx].*|-XX:(NewRatio|MaxNewSize)=.*"));
     }
-    if (wanted.stream().anyMatch(option -> option.matches("-XX:\\+Use\\w+GC"))) {
+    if (namesCollector(wanted)) {
       command.remove(ONE_COLLECTOR);
     }
     command.addAll(command.indexOf("-cp"), wanted);
+  }
+
+  /** Takes the serial collector and its sizes out of our flags where another one is due. */
+  private static void chooseCollector(List<String> ours, List<String> wanted) {
+    double heapBytes =
+        Stream.concat(ours.stream(), wanted.stream())
+            .map(HEAP::matcher)
+            .filter(Matcher::matches)
+            .mapToDouble(JavaRuntime::bytes)
+            .reduce(0, (earlier, later) -> later);
+    if (!wanted.contains(ONE_COLLECTOR)
+        && (heapBytes > SERIAL_HEAP_BYTES_MAX || namesCollector(wanted))) {
+      ours.removeIf(
+          flag -> flag.equals(ONE_COLLECTOR) || flag.matches("-XX:(NewRatio|MaxNewSize)=.*"));
+    }
+  }
+
+  private static double bytes(Matcher heap) {
+    int unit = " kmgt".indexOf(heap.group(2).toLowerCase(Locale.ROOT));
+    return Long.parseLong(heap.group(1)) * Math.pow(1_024, unit);
+  }
+
+  private static boolean namesCollector(List<String> options) {
+    return options.stream().anyMatch(option -> option.matches("-XX:\\+Use\\w+GC"));
   }
 
   private static List<String> words(String variable) {
@@ -109,6 +144,11 @@ public final class JavaRuntime {
     return command(memory(Optional.empty()), jar);
   }
 
+  /** The same for the console, which is also the HTTP gateway. */
+  List<String> consoleCommand(Path jar) {
+    return command(List.of("-Xmx256m"), jar);
+  }
+
   /** The same for what runs beside a cluster and has little to do. */
   List<String> companionCommand(Path jar) {
     return command(new ArrayList<>(List.of("-Xms16m", "-Xmx64m", WITHOUT_OPTIMISER)), jar);
@@ -122,6 +162,7 @@ public final class JavaRuntime {
   public static List<String> flags(Optional<NodeRuntime> runtime) {
     List<String> flags = memory(runtime);
     flags.add(ONE_COLLECTOR);
+    chooseCollector(flags, options());
     flags.addAll(options());
     return flags;
   }
@@ -150,6 +191,7 @@ public final class JavaRuntime {
     command.add("-Drialto.root=" + root);
     command.add("-Drialto.state=" + Checkout.state(root));
     command.addAll(learned(jar));
+    chooseCollector(command, options);
     command.addAll(options);
     command.add("-jar");
     command.add(jar.toString());

@@ -60,7 +60,7 @@ public final class Programs {
 
   /** The command line of the console, without options; to be added to. */
   public List<String> console() throws ClusterException {
-    List<String> command = java.companionCommand(installation().jar("console"));
+    List<String> command = java.consoleCommand(installation().jar("console"));
     command.add("console");
     return command;
   }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class JavaRuntimeTest {
 
@@ -13,6 +15,24 @@ class JavaRuntimeTest {
     assertThat(nodeCommand(List.of("-XX:TieredStopAtLevel=1")))
         .anyMatch(word -> word.endsWith("server.flags"))
         .endsWith("-XX:TieredStopAtLevel=1", "-jar", "node.jar");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-Da=b, true",
+    "-Xmx1g, true",
+    "-Xmx1073741824, true",
+    "-Xmx1025M, false",
+    "-Xmx2g, false",
+    "-Xmx2g -Xmx600m, true",
+    "-Xmx2g -XX:+UseSerialGC, true",
+    "-XX:+UseZGC, false"
+  })
+  void theSerialCollectorIsForSmallHeapsUnlessOneIsNamed(String options, boolean isSerial) {
+    List<String> command = nodeCommand(List.of(options.split(" ")));
+
+    assertThat(command.contains("-XX:+UseSerialGC")).isEqualTo(isSerial);
+    assertThat(command.contains("-XX:NewRatio=1")).isEqualTo(isSerial);
   }
 
   private static List<String> nodeCommand(List<String> options) {

@@ -127,6 +127,8 @@ final class Gateways {
 
   private void start(int slot) throws IOException {
     List<String> command = programs.console();
+    // Under the quota, C2 would compile for longer than the benchmark runs.
+    command.add(1, "-XX:TieredStopAtLevel=1");
     command.addAll(List.of("--cluster", folder.toString(), "--drain-seconds", "5"));
     command.addAll(List.of("--port", Integer.toString(balancer.port(slot))));
     command.addAll(List.of("--health", Programs.loopback(balancer.healthPort(slot))));
