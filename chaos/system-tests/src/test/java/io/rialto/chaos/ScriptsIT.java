@@ -1,12 +1,15 @@
 package io.rialto.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The scripts of {@code chaos/scripts}, on a cluster of their own. */
 @Tag("full")
@@ -43,5 +46,19 @@ class ScriptsIT {
   void aNodeComesBackOnAnEmptyDisk() throws IOException, InterruptedException {
     assertThat(checkout.ok("chaos/scripts/disk-replaced.sh", "n2"))
         .contains("restarted n2", "the 3 that answer hold the same");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"rialto, transfers, summary", "etcd, put, range"})
+  void theHttpBenchmarkMeasuresWritesAndReads(String system, String writes, String reads)
+      throws IOException, InterruptedException {
+    assumeTrue(
+        new ProcessBuilder("sh", "-c", "command -v wrk && command -v etcd").start().waitFor() == 0,
+        "wrk and etcd are needed");
+
+    assertThat(checkout.ok("chaos/scripts/http-bench.sh", system, "8", "2"))
+        .containsPattern(writes + ", measured: [1-9].* 0 failed")
+        .containsPattern(reads + ", measured: [1-9].* 0 failed");
+    assertThat(checkout.ok("rialto", "cluster", "status")).as("the current cluster").contains("n1");
   }
 }

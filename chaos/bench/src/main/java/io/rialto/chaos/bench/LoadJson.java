@@ -69,6 +69,12 @@ public final class LoadJson {
     json.put("unknown", counts.unknown());
     json.put("unsent", window.latencies().stream().mapToLong(WindowLatencies::unsent).sum());
     window.perSecond().forEach(json.putArray("perSecond")::add);
+    ArrayNode slowest = json.putArray("slowestMillisPerSecond");
+    for (int second = 0;
+        second < Math.min(WindowLatencies.FIRST_SECONDS, window.perSecond().size());
+        second++) {
+      slowest.add(WindowLatencies.slowestMillis(window.latencies(), second));
+    }
     ArrayNode minutes = json.putArray("perMinute");
     for (int minute = 0; TimeUnit.MINUTES.toSeconds(minute) < window.perSecond().size(); minute++) {
       putPercentiles(minutes.addObject(), WindowLatencies.micros(window.latencies(), minute));

@@ -3,6 +3,7 @@ package io.rialto.chaos.bench;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.Histogram;
 
@@ -13,7 +14,11 @@ final class WindowLatencies {
   /** Fewer, so that a run of a day fits in memory. */
   private static final int MINUTE_DIGITS = 2;
 
+  /** The seconds at a window's start that are also recorded one by one. */
+  static final int FIRST_SECONDS = 60;
+
   private final long fromNanos;
+  private final AtomicLongArray slowestNanos = new AtomicLongArray(FIRST_SECONDS);
   private final Histogram micros = new Histogram(DIGITS);
   private final List<Histogram> minutes = new ArrayList<>();
   private final LongAdder unsent = new LongAdder();
@@ -25,6 +30,10 @@ final class WindowLatencies {
 
   void answered(long dueNanos, long nowNanos, int count) {
     if (contains(dueNanos)) {
+      int second = (int) TimeUnit.NANOSECONDS.toSeconds(dueNanos - fromNanos);
+      if (second < FIRST_SECONDS && nowNanos - dueNanos > slowestNanos.get(second)) {
+        slowestNanos.accumulateAndGet(second, nowNanos - dueNanos, Math::max);
+      }
       add(
           (int) TimeUnit.NANOSECONDS.toMinutes(dueNanos - fromNanos),
           TimeUnit.NANOSECONDS.toMicros(nowNanos - dueNanos),
@@ -74,6 +83,12 @@ final class WindowLatencies {
     Histogram all = new Histogram(MINUTE_DIGITS);
     latencies.forEach(each -> each.addTo(all, minute));
     return all;
+  }
+
+  /** The highest latency of the commands that were due in one of the first seconds, from 0. */
+  static long slowestMillis(List<WindowLatencies> latencies, int second) {
+    return TimeUnit.NANOSECONDS.toMillis(
+        latencies.stream().mapToLong(each -> each.slowestNanos.get(second)).max().orElse(0));
   }
 
   private synchronized void addTo(Histogram all) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 
@@ -144,5 +145,18 @@ class LoadClientTest {
     assertThat(WindowLatencies.micros(List.of(window)).getTotalCount()).isEqualTo(6);
     assertThat(WindowLatencies.micros(List.of(window), 0).getTotalCount()).isEqualTo(2);
     assertThat(WindowLatencies.micros(List.of(window), 1).getTotalCount()).isEqualTo(4);
+  }
+
+  @Test
+  void theFirstSecondsKeepTheSlowestCommandThatWasDueInEach() {
+    long second = 1_000_000_000L;
+    WindowLatencies window = new WindowLatencies(0);
+    window.answered(0, 3 * second, 1);
+    window.answered(second / 2, second, 1);
+    window.answered(second, 2 * second, 1);
+    window.answered(60 * second, 69 * second, 1);
+
+    assertThat(Stream.of(0, 1, 59).map(at -> WindowLatencies.slowestMillis(List.of(window), at)))
+        .containsExactly(3_000L, 1_000L, 0L);
   }
 }
