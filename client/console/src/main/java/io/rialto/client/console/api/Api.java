@@ -8,6 +8,7 @@ import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.console.web.JsonAnswer;
 import io.rialto.client.console.web.PageCalls;
 import io.rialto.client.console.web.PlainText;
+import io.rialto.client.console.web.RequestBody;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.GatewayClient;
@@ -35,11 +36,9 @@ import java.util.function.BooleanSupplier;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.http.HttpStatus;
-import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
-import org.eclipse.jetty.util.Promise;
 
 /** Version 1 of the HTTP API: its routes, and what all of them have in common. Thread-safe. */
 public final class Api implements AutoCloseable {
@@ -233,10 +232,8 @@ public final class Api implements AutoCloseable {
             response,
             callback);
       }
-      CompletableFuture<byte[]> body = new CompletableFuture<>();
-      Content.Source.asByteArrayAsync(
-          request, ConsoleLimits.CALL_BYTES_MAX, Promise.Invocable.toPromise(body));
-      body.thenCompose(
+      RequestBody.read(request)
+          .thenCompose(
               bytes -> answer(operation, new ApiRequest(request, ByteString.copyFrom(bytes))))
           .thenAccept(answer -> write(answer, request, response, callback))
           .exceptionally(

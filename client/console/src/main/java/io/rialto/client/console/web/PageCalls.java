@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.sdk.RejectedException;
 import java.io.IOException;
 import java.util.HashMap;
@@ -20,7 +19,6 @@ import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
-import org.eclipse.jetty.util.Promise;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -106,10 +104,8 @@ public final class PageCalls {
     }
     String token = cookie.token(request);
     String address = RemoteAddress.of(request);
-    CompletableFuture<byte[]> body = new CompletableFuture<>();
-    Content.Source.asByteArrayAsync(
-        request, ConsoleLimits.CALL_BYTES_MAX, Promise.Invocable.toPromise(body));
-    body.thenCompose(bytes -> answer(call, bytes, token, address))
+    RequestBody.read(request)
+        .thenCompose(bytes -> answer(call, bytes, token, address))
         .whenComplete(
             (answer, failure) -> {
               if (failure == null) {
