@@ -39,9 +39,11 @@ choose_collector() {
       *) unset "$variable" ;;
     esac
   done
-  case ${RIALTO_JVM_OPTIONS:-} in
-    *-XX:+Use*GC*) collector=-XX:-UseSerialGC ;;
-  esac
+  for flag in ${RIALTO_JVM_OPTIONS:-}; do
+    case ${flag#-XX:+Use} in
+      SerialGC | ParallelGC | G1GC | ZGC | ShenandoahGC | EpsilonGC) collector=-XX:-UseSerialGC ;;
+    esac
+  done
 }
 
 # True if what lies in folder $1 cannot be run, for its disk is mounted so. The last mount that holds it counts.

@@ -86,6 +86,16 @@ class LauncherJvmTest {
   }
 
   @Test
+  void otherFlagsAreNotTakenForACollector() throws Exception {
+    ProcessBuilder launcher = launcher("summary");
+    launcher
+        .environment()
+        .put("RIALTO_JVM_OPTIONS", "-XX:+UseCompressedOops -XX:MaxGCPauseMillis=50");
+
+    assertThat(checkout.run(launcher).output()).contains("collectors: " + SERIAL);
+  }
+
+  @Test
   void nodesAreNotAskedForASecondCollector() throws Exception {
     ProcessBuilder launcher = launcher("summary");
     launcher.environment().put("JAVA_TOOL_OPTIONS", "-Da=b -XX:+UseParallelGC -Dc=d");
