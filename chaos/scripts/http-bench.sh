@@ -67,29 +67,48 @@ start_etcd() {
 
 # Sends requests of kind $1 for $3 seconds; $2 names the phase.
 load() {
-  wrk -t1 -c64 "-d$3" --timeout 15s -s "$scripts/http-bench.lua" "$url" -- "$1" "$2" >"$work/wrk"
-  echo "$system $1, $2: $(tail -n 1 "$work/wrk")"
-  grep -q ', 0 failed$' "$work/wrk" || fail 1 "requests failed, so the run is void"
+  wrk -t1 -c64 "-d$3" --timeout 15s -s "$scripts/http-bench.lua" "$url" -- "$1" "$2" >"$work/wrk" &
+  # In the background, so that a signal ends the script at once.
+  loader=$!
+  wait $loader || fail 3 "wrk failed"
+  loader=
+  [ -s "$work/wrk" ] || fail 3 "cannot write to $work: is its disk full?"
+  result="$system $1, $2: $(tail -n 1 "$work/wrk")"
+  grep -q ', 0 failed$' "$work/wrk" || fail 1 "the run is void: $result"
+}
+
+# Writes until one run has gone round all 1,000 accounts, so that no read misses its account.
+open_accounts() {
+  for span in 2 4 8 16 32; do
+    load "$1" "opening-$span" $span
+    [ "$(awk '/requests in/ { print $1 }' "$work/wrk")" -lt 1100 ] || return 0
+  done
+  fail 3 "$system is too slow to measure: $result"
 }
 
 clean_up() {
-  for process in $processes; do
+  for process in $loader $processes; do
     kill -9 "$process" 2>/dev/null || true
   done
   wait
-  [ ! -d "$work/cluster" ] || "$rialto" cluster down --cluster "$work/cluster" >/dev/null
+  [ ! -f "$work/cluster/cluster.json" ] || "$rialto" cluster down --cluster "$work/cluster" >/dev/null || true
   rm -rf "$work"
 }
 
-echo "$system $warmup $seconds" | grep -qxE '(rialto|etcd)( [1-9][0-9]{0,4}){2}' ||
+echo "$system $warmup $seconds${4+ more}" | grep -qxE '(rialto|etcd)( [1-9][0-9]{0,4}){2}' ||
   fail 2 "usage: $0 rialto|etcd [WARMUP_SECONDS [SECONDS]], with 1 to 99999 seconds"
 require wrk wrk
+[ -r "$scripts/http-bench.lua" ] || fail 3 "$scripts/http-bench.lua is missing"
 work=$(mktemp -d)
 processes=
+loader=
 trap clean_up EXIT
 trap 'exit 130' INT TERM HUP
 "start_$system"
+open_accounts "${kinds% *}"
 for kind in $kinds; do
   load "$kind" warm-up "$warmup"
+  echo "$result"
   load "$kind" measured "$seconds"
+  echo "$result"
 done

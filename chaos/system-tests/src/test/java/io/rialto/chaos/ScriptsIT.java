@@ -56,7 +56,7 @@ class ScriptsIT {
         new ProcessBuilder("sh", "-c", "command -v wrk && command -v etcd").start().waitFor() == 0,
         "wrk and etcd are needed");
 
-    assertThat(checkout.ok("chaos/scripts/http-bench.sh", system, "8", "2"))
+    assertThat(checkout.ok("chaos/scripts/http-bench.sh", system, "1", "2"))
         .containsPattern(writes + ", measured: [1-9].* 0 failed")
         .containsPattern(reads + ", measured: [1-9].* 0 failed");
     assertThat(checkout.ok("rialto", "cluster", "status")).as("the current cluster").contains("n1");

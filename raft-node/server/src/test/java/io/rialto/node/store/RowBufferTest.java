@@ -35,10 +35,10 @@ class RowBufferTest {
       byte[] cut = bytes(random, 3);
       assertThat(listed(visitor -> buffer.scan(new byte[0], cut, visitor)))
           .as("seed %d", seed)
-          .isEqualTo(listed(model.headMap(cut)::forEach));
+          .isEqualTo(listed(model.headMap(cut, false)::forEach));
       assertThat(listed(visitor -> buffer.scan(cut, null, visitor)))
           .as("seed %d", seed)
-          .isEqualTo(listed(model.tailMap(cut)::forEach));
+          .isEqualTo(listed(model.tailMap(cut, true)::forEach));
       buffer.clear();
     }
   }
