@@ -117,7 +117,7 @@ public record RaftSettings(
       Duration snapshotInterval) {
 
     public static UpkeepSettings standard() {
-      return new UpkeepSettings(5_000, 200_000, 16 << 20, 20_000, 64 << 20, Duration.ofMinutes(10));
+      return new UpkeepSettings(5_000, 100_000, 16 << 20, 20_000, 64 << 20, Duration.ofMinutes(10));
     }
 
     public UpkeepSettings withSnapshotEntries(long entries) {
