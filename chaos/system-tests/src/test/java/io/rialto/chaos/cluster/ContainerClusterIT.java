@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -163,17 +164,20 @@ class ContainerClusterIT {
     Network network = Network.of(cluster).orElseThrow();
     cluster.kill("n3");
     AtomicBoolean started = new AtomicBoolean();
+    // On two cores, JDK 25 would run both tasks on the common pool's only thread.
+    Executor ownThread = task -> new Thread(task).start();
     CompletableFuture<Void> healing =
         CompletableFuture.runAsync(
             () -> {
               while (!started.get()) {
                 assertThatCode(network::heal).doesNotThrowAnyException();
               }
-            });
+            },
+            ownThread);
 
     CompletableFuture<Void> start =
         CompletableFuture.runAsync(
-            () -> assertThatCode(() -> cluster.launch("n3")).doesNotThrowAnyException());
+            () -> assertThatCode(() -> cluster.launch("n3")).doesNotThrowAnyException(), ownThread);
 
     assertThat(start.thenRun(() -> started.set(true))).succeedsWithin(PATIENCE);
     assertThat(healing).succeedsWithin(PATIENCE);
