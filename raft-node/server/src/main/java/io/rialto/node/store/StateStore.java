@@ -6,32 +6,23 @@ import io.rialto.node.machine.rows.Table;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
-import org.rocksdb.BlockBasedTableConfig;
-import org.rocksdb.BloomFilter;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompactRangeOptions;
-import org.rocksdb.CompressionType;
-import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
-import org.rocksdb.IndexType;
-import org.rocksdb.InfoLogLevel;
-import org.rocksdb.LRUCache;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
 import org.rocksdb.WriteBatch;
-import org.rocksdb.WriteBufferManager;
 import org.rocksdb.WriteOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,52 +42,12 @@ public final class StateStore implements AutoCloseable {
   static final byte[] STATE = "state".getBytes(java.nio.charset.StandardCharsets.US_ASCII);
   static final byte[] AUDIT = "audit".getBytes(java.nio.charset.StandardCharsets.US_ASCII);
 
-  /**
-   * Of the files of level 1, and twice that of each further level: new audit events stand behind
-   * all old ones but before the index, and what a compaction rewrites is no more than the file
-   * between.
-   */
-  private static final long FILE_BYTES = 8L << 20;
-
-  /**
-   * Flushes that are merged at once: they write the same accounts again and again, so the more of
-   * them meet, the less is written to level 1.
-   */
-  private static final int FLUSHES_MERGED = 8;
-
-  /**
-   * What is soon written anew is not worth compressing: flushed files, and the level that they are
-   * merged into. RocksDB counts from that one, which is the last of all until it holds 256 MB; what
-   * is on the last level stays, and is compressed ({@link #LAST_COMPRESSION}).
-   */
-  private static final List<CompressionType> COMPRESSIONS =
-      List.of(
-          CompressionType.NO_COMPRESSION,
-          CompressionType.NO_COMPRESSION,
-          CompressionType.LZ4_COMPRESSION,
-          CompressionType.LZ4_COMPRESSION,
-          CompressionType.LZ4_COMPRESSION,
-          CompressionType.LZ4_COMPRESSION,
-          CompressionType.LZ4_COMPRESSION);
-
-  private static final CompressionType LAST_COMPRESSION = CompressionType.LZ4_COMPRESSION;
-
   /** Changed rows are gathered until they take this share of the memtables, or so many bytes. */
   private static final int UNWRITTEN_SHARE = 4;
 
   /** With their spare buffers and the write batch they take about four times this of the heap. */
   private static final long UNWRITTEN_BYTES_MAX =
       Math.min(8L << 20, Runtime.getRuntime().maxMemory() / 32);
-
-  /**
-   * Of the cache of blocks and of that of open files. Few threads read, so few shards do. Of as
-   * many as RocksDB takes by itself each would have room for so few files that those of a shard
-   * that happens to get more are opened anew, filters and all, for look after look.
-   */
-  private static final int CACHE_SHARD_BITS = 2;
-
-  /** Of a memtable, for a filter that spares most looks into it for keys that it does not have. */
-  private static final double MEMTABLE_FILTER_SHARE = 0.05;
 
   private static final String WRITE_STALLS = "rocksdb.cf-write-stall-stats";
 
@@ -136,23 +87,8 @@ public final class StateStore implements AutoCloseable {
     this.directory = directory;
     compacts = new AtomicBoolean(options.compacts());
     unwrittenBytesMax = Math.min(UNWRITTEN_BYTES_MAX, options.memtableBytes() / UNWRITTEN_SHARE);
-    LRUCache blockCache = resources.add(new LRUCache(options.blockCacheBytes(), CACHE_SHARD_BITS));
-    WriteBufferManager writeBuffers =
-        resources.add(new WriteBufferManager(options.memtableBytes(), blockCache));
-    DBOptions databaseOptions =
-        resources.add(
-            new DBOptions()
-                .setCreateIfMissing(true)
-                .setCreateMissingColumnFamilies(true)
-                .setAtomicFlush(true)
-                .setParanoidChecks(true)
-                .setWriteBufferManager(writeBuffers)
-                .setMaxBackgroundJobs(options.backgroundJobs())
-                .setMaxOpenFiles(options.openFilesMax())
-                .setTableCacheNumshardbits(CACHE_SHARD_BITS)
-                .setKeepLogFileNum(2)
-                .setInfoLogLevel(InfoLogLevel.WARN_LEVEL));
-    ColumnFamilyOptions familyOptions = familyOptions(blockCache, options);
+    RocksOptions rocks = new RocksOptions(options, resources);
+    ColumnFamilyOptions familyOptions = rocks.family();
     List<ColumnFamilyDescriptor> families =
         List.of(
             new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, familyOptions),
@@ -160,7 +96,7 @@ public final class StateStore implements AutoCloseable {
             new ColumnFamilyDescriptor(AUDIT, familyOptions));
     List<ColumnFamilyHandle> handles = new java.util.ArrayList<>();
     database =
-        resources.add(RocksDB.open(databaseOptions, directory.toString(), families, handles));
+        resources.add(RocksDB.open(rocks.database(), directory.toString(), families, handles));
     handles.forEach(resources::add);
     state = handles.get(1);
     audit = handles.get(2);
@@ -169,38 +105,6 @@ public final class StateStore implements AutoCloseable {
     writeOptions = resources.add(new WriteOptions().setDisableWAL(true));
     latest = resources.add(new ReadOptions());
     resident = ResidentRows.of(new RowReader(database, this::family, latest, thrown -> {}));
-  }
-
-  /**
-   * Indexes and filters are cut into small blocks: as one block, a large file's filter is too big
-   * for a shard of the cache, and each look at the file would read it again.
-   */
-  private ColumnFamilyOptions familyOptions(LRUCache blockCache, StoreOptions options) {
-    BlockBasedTableConfig tables =
-        new BlockBasedTableConfig()
-            .setBlockCache(blockCache)
-            .setFilterPolicy(resources.add(new BloomFilter(10, false)))
-            .setIndexType(IndexType.kTwoLevelIndexSearch)
-            .setPartitionFilters(true)
-            .setPinTopLevelIndexAndFilter(true)
-            .setCacheIndexAndFilterBlocks(true)
-            .setPinL0FilterAndIndexBlocksInCache(true);
-    // Otherwise closing a view rewrites each young file of the last level, and a read that has met
-    // damage would be followed by a compaction that does.
-    Properties withoutSetter = new Properties();
-    withoutSetter.setProperty("bottommost_file_compaction_delay", "3600");
-    return resources.add(
-        ColumnFamilyOptions.getColumnFamilyOptionsFromProps(withoutSetter)
-            .setTableFormatConfig(tables)
-            .setDisableAutoCompactions(!options.compacts())
-            .setWriteBufferSize(options.memtableBytes() / 4)
-            .setMemtablePrefixBloomSizeRatio(MEMTABLE_FILTER_SHARE)
-            .setMemtableWholeKeyFiltering(true)
-            .setLevel0FileNumCompactionTrigger(FLUSHES_MERGED)
-            .setTargetFileSizeBase(FILE_BYTES)
-            .setTargetFileSizeMultiplier(2)
-            .setCompressionPerLevel(COMPRESSIONS)
-            .setBottommostCompressionType(LAST_COMPRESSION));
   }
 
   /** Opens the database in the directory, creating an empty one if there is none. */
