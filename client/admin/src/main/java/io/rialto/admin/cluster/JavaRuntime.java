@@ -26,6 +26,9 @@ public final class JavaRuntime {
    */
   private static final long SERIAL_HEAP_BYTES_MAX = 1L << 30;
 
+  private static final Pattern COLLECTOR =
+      Pattern.compile("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC");
+
   private static final Pattern HEAP = Pattern.compile("-Xmx([0-9]{1,18})([kKmMgGtT]?)");
 
   /** Below the root: what every Java is started with, and what nodes and services are besides. */
@@ -106,7 +109,7 @@ public final class JavaRuntime {
   }
 
   private static boolean namesCollector(List<String> options) {
-    return options.stream().anyMatch(option -> option.matches("-XX:\\+Use\\w+GC"));
+    return options.stream().anyMatch(option -> COLLECTOR.matcher(option).matches());
   }
 
   private static List<String> words(String variable) {

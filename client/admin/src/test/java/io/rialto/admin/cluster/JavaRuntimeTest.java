@@ -26,6 +26,7 @@ class JavaRuntimeTest {
     "-Xmx2g, false",
     "-Xmx2g -Xmx600m, true",
     "-Xmx2g -XX:+UseSerialGC, true",
+    "-XX:+UseMaximumCompactionOnSystemGC, true",
     "-XX:+UseZGC, false"
   })
   void theSerialCollectorIsForSmallHeapsUnlessOneIsNamed(String options, boolean isSerial) {
