@@ -140,7 +140,8 @@ final class NamespaceNetwork implements Network, AutoCloseable {
   }
 
   private String answer(Duration patience) throws ClusterException {
-    CompletableFuture<String> line = CompletableFuture.supplyAsync(this::readLine);
+    CompletableFuture<String> line =
+        CompletableFuture.supplyAsync(this::readLine, NamespaceNetwork::runOnOwnThread);
     try {
       String said = line.get(patience.toMillis(), TimeUnit.MILLISECONDS);
       if (said == null) {
@@ -156,6 +157,13 @@ final class NamespaceNetwork implements Network, AutoCloseable {
       Thread.currentThread().interrupt();
       throw new ClusterException("interrupted while the network of namespaces changed", e);
     }
+  }
+
+  /** A read that never ends would hold the common pool's only thread on two cores. */
+  private static void runOnOwnThread(Runnable read) {
+    Thread thread = new Thread(read, "namespace-answer");
+    thread.setDaemon(true);
+    thread.start();
   }
 
   private String readLine() {

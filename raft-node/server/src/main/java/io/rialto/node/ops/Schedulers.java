@@ -1,5 +1,6 @@
 package io.rialto.node.ops;
 
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 
@@ -15,5 +16,17 @@ public final class Schedulers {
           thread.setDaemon(true);
           return thread;
         });
+  }
+
+  /**
+   * Runs each task on a new daemon thread. For rare tasks that block: on two cores, JDK 25 would
+   * run them on the common pool's only thread, which delayed replies need too.
+   */
+  public static Executor threadPerTask(String name) {
+    return task -> {
+      Thread thread = new Thread(task, name);
+      thread.setDaemon(true);
+      thread.start();
+    };
   }
 }

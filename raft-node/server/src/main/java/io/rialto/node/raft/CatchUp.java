@@ -1,5 +1,6 @@
 package io.rialto.node.raft;
 
+import io.rialto.node.ops.Schedulers;
 import io.rialto.node.raft.apply.MachineHost;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.log.LoggedOperation;
@@ -90,7 +91,9 @@ final class CatchUp {
     TermIndex last = log.getLastEntryTermIndex();
     if (scan == null || (scan.isDone() && !Objects.equals(last, scannedTo))) {
       scannedTo = last;
-      scan = CompletableFuture.supplyAsync(() -> isOpenToTheEnd(log));
+      scan =
+          CompletableFuture.supplyAsync(
+              () -> isOpenToTheEnd(log), Schedulers.threadPerTask("raft-log-scan"));
     }
     return scan.copy();
   }

@@ -5,6 +5,7 @@ import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Ranking;
 import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Schedulers;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Refusal;
 import java.util.ArrayDeque;
@@ -45,16 +46,12 @@ final class Rankings {
 
   private synchronized Ranking large() {
     if (shared == null || (shared.isDone() && System.nanoTime() - sharedUntilNanos > 0)) {
-      shared = CompletableFuture.supplyAsync(this::computeLarge, Rankings::runInBackground);
+      shared =
+          CompletableFuture.supplyAsync(
+              this::computeLarge, Schedulers.threadPerTask("rialto-ranking"));
     }
     Reads.require(shared.isDone() ? null : Refusal.overloaded("the ranking is being computed"));
     return shared.join();
-  }
-
-  private static void runInBackground(Runnable task) {
-    Thread thread = new Thread(task, "rialto-ranking");
-    thread.setDaemon(true);
-    thread.start();
   }
 
   private Ranking computeLarge() {
