@@ -30,6 +30,7 @@ import io.rialto.proto.trading.TradingGrpc;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterAll;
@@ -155,6 +156,32 @@ class BatchesTest {
     } finally {
       node.machine.release();
     }
+  }
+
+  @Test
+  void aCallThatWaitsForAPriceHoldsUpNoOtherUsersResult() throws Exception {
+    run(callers.nobody, List.of(deposit(alice, "alice", "")));
+    callers.user("dora", Role.TRADER);
+    BatchedRequest quote =
+        call(
+            TradingGrpc.getExecuteMethod(),
+            alice,
+            ExecuteRequest.newBuilder().setCommand(TestNode.quote("alice", "SLO")).build());
+    CallBatch batch =
+        CallBatch.newBuilder()
+            .addCalls(quote)
+            .addCalls(deposit(callers.token("dora"), "dora", ""))
+            .build();
+    node.proxy.hold("SLO");
+
+    Iterator<BatchedResult> results =
+        BatchesGrpc.newBlockingStub(callers.nobody).withDeadlineAfter(PATIENCE).run(batch);
+    BatchedResult first = results.next();
+    node.proxy.release("SLO");
+
+    assertThat(first.getPosition()).isEqualTo(1);
+    assertThat(Reply.parseFrom(first.getReply()).getCode()).isEqualTo(ResultCode.OK);
+    assertThat(Reply.parseFrom(results.next().getReply()).getCode()).isEqualTo(ResultCode.OK);
   }
 
   private static final class Ignored implements StreamObserver<BatchedResult> {

@@ -10,13 +10,18 @@ import io.rialto.node.ingress.TestNode;
 import io.rialto.proto.access.PutUserRequest;
 import io.rialto.proto.access.Role;
 import io.rialto.proto.access.TierLimits;
+import io.rialto.proto.batch.BatchedResult;
+import io.rialto.proto.batch.BatchesGrpc;
+import io.rialto.proto.batch.CallBatch;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.DumpLogChunk;
 import io.rialto.proto.trading.DumpLogRequest;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
+import io.rialto.proto.trading.TradingGrpc;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -69,6 +74,37 @@ class TiersTest {
     for (Channel unlimited : List.of(alice, alice, callers.root, callers.root)) {
       assertThat(execute(unlimited, "", add).getCode()).isEqualTo(ResultCode.OK);
     }
+  }
+
+  @Test
+  void eachCallOfABatchCountsAgainstItsUsersTier() throws Exception {
+    set(TierLimits.newBuilder().setQuotesPerMinute(1));
+    execute(alice, "", TestNode.add("alice", 1));
+    CallBatch.Builder batch = CallBatch.newBuilder();
+    for (String symbol : List.of("AAA", "BBB", "CCC")) {
+      batch
+          .addCallsBuilder()
+          .setMethod(TradingGrpc.getExecuteMethod().getFullMethodName())
+          .setToken(callers.token("alice"))
+          .setRequest(
+              ExecuteRequest.newBuilder()
+                  .setCommand(TestNode.quote("alice", symbol))
+                  .build()
+                  .toByteString());
+    }
+
+    List<ResultCode> codes = new ArrayList<>();
+    for (BatchedResult result :
+        Lists.newArrayList(
+            BatchesGrpc.newBlockingStub(callers.root)
+                .withDeadlineAfter(TestNode.PATIENCE)
+                .run(batch.build()))) {
+      codes.add(Reply.parseFrom(result.getReply()).getCode());
+    }
+
+    assertThat(codes)
+        .containsExactlyInAnyOrder(ResultCode.OK, ResultCode.OVERLOADED, ResultCode.OVERLOADED);
+    assertThat(node.proxy.requests()).hasSize(1);
   }
 
   @Test

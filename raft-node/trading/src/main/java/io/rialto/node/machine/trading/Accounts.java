@@ -14,7 +14,9 @@ import java.util.List;
  */
 final class Accounts {
 
-  /** With more rows, packing an account for each of its commands costs more than it saves. */
+  /**
+   * Larger accounts stay unpacked, since packing takes time for each row. The bound is an estimate.
+   */
   static final int SMALL_ROWS_MAX = 64;
 
   /** A row takes about 100 bytes as objects, so large accounts add 40 % to the packed ones. */
