@@ -43,10 +43,21 @@ final class Members {
   static void awaitReadyWhereRunning(Cluster cluster, List<String> nodes)
       throws ClusterException, InterruptedException {
     for (String node : nodes) {
-      if (cluster.isRunning(node) && !cluster.isPaused(node)) {
-        cluster.awaitReady(node);
+      try {
+        if (runs(cluster, node)) {
+          cluster.awaitReady(node);
+        }
+      } catch (ClusterException notReady) {
+        // Another fault may strike during the wait. MeantExits judges why a node has ended.
+        if (runs(cluster, node)) {
+          throw notReady;
+        }
       }
     }
+  }
+
+  private static boolean runs(Cluster cluster, String node) throws ClusterException {
+    return cluster.isRunning(node) && !cluster.isPaused(node);
   }
 
   /** Waits until a node has halted by itself, as it must; the exception says that it did not. */

@@ -1,0 +1,46 @@
+package io.rialto.chaos.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rialto.admin.cluster.Cluster;
+import io.rialto.admin.cluster.ClusterException;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class MembersTest {
+  private static final List<String> NODES = List.of("n1", "n2");
+
+  private final List<Object> awaited = new ArrayList<>();
+
+  @Test
+  void aNodeThatAnotherFaultKillsDuringTheWaitIsLeftToThatFault() throws Exception {
+    Members.awaitReadyWhereRunning(neverReady(true), NODES);
+
+    assertThat(awaited).containsExactly("n1", "n2");
+  }
+
+  @Test
+  void aNodeThatRunsMustBecomeReady() {
+    assertThatThrownBy(() -> Members.awaitReadyWhereRunning(neverReady(false), NODES))
+        .hasMessage("n1 is not ready");
+  }
+
+  private Cluster neverReady(boolean isKilledWhileAwaited) {
+    return (Cluster)
+        Proxy.newProxyInstance(
+            Cluster.class.getClassLoader(),
+            new Class<?>[] {Cluster.class},
+            (cluster, method, arguments) ->
+                switch (method.getName()) {
+                  case "isRunning" -> !(isKilledWhileAwaited && awaited.contains(arguments[0]));
+                  case "isPaused" -> false;
+                  default -> {
+                    awaited.add(arguments[0]);
+                    throw new ClusterException(arguments[0] + " is not ready");
+                  }
+                });
+  }
+}
