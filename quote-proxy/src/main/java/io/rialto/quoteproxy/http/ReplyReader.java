@@ -101,7 +101,9 @@ record ReplyReader(HttpApi api, Optional<Duration> ageMax) {
     if (named.isTextual() && !ticker(named.asText()).equalsIgnoreCase(ticker(symbol))) {
       throw bad(HitFault.OTHER_SYMBOL, symbol, "is for another symbol");
     }
-    if (!json.path("currency").asText().equals("USD")) {
+    // A pair such as BTC/USD has no currency field: it is priced in its second half.
+    String ofPair = symbol.matches("[^/:]+/USD(:.*)?") ? "USD" : "";
+    if (!json.path("currency").asText(ofPair).equals("USD")) {
       throw SourceException.rejected(HitFault.FOREIGN_CURRENCY, symbol);
     }
   }

@@ -268,6 +268,17 @@ class PriceFeedCasesTest extends HttpProxyTrial {
   }
 
   @Test
+  void aPairIsPricedInItsSecondCurrency() throws Exception {
+    start("twelvedata");
+    for (String pair : List.of("BTC/USD", "USD/JPY", "BTC/USDT")) {
+      provider.answer(pair, reply(200, "{'symbol':'" + pair + "','close':'150.25'}"));
+    }
+
+    assertThat(cents("BTC/USD")).isEqualTo(150_25);
+    assertThat(List.of(rejection("USD/JPY"), rejection("BTC/USDT"))).containsOnly(FOREIGN_CURRENCY);
+  }
+
+  @Test
   void penceAreNotBookedAsDollars() throws Exception {
     start("twelvedata");
     provider.answer("VOD", reply(200, "{'symbol':'VOD','currency':'GBp','close':'68.5'}"));
