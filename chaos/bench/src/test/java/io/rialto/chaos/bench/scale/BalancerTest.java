@@ -12,6 +12,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,6 +96,17 @@ class BalancerTest {
     balancer.setDrained(1, true);
     assertThat(slotsInUse()).containsOnly(0);
     assertThatThrownBy(() -> balancer.setDrained(2, true)).hasMessageContaining("No such server");
+  }
+
+  @Test
+  void aDnsAnswerHasRoomForAnAddressInEverySlot() throws IOException {
+    String shipped = Files.readString(Path.of("../../distribution/scale/haproxy.cfg"));
+    int slots = Integer.parseInt(shipped.replaceFirst("(?s).*server-template \\w+ (\\d+).*", "$1"));
+    int bytes =
+        Integer.parseInt(shipped.replaceFirst("(?s).*accepted_payload_size (\\d+).*", "$1"));
+
+    // An IPv6 record with an uncompressed name takes 35 bytes; header and question about 40.
+    assertThat(bytes).isGreaterThanOrEqualTo(40 + 35 * slots);
   }
 
   @Test
