@@ -16,9 +16,6 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -36,9 +33,6 @@ import javax.net.ssl.TrustManager;
  */
 public final class NodeCertificates {
 
-  private static final long LOOK_SECONDS = 10;
-  private static final Duration ALARM_AHEAD = Duration.ofDays(30);
-  private static final Duration ALARM_EVERY = Duration.ofDays(1);
   private static final Duration REFUSAL_EVERY = Duration.ofMinutes(1);
 
   private final TlsFolder folder;
@@ -53,10 +47,6 @@ public final class NodeCertificates {
   private volatile PeerPolicy policy;
   private volatile NodeCredentials inUse;
   private volatile boolean isReloadFailed;
-
-  // Of the watching thread, once there is one.
-  private String lastFault = "";
-  private Instant alarmedAt = Instant.MIN;
 
   private NodeCertificates(TlsFolder folder, Collection<String> peerHosts) throws IOException {
     this.folder = folder;
@@ -119,37 +109,8 @@ public final class NodeCertificates {
   public NodeCertificates watched(Consumer<String> alarm, Collection<String> hosts) {
     refusals = alarm;
     inUse.fault().ifPresent(alarm);
-    ScheduledExecutorService thread =
-        Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              Thread made = new Thread(task, "rialto-certificates");
-              made.setDaemon(true);
-              return made;
-            });
-    thread.scheduleWithFixedDelay(() -> look(alarm, hosts), 0, LOOK_SECONDS, TimeUnit.SECONDS);
+    new RenewalWatch(folder.file(TlsFolder.NODE), () -> reload(hosts), this::end, alarm).start();
     return this;
-  }
-
-  private void look(Consumer<String> alarm, Collection<String> hosts) {
-    try {
-      reload(hosts);
-      lastFault = "";
-    } catch (IOException | RuntimeException e) {
-      String fault = "the former certificates go on: " + e.getMessage();
-      if (!fault.equals(lastFault)) {
-        alarm.accept(fault);
-      }
-      lastFault = fault;
-    }
-    Instant now = Instant.now();
-    if (now.isAfter(end().minus(ALARM_AHEAD)) && now.isAfter(alarmedAt.plus(ALARM_EVERY))) {
-      alarmedAt = now;
-      alarm.accept(
-          folder.file(TlsFolder.NODE)
-              + " or a certificate in its chain ends on "
-              + end()
-              + ", and nobody is connected with it after that: ./rialto certs makes a new one");
-    }
   }
 
   /**

@@ -59,12 +59,20 @@ record NodeCredentials(
 
   /** Why peers would refuse a server that presents these, whatever its host name. */
   Optional<String> fault() {
+    return timeFault(file(), chain.get(0)).or(this::issuerFault);
+  }
+
+  /** Why the certificate in this file is not valid now, if it is not. */
+  static Optional<String> timeFault(Path file, X509Certificate certificate) {
     Instant now = Instant.now();
-    Instant begin = chain.get(0).getNotBefore().toInstant();
-    Instant end = chain.get(0).getNotAfter().toInstant();
-    if (now.isBefore(begin) || now.isAfter(end)) {
-      return Optional.of(file() + " is valid from " + begin + " to " + end + ", not now");
-    }
+    Instant begin = certificate.getNotBefore().toInstant();
+    Instant end = certificate.getNotAfter().toInstant();
+    return now.isBefore(begin) || now.isAfter(end)
+        ? Optional.of(file + " is valid from " + begin + " to " + end + ", not now")
+        : Optional.empty();
+  }
+
+  private Optional<String> issuerFault() {
     try {
       nodes.checkServer(chainArray());
       return Optional.empty();
@@ -82,7 +90,9 @@ record NodeCredentials(
    * @param hosts by which peers reach this program, as far as it knows
    */
   Optional<String> faultAfter(NodeCredentials former, Collection<String> hosts) {
-    return fault().or(() -> lostUsage(former)).or(() -> lostHost(former, hosts));
+    return fault()
+        .or(() -> lostUsage(former))
+        .or(() -> lostHost(file(), former.chain.get(0), chain.get(0), hosts));
   }
 
   /** A quote proxy calls no node, so its certificate may be for servers alone. */
@@ -102,10 +112,12 @@ record NodeCredentials(
     }
   }
 
-  private Optional<String> lostHost(NodeCredentials former, Collection<String> hosts) {
+  /** Without hosts that are known to be in use, the two must share a name. */
+  static Optional<String> lostHost(
+      Path file, X509Certificate former, X509Certificate next, Collection<String> hosts) {
     try {
-      HostNames before = HostNames.of(former.chain.get(0));
-      HostNames after = HostNames.of(chain.get(0));
+      HostNames before = HostNames.of(former);
+      HostNames after = HostNames.of(next);
       List<String> inUse = hosts.stream().filter(before::covers).toList();
       boolean isKept =
           inUse.isEmpty()
@@ -115,9 +127,9 @@ record NodeCredentials(
           ? Optional.empty()
           : Optional.of(
               "%s is for %s, not for %s"
-                  .formatted(file(), after.names(), inUse.isEmpty() ? before.names() : inUse));
+                  .formatted(file, after.names(), inUse.isEmpty() ? before.names() : inUse));
     } catch (CertificateParsingException e) {
-      return Optional.of(file() + " has host names that cannot be read: " + e.getMessage());
+      return Optional.of(file + " has host names that cannot be read: " + e.getMessage());
     }
   }
 

@@ -14,15 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.Map;
 import java.util.stream.Stream;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -69,16 +66,7 @@ public record TlsFolder(Path path) {
 
   /** What a console shows to browsers, which show nothing themselves; read once. */
   public SSLContext ofConsole() throws IOException {
-    X509Certificate[] chain = certificates(CONSOLE);
-    AdvancedTlsX509KeyManager own = new AdvancedTlsX509KeyManager();
-    own.updateIdentityCredentials(chain, key(CONSOLE_KEY, chain[0]));
-    try {
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(new KeyManager[] {own}, null, null);
-      return context;
-    } catch (GeneralSecurityException e) {
-      throw unusable(CONSOLE, e);
-    }
+    return new ConsoleCertificate(this).context();
   }
 
   /** When the first certificate in the console's chain ends. */
@@ -88,13 +76,7 @@ public record TlsFolder(Path path) {
 
   /** By what a machine knows the console's certificate, as curl takes it. */
   public String consolePin() throws IOException {
-    byte[] key = certificates(CONSOLE)[0].getPublicKey().getEncoded();
-    try {
-      byte[] hash = MessageDigest.getInstance("SHA-256").digest(key);
-      return "sha256//" + Base64.getEncoder().encodeToString(hash);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this JDK has no SHA-256", e);
-    }
+    return ConsoleCertificate.pinOf(certificates(CONSOLE)[0]);
   }
 
   /** How a client knows nodes and, if it has a certificate, how they know it; read once. */

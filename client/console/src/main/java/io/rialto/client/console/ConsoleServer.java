@@ -40,6 +40,7 @@ import io.rialto.client.sdk.ReadPreference;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.proto.access.Role;
+import io.rialto.tls.ConsoleCertificate;
 import io.rialto.tls.TlsFolder;
 import java.io.IOException;
 import java.util.HashMap;
@@ -56,6 +57,7 @@ import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.SecureRequestCustomizer;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.SslConnectionFactory;
@@ -89,6 +91,7 @@ public final class ConsoleServer implements AutoCloseable {
   private final Router router;
   private final Api api;
   private final GracefulStop gracefulStop;
+  private final Optional<ConsoleCertificate> certificate;
 
   /**
    * Serves at once.
@@ -123,21 +126,27 @@ public final class ConsoleServer implements AutoCloseable {
     broadcast = new Broadcast(options, access, playground, machines, viewers, history);
     poller = new NodePoller(nodes, cluster.endpoints(), broadcast::beat);
     cookie = new LogInCookie(() -> broadcast.latest().clusterId(), options.isReachedByTls());
-    TlsFolder certificate =
-        options.certificate() == null ? null : new TlsFolder(options.certificate());
+    certificate =
+        Optional.ofNullable(
+            options.certificate() == null
+                ? null
+                : new ConsoleCertificate(new TlsFolder(options.certificate())));
     reports =
         new MachineReports(
             machines,
             MachineKeys.of(options.machineKeys()),
             new AgentScript(
-                certificate == null || options.proxy().isUsed() ? "" : certificate.consolePin()),
+                () ->
+                    options.proxy().isUsed()
+                        ? ""
+                        : certificate.map(ConsoleCertificate::pin).orElse("")),
             options.proxy().publicUrl(),
             options.others());
     QueuedThreadPool threads = new QueuedThreadPool(ConsoleLimits.THREADS_MAX, 1);
     threads.setName("rialto-console");
     threads.setDaemon(true);
     server = new Server(threads);
-    connector = new ServerConnector(server, 1, 1, protocols(certificate));
+    connector = new ServerConnector(server, 1, 1, protocols());
     connector.setHost(options.listen().getHostString());
     connector.setPort(options.listen().getPort());
     connector.setIdleTimeout(TimeUnit.SECONDS.toMillis(options.http().idleSeconds()));
@@ -154,7 +163,7 @@ public final class ConsoleServer implements AutoCloseable {
     start();
   }
 
-  private static ConnectionFactory[] protocols(TlsFolder certificate) throws IOException {
+  private ConnectionFactory[] protocols() throws IOException {
     HttpConfiguration http = new HttpConfiguration();
     http.setSendServerVersion(false);
     http.setIdleTimeout(ConsoleLimits.STALL_MILLIS_MAX);
@@ -164,11 +173,13 @@ public final class ConsoleServer implements AutoCloseable {
     http.setUriCompliance(
         UriCompliance.DEFAULT.with("symbols", UriCompliance.Violation.AMBIGUOUS_PATH_SEPARATOR));
     HttpConnectionFactory plain = new HttpConnectionFactory(http);
-    if (certificate == null) {
+    if (certificate.isEmpty()) {
       return new ConnectionFactory[] {plain};
     }
+    // An ingress passes on a public name that the certificate lacks. AllowedHosts judges names.
+    http.addCustomizer(new SecureRequestCustomizer(false));
     SslContextFactory.Server tls = new SslContextFactory.Server();
-    tls.setSslContext(certificate.ofConsole());
+    tls.setSslContext(certificate.get().context());
     return new ConnectionFactory[] {new SslConnectionFactory(tls, plain.getProtocol()), plain};
   }
 
@@ -301,6 +312,11 @@ public final class ConsoleServer implements AutoCloseable {
       return List.of("stopping");
     }
     return poller.hasReachedANode() ? List.of() : List.of("no node has answered yet");
+  }
+
+  /** Empty without TLS. */
+  public Optional<ConsoleCertificate> certificate() {
+    return certificate;
   }
 
   Api api() {

@@ -15,13 +15,11 @@ import io.rialto.machine.plugin.MachineJar;
 import io.rialto.metrics.CertificateMetrics;
 import io.rialto.metrics.Metrics;
 import io.rialto.metrics.PagePort;
-import io.rialto.tls.TlsFolder;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -100,12 +98,12 @@ public final class ConsoleVerb implements Callable<Integer> {
 
   @Option(
       names = "--trusted-proxies",
-      paramLabel = "IP",
+      paramLabel = "IP[/BITS]",
       split = ",",
       splitSynopsisLabel = ",",
       description =
           "The reverse proxies whose X-Forwarded-For header names the visitor, for limits"
-              + " per address. Nobody else's counts.")
+              + " per address: addresses, or ranges such as 10.0.0.0/8. Nobody else's counts.")
   private List<String> trustedProxies = List.of();
 
   @Option(
@@ -215,6 +213,7 @@ public final class ConsoleVerb implements Callable<Integer> {
       }
       try (ConsoleServer server = new ConsoleServer(cluster, reads, options, contract())) {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> drain(server), "rialto-drain"));
+        server.certificate().ifPresent(own -> own.watch(this::complain));
         if (health != null) {
           serveHealth(server);
         }
@@ -259,10 +258,9 @@ public final class ConsoleVerb implements Callable<Integer> {
       throw new IllegalArgumentException("--health: '" + health + "' is not HOST:PORT");
     }
     Metrics metrics = new Metrics().with(new ConsoleMetrics(server));
-    if (certificate != null) {
-      Instant end = new TlsFolder(certificate).consoleEnd();
-      metrics.with(new CertificateMetrics(() -> end, () -> false));
-    }
+    server
+        .certificate()
+        .ifPresent(own -> metrics.with(new CertificateMetrics(own::end, own::isReloadFailed)));
     PagePort.of(
         new InetSocketAddress(address.getHost(), address.getPort()),
         server::unreadyReasons,

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** The script that a machine runs, and the line with which somebody starts it there. */
@@ -14,12 +15,12 @@ public final class AgentScript {
       Pattern.compile("https?://[A-Za-z0-9.:\\[\\]-]+(/[A-Za-z0-9._-]+)*");
 
   private final String template;
-  private final String pin;
+  private final Supplier<String> pin;
 
   /**
-   * @param pin of the console's certificate, as curl takes it; empty if it speaks plain text
+   * @param pin of the console's certificate in use, as curl takes it; empty if it speaks plain text
    */
-  public AgentScript(String pin) throws IOException {
+  public AgentScript(Supplier<String> pin) throws IOException {
     this.pin = pin;
     try (InputStream in = AgentScript.class.getResourceAsStream("agent.sh")) {
       template = new String(in.readAllBytes(), StandardCharsets.UTF_8);
@@ -38,7 +39,8 @@ public final class AgentScript {
    * @param address of the console, as its visitor knows it
    */
   String line(String address, String invitation) {
-    String trust = pin.isEmpty() ? "" : "-k --pinnedpubkey '" + pin + "' ";
+    String pinned = pin.get();
+    String trust = pinned.isEmpty() ? "" : "-k --pinnedpubkey '" + pinned + "' ";
     return "curl -fsS " + trust + checked(address) + "/agent/" + invitation + " | sh";
   }
 
@@ -49,7 +51,7 @@ public final class AgentScript {
     addresses.forEach(AgentScript::checked);
     return template
         .replace("@CONSOLES@", String.join(" ", addresses))
-        .replace("@PIN@", pin)
+        .replace("@PIN@", pin.get())
         .replace("@KEY@", key);
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.eclipse.jetty.util.InetAddressPattern;
 
 /**
  * What stands between browsers and a console.
@@ -15,7 +16,7 @@ import java.util.regex.Pattern;
  *     reach it directly
  * @param trusted the proxies whose {@code X-Forwarded-For} counts
  */
-public record ReverseProxy(String publicUrl, List<InetAddress> trusted) {
+public record ReverseProxy(String publicUrl, List<InetAddressPattern> trusted) {
   public static final ReverseProxy NONE = new ReverseProxy("", List.of());
 
   private static final Pattern IPV4 =
@@ -27,15 +28,21 @@ public record ReverseProxy(String publicUrl, List<InetAddress> trusted) {
         publicUrl.isEmpty()
             ? ""
             : origin(publicUrl) + ConsoleUrl.of("--public-url", publicUrl).path(),
-        trusted.stream()
-            .map(
-                text ->
-                    address(text)
-                        .orElseThrow(
-                            () ->
-                                new IllegalArgumentException(
-                                    "--trusted-proxies: '" + text + "' is not an IP address")))
-            .toList());
+        trusted.stream().map(ReverseProxy::range).toList());
+  }
+
+  /** An address, or a range in CIDR notation. */
+  private static InetAddressPattern range(String text) {
+    String fault =
+        "--trusted-proxies: '" + text + "' is not an IP address or a range such as 10.0.0.0/8";
+    if (address(text.replaceFirst("/[0-9]{1,3}\\s*$", "")).isEmpty()) {
+      throw new IllegalArgumentException(fault);
+    }
+    try {
+      return InetAddressPattern.from(text.strip());
+    } catch (IllegalArgumentException notARange) {
+      throw new IllegalArgumentException(fault, notARange);
+    }
   }
 
   /** A URL's scheme, host and port, as browsers write them in {@code Origin}. */
@@ -63,7 +70,7 @@ public record ReverseProxy(String publicUrl, List<InetAddress> trusted) {
    */
   public InetAddress client(InetAddress peer, List<String> forwardedFor) {
     InetAddress client = peer;
-    for (int i = forwardedFor.size() - 1; i >= 0 && trusted.contains(client); i--) {
+    for (int i = forwardedFor.size() - 1; i >= 0 && isTrusted(client); i--) {
       Optional<InetAddress> named = address(forwardedFor.get(i));
       if (named.isEmpty()) {
         break;
@@ -71,6 +78,10 @@ public record ReverseProxy(String publicUrl, List<InetAddress> trusted) {
       client = named.get();
     }
     return client;
+  }
+
+  private boolean isTrusted(InetAddress address) {
+    return trusted.stream().anyMatch(range -> range.test(address));
   }
 
   /** Literals only: a name would be looked up. */

@@ -22,6 +22,8 @@ import org.eclipse.jetty.util.Callback;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +35,7 @@ class AgentTest {
   private static final long NOW = 1_800_000_000_000L;
 
   @Tag("full")
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "the agent reads Linux's /proc")
   @Test
   void aMachineIsSeenWithinSecondsAndMissedOnceItsKeyIsRevoked(@TempDir Path folder)
       throws Exception {
@@ -40,7 +43,7 @@ class AgentTest {
     MachineDesk desk = new MachineDesk();
     MachineReports reports =
         new MachineReports(
-            desk, MachineKeys.of(folder.resolve("keys")), new AgentScript(""), "", List.of());
+            desk, MachineKeys.of(folder.resolve("keys")), new AgentScript(() -> ""), "", List.of());
     Server server = new Server(new InetSocketAddress("127.0.0.1", 0));
     server.setHandler(
         new Handler.Wrapper(new Router(reports.routes())) {
@@ -77,7 +80,7 @@ class AgentTest {
   @ParameterizedTest
   @ValueSource(strings = {"http://a$(id)", "http://a;id", "http://a b", "http://a'", "", "ftp://a"})
   void whatIsMoreThanAnAddressDoesNotReachAShell(String address) throws IOException {
-    assertThatThrownBy(() -> new AgentScript("").line(address, "x"))
+    assertThatThrownBy(() -> new AgentScript(() -> "").line(address, "x"))
         .isInstanceOf(IllegalArgumentException.class);
   }
 

@@ -32,6 +32,27 @@ class ReverseProxyTest {
 
   @ParameterizedTest
   @CsvSource({
+    "10.0.0.0/8, 10.255.3.4, true",
+    "10.0.0.0/8, 11.0.0.1, false",
+    "10.0.0.0/8, a00::1, false",
+    "10.244.16.0/20, 10.244.31.255, true",
+    "10.244.16.0/20, 10.244.32.0, false",
+    "10.1.2.3/32, 10.1.2.3, true",
+    "fd00::/8, fd12::1, true",
+    "fd00::/8, fe80::1, false",
+    "fd00::/8, 253.0.0.1, false",
+    "::1, ::1, true"
+  })
+  void aRangeTrustsExactlyItsAddresses(String range, String peer, boolean isTrusted)
+      throws UnknownHostException {
+    ReverseProxy proxy = ReverseProxy.of("", List.of(range));
+
+    assertThat(proxy.client(InetAddress.getByName(peer), List.of("198.51.100.1")))
+        .isEqualTo(InetAddress.getByName(isTrusted ? "198.51.100.1" : peer));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "HTTPS://Example.com:443/Rialto/, https://example.com/Rialto",
     "http://example.com:80, http://example.com",
     "https://[::1]:8443/a/b, https://[::1]:8443/a/b"
@@ -48,7 +69,12 @@ class ReverseProxyTest {
     "https://example.com:99999, ::1",
     "https://example.com/a/../b, ::1",
     "https://example.com/?a, ::1",
-    "'', 10.0.0.0/8",
+    "'', 10.0.0.0/33",
+    "'', 10.0.0.1/8",
+    "'', 10.0.0.0/",
+    "'', 10.0.0.0/-1",
+    "'', 10.0.0.1-10.0.0.9",
+    "'', localhost/8",
     "'', localhost",
     "'', 1.2.3.4."
   })

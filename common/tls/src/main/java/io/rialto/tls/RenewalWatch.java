@@ -1,0 +1,69 @@
+package io.rialto.tls;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Reloads a server's certificate every ten seconds, and reports refusals and a near expiry. */
+final class RenewalWatch {
+  private static final long LOOK_SECONDS = 10;
+  private static final Duration ALARM_AHEAD = Duration.ofDays(30);
+  private static final Duration ALARM_EVERY = Duration.ofDays(1);
+
+  /** Takes the files if they have changed; throws if it refuses them. */
+  interface Reload {
+    void run() throws IOException;
+  }
+
+  private final Path file;
+  private final Reload reload;
+  private final Supplier<Instant> end;
+  private final Consumer<String> alarm;
+  private String lastFault = "";
+  private Instant alarmedAt = Instant.MIN;
+
+  RenewalWatch(Path file, Reload reload, Supplier<Instant> end, Consumer<String> alarm) {
+    this.file = file;
+    this.reload = reload;
+    this.end = end;
+    this.alarm = alarm;
+  }
+
+  /** Runs until the process ends. */
+  void start() {
+    Executors.newSingleThreadScheduledExecutor(
+            task -> {
+              Thread made = new Thread(task, "rialto-certificates");
+              made.setDaemon(true);
+              return made;
+            })
+        .scheduleWithFixedDelay(this::look, 0, LOOK_SECONDS, TimeUnit.SECONDS);
+  }
+
+  private void look() {
+    try {
+      reload.run();
+      lastFault = "";
+    } catch (IOException | RuntimeException e) {
+      String fault = "the former certificates go on: " + e.getMessage();
+      if (!fault.equals(lastFault)) {
+        alarm.accept(fault);
+      }
+      lastFault = fault;
+    }
+    Instant now = Instant.now();
+    if (now.isAfter(end.get().minus(ALARM_AHEAD)) && now.isAfter(alarmedAt.plus(ALARM_EVERY))) {
+      alarmedAt = now;
+      alarm.accept(
+          file
+              + " or a certificate in its chain ends on "
+              + end.get()
+              + ", and nobody is connected with it after that: ./rialto certs makes a new one");
+    }
+  }
+}
