@@ -78,6 +78,10 @@
     <error-prone.version>2.42.0</error-prone.version>
     <!-- The last one that runs on JDK 17; see the profile for newer JDKs. -->
     <google-java-format.version>1.28.0</google-java-format.version>
+    <!-- Set by the profile unknown-jdks. -->
+    <unknownJdk>false</unknownJdk>
+    <spotless.check.skip>${unknownJdk}</spotless.check.skip>
+    <maven.javadoc.failOnWarnings>true</maven.javadoc.failOnWarnings>
     <!-- They take long: only the profile of that name tries them. That they still fit the code is always looked at. -->
     <skipMutants>true</skipMutants>
     <!-- Tests that take long run in the profile of that name, and whenever a promise or a test is named. -->
@@ -276,6 +280,83 @@
       <dependency>
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>s3</artifactId>
+        <version>${aws.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <!-- The default credential chain loads these by name: for roles, single sign-on and `aws login`. -->
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>sts</artifactId>
+        <version>${aws.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>sso</artifactId>
+        <version>${aws.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>ssooidc</artifactId>
+        <version>${aws.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>signin</artifactId>
         <version>${aws.version}</version>
         <exclusions>
           <exclusion>
@@ -592,7 +673,6 @@
           <version>3.12.0</version>
           <configuration>
             <doclint>all,-missing</doclint>
-            <failOnWarnings>true</failOnWarnings>
             <!-- On the class path, as all is compiled. -->
             <legacyMode>true</legacyMode>
             <!-- Its pages would be older than the classes that they link to. -->
@@ -931,6 +1011,19 @@
       <properties>
         <google-java-format.version>1.30.0</google-java-format.version>
         <argLine>${testJvm} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+      </properties>
+    </profile>
+    <!-- A JDK that the formatter does not know, or whose javadoc has new warnings, must not fail a user's build. -->
+    <profile>
+      <id>unknown-jdks</id>
+      <activation>
+        <jdk>[26,)</jdk>
+      </activation>
+      <properties>
+        <unknownJdk>true</unknownJdk>
+        <maven.javadoc.failOnError>false</maven.javadoc.failOnError>
+        <maven.javadoc.failOnWarnings>false</maven.javadoc.failOnWarnings>
+        <argLine>${testJvm} -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --enable-final-field-mutation=ALL-UNNAMED -Dnet.bytebuddy.experimental=true</argLine>
       </properties>
     </profile>
   </profiles>

@@ -15,7 +15,7 @@
   <description>A shop with a replicated catalogue: the template for a machine of one's own.</description>
 
   <properties>
-    <spotless.check.skip>false</spotless.check.skip>
+    <spotless.check.skip>${unknownJdk}</spotless.check.skip>
     <rialto.determinism.strict>true</rialto.determinism.strict>
   </properties>
 

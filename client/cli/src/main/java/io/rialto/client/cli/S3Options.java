@@ -14,7 +14,9 @@ public final class S3Options {
   @Option(
       names = "--s3-region",
       paramLabel = "REGION",
-      description = "The bucket's region (default: AWS_REGION, or with --s3-endpoint us-east-1).")
+      description =
+          "The bucket's region (default: AWS_REGION or the profile's; without either, us-east-1"
+              + " for --s3-endpoint).")
   private String region = "";
 
   public String endpoint() {

@@ -12,17 +12,22 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
+import software.amazon.awssdk.regions.providers.AwsRegionProviderChain;
+import software.amazon.awssdk.regions.providers.SystemSettingsRegionProvider;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.RestoreRequest;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.StorageClass;
+import software.amazon.awssdk.utils.Md5Utils;
 
 /** Objects below a prefix of an S3 bucket. Every call has a deadline, retries included. */
 final class S3Store implements ObjectStore {
@@ -36,6 +41,9 @@ final class S3Store implements ObjectStore {
   private final StoreAddress address;
   private final String bucket;
   private final String prefix;
+  private final DefaultCredentialsProvider credentials =
+      DefaultCredentialsProvider.builder().build();
+  private final S3Failures failures = new S3Failures();
   private S3Client client;
 
   S3Store(StoreAddress address, String bucket, String prefix) {
@@ -48,6 +56,7 @@ final class S3Store implements ObjectStore {
     if (client == null) {
       S3ClientBuilder builder =
           S3Client.builder()
+              .credentialsProvider(() -> failures.hiding(credentials.resolveCredentials()))
               .httpClientBuilder(
                   UrlConnectionHttpClient.builder()
                       .connectionTimeout(SILENCE_MAX)
@@ -59,7 +68,7 @@ final class S3Store implements ObjectStore {
               .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false));
       if (!address.endpoint().isEmpty()) {
         builder.endpointOverride(URI.create(address.endpoint())).forcePathStyle(true);
-        builder.region(Region.US_EAST_1);
+        builder.region(configuredRegion());
       }
       if (!address.region().isEmpty()) {
         builder.region(Region.of(address.region()));
@@ -69,6 +78,15 @@ final class S3Store implements ObjectStore {
     return client;
   }
 
+  /** For a store other than Amazon's, to which the host's own EC2 region means nothing. */
+  private static Region configuredRegion() {
+    return new AwsRegionProviderChain(
+            new SystemSettingsRegionProvider(),
+            new AwsProfileRegionProvider(),
+            () -> Region.US_EAST_1)
+        .getRegion();
+  }
+
   @Override
   public String nameOf(String key) {
     return "s3://" + bucket + "/" + prefix + key;
@@ -76,6 +94,7 @@ final class S3Store implements ObjectStore {
 
   @Override
   public void put(String key, Path file) throws IOException {
+    String md5 = md5Of(file);
     call(
         key,
         s3 ->
@@ -83,8 +102,16 @@ final class S3Store implements ObjectStore {
                 put ->
                     put.bucket(bucket)
                         .key(prefix + key)
+                        .contentMD5(md5)
                         .overrideConfiguration(call -> call.apiCallTimeout(TRANSFER_MAX)),
                 file));
+  }
+
+  /** A bucket with Object Lock demands a checksum, and this is the one that every store knows. */
+  private static String md5Of(Path file) throws IOException {
+    try (InputStream content = Files.newInputStream(file)) {
+      return Md5Utils.md5AsBase64(content);
+    }
   }
 
   @Override
@@ -122,7 +149,28 @@ final class S3Store implements ObjectStore {
   }
 
   private HeadObjectResponse headOf(String key) throws IOException {
-    return call(key, s3 -> s3.headObject(head -> head.bucket(bucket).key(prefix + key)));
+    return call(
+        key,
+        s3 -> {
+          try {
+            return s3.headObject(head -> head.bucket(bucket).key(prefix + key));
+          } catch (S3Exception refused) {
+            throw explained(s3, key, refused);
+          }
+        });
+  }
+
+  /** The reply to HEAD has no body, so the store's explanation is asked for with a GET. */
+  private S3Exception explained(S3Client s3, String key, S3Exception refused) {
+    if (refused.statusCode() != 400 && refused.statusCode() != 403) {
+      return refused;
+    }
+    try {
+      s3.getObject(get -> get.bucket(bucket).key(prefix + key).range("bytes=0-0")).abort();
+      return refused;
+    } catch (S3Exception again) {
+      return again.statusCode() == refused.statusCode() ? again : refused;
+    }
   }
 
   private static Temperature temperature(HeadObjectResponse head) {
@@ -178,36 +226,10 @@ final class S3Store implements ObjectStore {
     try {
       return request.apply(client());
     } catch (S3Exception refused) {
-      throw failure(key, refused);
+      throw failures.ofStore(nameOf(key), refused);
     } catch (SdkException | UncheckedIOException | IllegalArgumentException failed) {
-      throw new IOException(nameOf(key) + ": " + reason(failed), failed);
+      throw failures.ofClient(nameOf(key), failed);
     }
-  }
-
-  private IOException failure(String key, S3Exception refused) {
-    String said = refused.awsErrorDetails() == null ? null : refused.awsErrorDetails().errorCode();
-    String code = said != null && said.matches("\\w{1,64}") ? said : "";
-    if (code.equals("InvalidObjectState")) {
-      return new ColdException(nameOf(key), refused);
-    }
-    if (refused.statusCode() == 404 && !code.equals("NoSuchBucket")) {
-      return new NoSuchFileException(nameOf(key));
-    }
-    return new IOException(
-        (nameOf(key) + ": the store answered " + refused.statusCode() + " " + code).strip(),
-        refused);
-  }
-
-  /** The SDK's own messages on credentials and regions list every place that it has tried. */
-  private static String reason(RuntimeException failed) {
-    String message = String.valueOf(failed.getMessage());
-    if (message.startsWith("Unable to load credentials")) {
-      return "no S3 credentials: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY for this process";
-    }
-    if (message.startsWith("Unable to load region")) {
-      return "no S3 region: pass --s3-region, or set AWS_REGION";
-    }
-    return message.replaceFirst("(?s) ?\\(SDK Attempt Count.*", "");
   }
 
   @Override
@@ -215,5 +237,6 @@ final class S3Store implements ObjectStore {
     if (client != null) {
       client.close();
     }
+    credentials.close();
   }
 }

@@ -12,6 +12,7 @@ import io.rialto.node.machine.chassis.Segment;
 import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.objects.FolderStore;
 import io.rialto.node.objects.ObjectStore;
+import io.rialto.node.objects.StoreAddress;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.store.Directories;
 import java.io.IOException;
@@ -60,6 +61,18 @@ class ArchiveUpkeepTest {
 
   private Outcome declare(long first, long last) {
     return cluster.apply(new Operation.DeclareLost(new LogRanges.Range(first, last)));
+  }
+
+  @Test
+  void aStoreThatHasOurMarkerIsRefusedOnceItIsReadOnly() throws IOException {
+    FailingStores stores = new FailingStores(new FolderStore(work.resolve("store")), work);
+    cluster = new SteppedCluster(work, Rows.SEVENTH_FORM, stores::open);
+    cluster.archiveTo("/old");
+
+    stores.plan(FailingStores.Fault.READ_ONLY, "/old", 0, () -> {});
+
+    assertThat(cluster.archive("n1").tryStore(new StoreAddress("/old", "", "")))
+        .hasValue("n1 cannot use the store: permission denied: /old");
   }
 
   private void requireMiddleMissing() {
