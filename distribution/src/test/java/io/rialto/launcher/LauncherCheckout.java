@@ -79,8 +79,8 @@ final class LauncherCheckout {
    * @param root is made; beside it, what launchers say is kept
    */
   static LauncherCheckout fresh(Path root) throws IOException {
-    LauncherCheckout checkout = new LauncherCheckout(root);
-    Files.createDirectories(root);
+    // The launcher resolves links, and macOS has one in the temporary folder's path.
+    LauncherCheckout checkout = new LauncherCheckout(Files.createDirectories(root).toRealPath());
     // Other users get in, which they do not to a temporary folder as it comes.
     Files.setPosixFilePermissions(root.getParent(), PosixFilePermissions.fromString("rwxr-xr-x"));
     checkout.script("rialto", Files.readString(ROOT.resolve("rialto")));

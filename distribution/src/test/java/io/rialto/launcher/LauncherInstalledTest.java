@@ -87,6 +87,15 @@ class LauncherInstalledTest {
   }
 
   @Test
+  void itRunsBelowALinkedFolderAsMacOsHasOne() throws Exception {
+    Path link = Files.createSymbolicLink(folder.resolve("var"), folder);
+    LauncherCheckout below = LauncherCheckout.installed(link.resolve("below"));
+
+    assertThat(below.run(below.launcher("quote-proxy")).output())
+        .contains("-jar " + below.root().resolve("programs/quote-proxy.jar"));
+  }
+
+  @Test
   void theSimulationIsSaidToNeedTheSources() throws Exception {
     Ended ended = installed.runWithoutWriting(launcher("simulate"));
 
