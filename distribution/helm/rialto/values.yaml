@@ -6,6 +6,8 @@ imagePullSecrets: []
 clusterDomain: cluster.local
 # For all volumes; empty for the cluster's default.
 storageClassName: ""
+# For nodes, backups and the admin pod, such as an account with an IAM role for S3; empty for the namespace's default.
+serviceAccountName: ""
 
 # Secrets that you create before the installation.
 secrets:
@@ -23,7 +25,16 @@ node:
   count: 3
   # course or exchange; counts at installation only.
   symbols: exchange
+  # The manual says how to grow it.
   storage: 20Gi
+  # With OnDelete, an upgrade restarts no node, and you delete the pods in turn. Use that with `helm template`.
+  updateStrategy: RollingUpdate
+  # The revision whose upgrade may go on although a voter is unready. The refusal names the number.
+  forceRevision: 0
+  # Runs the pods without their nodes, so that you can fill or inspect the volumes. The cluster is down meanwhile.
+  maintenance: false
+  # After a restore, the id that it printed.
+  clusterId: ""
   # No two nodes share a value of this label.
   topologyKey: kubernetes.io/hostname
   resources:
@@ -36,6 +47,8 @@ node:
 quoteProxy:
   # finnhub or twelvedata, with the key in envFrom; empty for simulated prices.
   prices: ""
+  # Counts at installation only. Empty for Parallel, but with `helm template` for OrderedReady.
+  podManagementPolicy: ""
   resources:
     requests: {cpu: 100m, memory: 256Mi}
     limits: {memory: 256Mi}
@@ -57,12 +70,20 @@ gateway:
 
 backup:
   enabled: true
+  # s3://BUCKET/PREFIX, or a folder below /data, which is a volume of its own.
+  to: /data/backups
   schedule: "17 * * * *"
   keep: 7d
+  # A job that has not succeeded by then fails, and makes way for the next.
+  activeDeadlineSeconds: 3000
   storage: 50Gi
   resources:
     requests: {cpu: 250m, memory: 1Gi}
     limits: {memory: 1Gi}
+  # Such as --s3-endpoint=URL.
+  extraArgs: []
+  # Such as AWS credentials. The admin pod gets them too.
+  envFrom: []
 
 networkPolicy:
   # NetworkPolicy peers beside this release's pods that may reach the nodes' gRPC port.

@@ -1,3 +1,5 @@
+{{/* `helm upgrade --reuse-values` passes none of this chart's defaults, so each newer value may be missing. */}}
+
 {{- define "rialto.selector" -}}
 app.kubernetes.io/name: rialto
 app.kubernetes.io/instance: {{ (index . 0).Release.Name | quote }}
@@ -47,6 +49,21 @@ securityContext:
   fsGroup: 10001
   fsGroupChangePolicy: OnRootMismatch
   seccompProfile: {type: RuntimeDefault}
+{{- end }}
+
+{{/* For the pods that use S3. */}}
+{{- define "rialto.serviceAccount" -}}
+{{- with .Values.serviceAccountName }}serviceAccountName: {{ . | quote }}{{ end }}
+{{- end }}
+
+{{/* A Job cannot be changed, so a hash of its specification names it. Arguments: the root, a component, the specification. */}}
+{{- define "rialto.job" -}}
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: {{ (index . 0).Release.Name }}-{{ index . 1 }}-{{ index . 2 | sha256sum | trunc 8 }}
+  labels: {{- include "rialto.selector" . | nindent 4 }}
+spec: {{- index . 2 | nindent 2 }}
 {{- end }}
 
 {{- define "rialto.container" -}}

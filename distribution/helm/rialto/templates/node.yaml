@@ -5,9 +5,22 @@
 {{- if not (has (int .Values.node.count) (list 3 5 7)) }}
 {{- fail "node.count must be 3, 5 or 7" }}
 {{- end }}
+{{- $strategy := .Values.node.updateStrategy | default "RollingUpdate" }}
+{{- if not (has $strategy (list "RollingUpdate" "OnDelete")) }}
+{{- fail "node.updateStrategy must be RollingUpdate or OnDelete" }}
+{{- end }}
+{{/* `helm template` sees no cluster, so the count is also in a field that the API server refuses to change. Three is unmarked. */}}
+{{- $claimLabels := ternary dict (dict "rialto.io/voters" (toString .Values.node.count)) (eq (int .Values.node.count) 3) }}
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-node" .Release.Name) }}
 {{- if ne (get .metadata.annotations "rialto.io/voters") (toString $.Values.node.count) }}
 {{- fail "node.count cannot change: the members are in the Raft log, and a StatefulSet does not change them" }}
+{{- end }}
+{{- $claimLabels = (first .spec.volumeClaimTemplates).metadata.labels }}
+{{/* Kubernetes would replace a healthy pod although another is down. The override names a revision, so it cannot linger. */}}
+{{- $ready := int (dig "status" "readyReplicas" 0 .) }}
+{{- $mayStop := or (eq $strategy "OnDelete") $.Values.node.maintenance (eq (int $.Values.node.forceRevision) $.Release.Revision) }}
+{{- if and (lt $ready (int $.Values.node.count)) (not $mayStop) }}
+{{- fail (printf "only %d of %d voters are ready, so restarting another could take the quorum. Wait, or replace the broken pod first with node.updateStrategy=OnDelete (docs/operating/kubernetes.md). To accept an outage: --set node.forceRevision=%d" $ready (int $.Values.node.count) $.Release.Revision) }}
 {{- end }}
 {{- end }}
 apiVersion: v1
@@ -32,12 +45,21 @@ spec:
   replicas: {{ .Values.node.count }}
   # No node is ready without a quorum. Updates still go one pod at a time.
   podManagementPolicy: Parallel
+  {{- if eq $strategy "OnDelete" }}
+  updateStrategy: {type: OnDelete, rollingUpdate: null}
+  {{- else }}
+  updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 0}}
+  {{- end }}
   selector:
     matchLabels: {{- include "rialto.selector" $self | nindent 6 }}
   template:
     metadata:
       labels: {{- include "rialto.selector" $self | nindent 8 }}
     spec: {{- include "rialto.pod" . | nindent 6 }}
+      {{- include "rialto.serviceAccount" . | nindent 6 }}
+      {{- if .Values.node.maintenance }}
+      terminationGracePeriodSeconds: 1
+      {{- end }}
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -47,10 +69,17 @@ spec:
       containers:
         - name: node
           {{- include "rialto.container" . | nindent 10 }}
+          {{- if .Values.node.maintenance }}
+          command: [sleep, infinity]
+          {{- else }}
+          {{- include "rialto.probes" . | nindent 10 }}
           args:
             - node
             - --id=$(POD_NAME)
             - --members={{ include "rialto.members" . }}
+            {{- with .Values.node.clusterId }}
+            - {{ print "--cluster-id=" . | quote }}
+            {{- end }}
             - --bootstrap
             - --symbols={{ .Values.node.symbols }}
             # Not the volume's root, which may hold lost+found.
@@ -61,6 +90,7 @@ spec:
             {{- range .Values.node.extraArgs }}
             - {{ . | quote }}
             {{- end }}
+          {{- end }}
           env:
             - name: POD_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
@@ -69,7 +99,6 @@ spec:
             - {name: grpc, containerPort: 7001}
             - {name: raft, containerPort: 7101}
             - {name: metrics, containerPort: 7201}
-          {{- include "rialto.probes" . | nindent 10 }}
           resources: {{ toJson .Values.node.resources }}
           volumeMounts:
             - {name: data, mountPath: /data}
@@ -85,7 +114,11 @@ spec:
             secretName: {{ .Values.secrets.quoteKeys }}
             items: [{key: quote-keys.txt, path: quote-keys.txt}]
   volumeClaimTemplates:
-    - metadata: {name: data}
+    - metadata:
+        name: data
+        {{- with $claimLabels }}
+        labels: {{ toJson . }}
+        {{- end }}
       spec: {{- include "rialto.claim" (list . .Values.node.storage) | nindent 8 }}
 ---
 apiVersion: policy/v1

@@ -1,4 +1,13 @@
 {{- $self := list . "quote-proxy" }}
+{{/*
+Under OrderedReady an upgrade never replaces an unready pod. The policy cannot change, so an existing one stays, and Parallel is
+the default only where the cluster is visible: with `helm template`, a StatefulSet of the first chart may exist unseen.
+*/}}
+{{- $seesCluster := not (empty (lookup "v1" "Secret" .Release.Namespace .Values.secrets.quoteKeys)) }}
+{{- $policy := .Values.quoteProxy.podManagementPolicy | default (ternary "Parallel" "OrderedReady" $seesCluster) }}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-quote-proxy" .Release.Name) }}
+{{- $policy = .spec.podManagementPolicy }}
+{{- end }}
 apiVersion: v1
 kind: Service
 metadata: {{- include "rialto.metadata" $self | nindent 2 }}
@@ -15,6 +24,7 @@ metadata: {{- include "rialto.metadata" $self | nindent 2 }}
 spec:
   serviceName: {{ .Release.Name }}-quote-proxy
   replicas: 1
+  podManagementPolicy: {{ $policy }}
   selector:
     matchLabels: {{- include "rialto.selector" $self | nindent 6 }}
   template:

@@ -51,6 +51,14 @@ final class DockerPods {
     return objects.get(kindAndName);
   }
 
+  /** The kind and name of a component's Job, whose name ends in a hash. */
+  String job(String component) {
+    return objects.keySet().stream()
+        .filter(name -> name.startsWith("Job/rialto-" + component + "-"))
+        .findAny()
+        .orElseThrow();
+  }
+
   /** Starts a pod at an address that none has had. Its claims outlast it. */
   void start(String workload, String pod) throws IOException, InterruptedException {
     run(workload, pod, "--detach");

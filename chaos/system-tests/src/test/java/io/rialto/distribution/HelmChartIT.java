@@ -24,7 +24,6 @@ class HelmChartIT {
   private static final String NAME = "rialto-helm-trial";
   private static final String NODES = "StatefulSet/rialto-node";
   private static final String GATEWAYS = "Deployment/rialto-gateway";
-  private static final String AUTHENTICATION = "Job/rialto-authentication-1";
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private static Path root;
@@ -43,15 +42,14 @@ class HelmChartIT {
     Path folder = Files.createDirectory(root.resolveSibling("kubernetes"));
     kubernetes = new ApiServer(Path.of(programs), folder);
     kubernetes.start();
-    String page = Files.readString(root.resolve("docs/operating/kubernetes.md"));
+    String[] page =
+        Files.readString(root.resolve("docs/operating/kubernetes.md")).split("```(bash)?", -1);
     kubernetes.ok(
-        "PATH="
-            + root
-            + ":$PATH IMAGE="
-            + NAME
-            + " CHART="
-            + chart
-            + page.split("```(bash)?", -1)[1]);
+        "PATH=%s:$PATH IMAGE=%s CHART=%s".formatted(root, NAME, chart)
+            + page[1]
+            + page[3]
+            + page[5]
+            + "deploy");
     kubernetes.ok(
         "kubectl -n rialto get secret,service,statefulset,deployment,job,cronjob,hpa -o json >objects.json");
     pods =
@@ -100,11 +98,126 @@ class HelmChartIT {
 
     assertThat(kubernetes.run(upgrade + "node.count=5").words())
         .contains("node.count cannot change");
+    setReadyVoters("rialto", 3);
     kubernetes.ok(upgrade + "image=newer,gateway.maxReplicas=20");
     assertThat(
             kubernetes.ok(
                 "kubectl -n rialto get hpa -o jsonpath='{..scaleTargetRef.name} {..maxReplicas}'"))
         .isEqualTo("rialto-gateway 20");
+  }
+
+  @Test
+  void anUpgradeWaitsForAllVotersUnlessItStopsNoneOrIsForcedOnce()
+      throws IOException, InterruptedException {
+    kubernetes.ok("helm install rialto " + chart + " -n sick --create-namespace --set image=a");
+    String upgrade = "helm upgrade rialto " + chart + " -n sick --reuse-values --set ";
+    setReadyVoters("sick", 2);
+
+    assertThat(kubernetes.run(upgrade + "image=b").words())
+        .contains("only 2 of 3 voters are ready", "--set node.forceRevision=2");
+    kubernetes.ok(upgrade + "image=b,node.forceRevision=2");
+    assertThat(kubernetes.run(upgrade + "image=c").words()).contains("node.forceRevision=3");
+    kubernetes.ok(upgrade + "image=c,node.updateStrategy=OnDelete");
+    assertThat(get("sick", "statefulset rialto-node", "{..image} {.spec.updateStrategy}"))
+        .isEqualTo("c {\"type\":\"OnDelete\"}");
+  }
+
+  @Test
+  void renderedManifestsTakeANewImageButNoOtherCount() throws IOException, InterruptedException {
+    kubernetes.ok("kubectl create namespace rendered");
+    kubernetes.ok(apply(chart, "rendered", "image=a"));
+
+    kubernetes.ok(apply(chart, "rendered", "image=b,node.updateStrategy=OnDelete"));
+
+    assertThat(kubernetes.run(apply(chart, "rendered", "image=b,node.count=5")).words())
+        .contains("updates to statefulset spec");
+    assertThat(get("rendered", "statefulset rialto-node", "{..image} {.spec.replicas}"))
+        .isEqualTo("b 3");
+  }
+
+  @Test
+  void aReleaseOfTheFirstChartUpgradesInPlace() throws IOException, InterruptedException {
+    String export = "git -C '%s' archive 7d54067:distribution/helm | tar -x";
+    assumeTrue(
+        kubernetes.run(export.formatted(Path.of("../..").toRealPath())).exitCode() == 0,
+        "the Git history does not reach back to 7d54067");
+    kubernetes.ok(
+        "helm install rialto ./rialto -n old --create-namespace --set image=a,node.count=5");
+    kubernetes.ok(
+        "kubectl -n old create secret generic rialto-quote-keys; kubectl create namespace applied");
+    kubernetes.ok(apply("./rialto", "applied", "image=a"));
+    setReadyVoters("old", 5);
+    String before = get("old", "statefulset,pvc", "{.items[*].metadata.uid}");
+
+    String upgrade = "helm upgrade rialto " + chart + " -n old --reuse-values --set ";
+    kubernetes.ok(upgrade + "image=b,node.updateStrategy=OnDelete --server-side=false");
+    kubernetes.ok(upgrade + "node.updateStrategy=RollingUpdate");
+    kubernetes.ok(apply(chart, "applied", "image=b,node.updateStrategy=OnDelete"));
+
+    assertThat(get("old", "statefulset,pvc", "{.items[*].metadata.uid}")).isEqualTo(before);
+    assertThat(get("old", "statefulset rialto-node", "{..image} {.spec.replicas}"))
+        .isEqualTo("b 5");
+  }
+
+  @Test
+  void aNewReleaseCanReplaceAnUnreadyProxyAndMountsItsBackupVolume() {
+    assertThat(
+            pods.object("StatefulSet/rialto-quote-proxy").at("/spec/podManagementPolicy").asText())
+        .isEqualTo("Parallel");
+    assertThat(pods.object(pods.job("backup")).findValuesAsText("claimName"))
+        .containsExactly("rialto-backup");
+  }
+
+  @Test
+  void backupsToABucketNeedNoVolumeAndHaveADeadlineAndTheirOwnHostName()
+      throws IOException, InterruptedException {
+    String render =
+        "helm template rialto " + chart + " --set image=a,serviceAccountName=s3,backup.to=";
+
+    assertThat(kubernetes.ok(render + "s3://bucket/in -s templates/backup.yaml"))
+        .contains("activeDeadlineSeconds: 3000", "serviceAccountName: \"s3\"")
+        .doesNotContain("PersistentVolumeClaim", "claimName", "hostname:");
+    assertThat(kubernetes.run(render + "/tmp/lost").words()).contains("backup.to must be");
+  }
+
+  private static String apply(String chart, String namespace, String values) {
+    return "helm template rialto %1$s -n %2$s --set %3$s | kubectl -n %2$s apply -f -"
+        .formatted(chart, namespace, values);
+  }
+
+  private static String get(String namespace, String objects, String fields)
+      throws IOException, InterruptedException {
+    return kubernetes.ok(
+        "kubectl -n %s get %s -o jsonpath='%s'".formatted(namespace, objects, fields));
+  }
+
+  /** No controller runs here. */
+  private static void setReadyVoters(String namespace, int ready)
+      throws IOException, InterruptedException {
+    kubernetes.ok(
+        "kubectl -n %s patch statefulset rialto-node --subresource=status".formatted(namespace)
+            + " -p '{\"status\": {\"replicas\": 7, \"readyReplicas\": %d}}'".formatted(ready));
+  }
+
+  @Test
+  void theImagePassesSubcommandsOnAndLeavesRoomBesideTheHeap()
+      throws IOException, InterruptedException {
+    Box.assumeImage("eclipse-temurin:25-jre");
+    Box.buildImage(root, NAME);
+    try (Box box = Box.start(NAME, "--entrypoint=env", "--memory=384m")) {
+      for (String subcommand : List.of("archive", "dumplog", "tiers", "inspect")) {
+        assertThat(box.ok("10001", "/opt/rialto/bin/rialto " + subcommand + " --help"))
+            .containsPattern("Usage: .*" + subcommand);
+      }
+      assertThat(
+              box.ok(
+                  "10001",
+                  "RIALTO_JVM_OPTIONS=-XX:+PrintCommandLineFlags /opt/rialto/bin/rialto console --help"))
+          .contains("-XX:MaxHeapSize=" + (192 << 20));
+      assertThat(box.ok("10001", "ls /opt/rialto/programs/lib"))
+          .contains("sts-", "ssooidc-")
+          .doesNotContain("testcontainers", "docker-java");
+    }
   }
 
   @Test
@@ -119,7 +232,7 @@ class HelmChartIT {
       pods.start(NODES, node);
     }
     nodes.forEach(node -> pods.awaitProbes(NODES, node));
-    pods.complete(AUTHENTICATION, "authentication");
+    pods.complete(pods.job("authentication"), "authentication");
     pods.start(GATEWAYS, "gateway");
     pods.awaitProbes(GATEWAYS, "gateway");
     pods.awaitProbes("StatefulSet/rialto-quote-proxy", "rialto-quote-proxy-0");
@@ -141,7 +254,7 @@ class HelmChartIT {
     assertThat(api("/summary?user=root", "--oauth2-bearer " + token).at("/summary/cash").asText())
         .isEqualTo("110.00");
     assertThat(pods.complete("CronJob/rialto-backup", "backup")).contains("replayed");
-    pods.complete(AUTHENTICATION, "authentication");
+    pods.complete(pods.job("authentication"), "authentication");
   }
 
   /** Sends it until it is done, as the manual tells clients to. */
