@@ -182,10 +182,10 @@ public record ProcessMark(long processId, long startedAtMillis, String birth) {
       return;
     }
     try {
-      Process sender =
-          new ProcessBuilder("kill", "-" + signal, Long.toString(processId))
-              .redirectErrorStream(true)
-              .start();
+      ProcessBuilder kill = new ProcessBuilder("kill", "-" + signal, Long.toString(processId));
+      // In a Turkish locale, Linux's kill does not find CONT among the signals' names.
+      kill.environment().put("LC_ALL", "C");
+      Process sender = kill.redirectErrorStream(true).start();
       String said = new String(sender.getInputStream().readAllBytes());
       if (sender.waitFor() != 0 && isRunning()) {
         throw new ClusterException("kill -" + signal + " " + processId + ": " + said.strip());
