@@ -192,7 +192,7 @@ public final class RaftNode implements AutoCloseable {
         new NodeBackups(
             host, damage, snapshotScheduler, () -> division().getRaftLog().getFlushIndex());
     catchUp = new CatchUp(host, hasData);
-    silentPeers = new SilentPeers(server, membership::otherIds);
+    silentPeers = new SilentPeers(server, membership::otherIds, settings.electionTimeoutMax());
     Problems problems = new Problems();
     fitness =
         new FitnessMonitor(

@@ -1,5 +1,6 @@
 package io.rialto.node.raft.ratis;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,14 +28,15 @@ public final class SilentPeers implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SilentPeers.class);
 
   /** Longer than a request of the engine may take, and than a busy node is silent. */
-  private static final long SILENT_MILLIS = 5_000;
+  private static final long SILENT_MILLIS_MIN = 5_000;
 
   private final RaftServer server;
   private final Supplier<List<String>> others;
+  private final long silentMillis;
 
   /**
    * Giving a connection up takes the engine up to a few seconds: the next attempts are not to wait
-   * for it. There are few at once, as each comes {@link #SILENT_MILLIS} after the one before.
+   * for it. There are few at once, as each comes {@link #silentMillis} after the one before.
    */
   private final ExecutorService renewals =
       Executors.newCachedThreadPool(
@@ -50,9 +52,12 @@ public final class SilentPeers implements AutoCloseable {
   /**
    * @param others the ids of the other members that have a vote, as they are at the moment
    */
-  public SilentPeers(RaftServer server, Supplier<List<String>> others) {
+  public SilentPeers(
+      RaftServer server, Supplier<List<String>> others, Duration electionTimeoutMax) {
     this.server = server;
     this.others = others;
+    // A new leader's followers start out silent for one timeout, and heartbeats scale with it.
+    this.silentMillis = Math.max(SILENT_MILLIS_MIN, 2 * electionTimeoutMax.toMillis());
   }
 
   /** Looks whether another node has been silent for too long; called regularly by one thread. */
@@ -64,7 +69,7 @@ public final class SilentPeers implements AutoCloseable {
     if (engine.isLeader()) {
       for (ServerRpcProto follower :
           engine.getRoleInfoProto().getLeaderInfo().getFollowerInfoList()) {
-        if (follower.getLastRpcElapsedTimeMs() > SILENT_MILLIS) {
+        if (follower.getLastRpcElapsedTimeMs() > silentMillis) {
           renew(RaftPeerId.valueOf(follower.getId().getId()), nowNanos);
         }
       }
@@ -74,8 +79,8 @@ public final class SilentPeers implements AutoCloseable {
     }
   }
 
-  private static boolean isLongAgo(long thenNanos, long nowNanos) {
-    return nowNanos - thenNanos > TimeUnit.MILLISECONDS.toNanos(SILENT_MILLIS);
+  private boolean isLongAgo(long thenNanos, long nowNanos) {
+    return nowNanos - thenNanos > TimeUnit.MILLISECONDS.toNanos(silentMillis);
   }
 
   private void renew(RaftPeerId peer, long nowNanos) {
