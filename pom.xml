@@ -702,6 +702,8 @@
             <environmentVariables>
               <!-- A test that lacks S3 credentials must not ask a metadata service for them. -->
               <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+              <!-- As the launcher sets it. -->
+              <LANGUAGE>C</LANGUAGE>
             </environmentVariables>
             <forkCount>${unitTestProcesses}</forkCount>
             <properties>
@@ -733,6 +735,8 @@
               <AWS_SECRET_ACCESS_KEY>rialto-test-secret</AWS_SECRET_ACCESS_KEY>
               <AWS_REGION>us-east-1</AWS_REGION>
               <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+              <!-- As the launcher sets it. -->
+              <LANGUAGE>C</LANGUAGE>
               <RIALTO_JVM_OPTIONS>${testProgramJvm} ${coverageJvm}</RIALTO_JVM_OPTIONS>
               <RIALTO_CLUSTER_JVM_OPTIONS>${testProgramJvm} ${coverageJvm}</RIALTO_CLUSTER_JVM_OPTIONS>
             </environmentVariables>

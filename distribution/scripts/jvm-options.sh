@@ -4,6 +4,8 @@
 # A JVM reads the names of files as the locale says: one that is C, or not installed, has no letters but ASCII's. Where
 # there are others (in an argument, or where we or the cluster are) the JVM gets a locale that knows them.
 choose_locale() {
+  # Nodes recognize a damaged disk by the C library's message, which must therefore not be translated.
+  export LANGUAGE=C
   current=
   [ ! -r "$state/current" ] || read -r current <"$state/current" || true
   case "$root$directory_at_start$current$*" in

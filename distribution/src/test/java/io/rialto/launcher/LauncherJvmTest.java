@@ -44,6 +44,7 @@ class LauncherJvmTest {
               .map(GarbageCollectorMXBean::getName)
               .collect(joining(", ", "collectors: ", "")));
       System.out.println("for children: " + System.getenv("JAVA_TOOL_OPTIONS"));
+      System.out.println("language: " + System.getenv("LANGUAGE"));
       for (String argument : arguments) {
         System.out.println("there: " + Files.exists(Path.of(argument)));
       }
@@ -118,6 +119,14 @@ class LauncherJvmTest {
     launcher.environment().put(variable, locale);
 
     assertThat(checkout.run(launcher).output()).contains("there: true");
+  }
+
+  @Test
+  void theCLibrarysMessagesAreNotTranslated() throws Exception {
+    ProcessBuilder launcher = launcher("summary");
+    launcher.environment().put("LANGUAGE", "tr");
+
+    assertThat(checkout.run(launcher).output()).contains("language: C");
   }
 
   @Test

@@ -149,7 +149,7 @@ class OutputFileTest {
         .hasMessageContaining("there is no folder " + missing + "; make it first");
     assertThatThrownBy(() -> OutputFile.open(folder))
         .hasMessage("cannot write " + folder + ": it is a folder; name a file in it");
-    Path file = Files.createFile(folder.resolve("file"));
+    Path file = Files.createFile(folder.resolve("file")).toRealPath();
     assertThatThrownBy(() -> OutputFile.open(file.resolve("out.xml")))
         .hasMessageContaining("there is no folder " + file);
     assertThatThrownBy(() -> OutputFile.createFolder(file))
