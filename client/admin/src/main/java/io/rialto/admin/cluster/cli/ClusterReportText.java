@@ -31,12 +31,24 @@ final class ClusterReportText {
 
   static String table(ClusterReport report) {
     StringBuilder text = new StringBuilder();
+    int width = report.nodes().stream().mapToInt(node -> node.id().length()).reduce(5, Math::max);
     text.append(
-        row("node", "role", "ready", "term", "applied", "lag", "hash", "process", "endpoint"));
+        row(
+            width,
+            "node",
+            "role",
+            "ready",
+            "term",
+            "applied",
+            "lag",
+            "hash",
+            "process",
+            "endpoint"));
     for (ClusterReport.Node node : report.nodes()) {
       String at = report.hashes().hex(node.id());
       text.append(
           row(
+              width,
               node.id(),
               node.role(),
               node.ready() ? "yes" : "no",
@@ -150,9 +162,11 @@ final class ClusterReportText {
     return node.status().map(status -> status.getBackups().getAlarm()).orElse("");
   }
 
-  private static String row(String... cells) {
+  private static String row(int idWidth, String... cells) {
     return String.format(
-        Locale.ROOT, "%-5s %-10s %-6s %6s %9s %6s  %-17s %9s  %s%n", (Object[]) cells);
+        Locale.ROOT,
+        "%-" + idWidth + "s %-10s %-6s %6s %9s %6s  %-17s %9s  %s%n",
+        (Object[]) cells);
   }
 
   private static void service(StringBuilder text, String name, ClusterReport.Service service) {

@@ -30,6 +30,14 @@ class ClusterReportTextTest {
   }
 
   @Test
+  void longNodeIdsKeepTheColumnsAligned() {
+    NodeStatus leader = NodeStatus.newBuilder().setRole(Role.LEADER).build();
+
+    assertThat(ClusterReportText.table(report(Optional.empty(), node("rialto-node-0", leader))))
+        .contains("node          role", "rialto-node-0 LEADER");
+  }
+
+  @Test
   void aListenerIsNamed() {
     NodeStatus.Builder leader = NodeStatus.newBuilder().setRole(Role.LEADER);
     leader.addListenersBuilder().setNodeId("n2").setEndpoint("h:2");
