@@ -95,6 +95,9 @@ class GatewayCertificateIT {
     Files.write(folder.resolve(TlsFolder.CONSOLE_KEY), key);
     certificate.reload();
     assertThat(certificate.isReloadFailed()).isFalse();
+
+    Files.write(folder.resolve(TlsFolder.CONSOLE_KEY), formerKey);
+    assertThatThrownBy(certificate::reload).hasMessageContaining("is not the key");
   }
 
   private SSLContext trustingTheFile() throws Exception {

@@ -59,7 +59,10 @@ public final class ConsoleCertificate {
     boolean isFailed = true;
     try {
       X509Certificate[] found = folder.certificates(TlsFolder.CONSOLE);
-      if (!Arrays.equals(found, inUse)) {
+      if (Arrays.equals(found, inUse)) {
+        // A key that has changed alone would stop the next start.
+        folder.key(TlsFolder.CONSOLE_KEY, found[0]);
+      } else {
         Optional<String> fault =
             NodeCredentials.timeFault(file(), found[0])
                 .or(() -> NodeCredentials.lostHost(file(), inUse[0], found[0], List.of()));

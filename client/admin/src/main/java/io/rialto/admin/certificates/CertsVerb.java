@@ -3,7 +3,9 @@ package io.rialto.admin.certificates;
 import io.rialto.admin.ExitCodes;
 import io.rialto.client.cli.Reason;
 import io.rialto.proto.shape.CommandShape;
+import io.rialto.tls.TlsFolder;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -95,11 +97,13 @@ public final class CertsVerb implements Callable<Integer> {
   private String makeForNodes() throws IOException {
     List<String> former = hosts.isEmpty() ? CertificateMaker.hosts(folder) : hosts;
     List<String> named = former.isEmpty() ? List.of("localhost", "127.0.0.1") : former;
+    boolean hadCa = Files.exists(folder.resolve(TlsFolder.NODES_AUTHORITY));
     CertificateMaker.make(folder, named);
     return "Made certificates for "
         + String.join(", ", named)
         + " in "
         + folder
+        + (hadCa ? "" : ", with new CAs that no existing cluster trusts")
         + ". Next: start each node and quote proxy with --tls and a copy without the *-ca.key, which"
         + " sign further ones; clients need nodes-ca.crt alone.";
   }

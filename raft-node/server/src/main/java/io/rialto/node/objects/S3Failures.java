@@ -82,13 +82,17 @@ final class S3Failures {
   }
 
   /** For a request that was not sent, or got no answer. */
-  IOException ofClient(String object, RuntimeException failed) {
+  IOException ofClient(String object, String endpoint, RuntimeException failed) {
     String message = String.valueOf(failed.getMessage());
     String reason;
     if (message.startsWith("Unable to load credentials")) {
       reason = "no S3 credentials: " + whyNoCredentials(message);
     } else if (message.startsWith("Unable to load region")) {
       reason = "no S3 region: pass --s3-region, or set AWS_REGION";
+    } else if (message.contains("No space left on device")) {
+      reason = "the local disk has no space left for its copy";
+    } else if (message.startsWith("Unable to execute HTTP request") && !endpoint.isEmpty()) {
+      reason = withoutAttempts(message) + " (" + endpoint + ")";
     } else {
       reason = withoutAttempts(message);
     }

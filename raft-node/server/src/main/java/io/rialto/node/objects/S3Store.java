@@ -228,7 +228,7 @@ final class S3Store implements ObjectStore {
     } catch (S3Exception refused) {
       throw failures.ofStore(nameOf(key), refused);
     } catch (SdkException | UncheckedIOException | IllegalArgumentException failed) {
-      throw failures.ofClient(nameOf(key), failed);
+      throw failures.ofClient(nameOf(key), address.endpoint(), failed);
     }
   }
 

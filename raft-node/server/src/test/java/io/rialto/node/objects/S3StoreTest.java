@@ -17,6 +17,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replies that a real store gives only when it is large or broken. */
@@ -76,6 +78,24 @@ final class S3StoreTest {
     assertThatThrownBy(() -> store.get("a", directory.resolve("a")))
         .isInstanceOf(IOException.class)
         .hasMessageStartingWith("s3://bucket/in/a: ");
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aFullLocalDiskIsNotBlamedOnTheStore() {
+    serve(call -> reply(call, 200, "content"));
+
+    assertThatThrownBy(() -> store.get("a", Path.of("/dev/full")))
+        .hasMessage("s3://bucket/in/a: the local disk has no space left for its copy");
+  }
+
+  @Test
+  void aStoreThatDoesNotAnswerIsNamed() {
+    int port = server.getAddress().getPort();
+    serve(HttpExchange::close);
+
+    assertThatThrownBy(() -> store.list(""))
+        .hasMessageEndingWith("(http://127.0.0.1:" + port + ")");
   }
 
   @Test

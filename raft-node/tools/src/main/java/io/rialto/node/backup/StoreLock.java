@@ -92,7 +92,11 @@ final class StoreLock implements Closeable {
       if (name.matches() && !other.key().equals(key)) {
         if (other.modified().plus(LIFE).isAfter(now) && mayLive(name)) {
           throw new IOException(
-              "another backup is being taken: it holds " + store.nameOf(other.key()));
+              "another backup is being taken: it holds "
+                  + store.nameOf(other.key())
+                  + ". If that backup was killed, its lock expires within "
+                  + LIFE.toMinutes()
+                  + " minutes");
         }
         store.delete(other.key());
       }

@@ -134,7 +134,7 @@ class MirrorTest {
     ObjectStore store = new FolderStore(bucket.root);
     StoreLock lock = StoreLock.take(store, directory.resolve("empty"));
     assertThatThrownBy(() -> StoreLock.take(store, directory.resolve("empty")))
-        .hasMessageContaining("another backup");
+        .hasMessageContainingAll("another backup", "expires within 5 minutes");
     lock.close();
 
     assertThat(backUp(store, 240, null)).isTrue();
