@@ -76,7 +76,8 @@ spec:
   {{- end }}
   jobTemplate:
     spec:
-      backoffLimit: 3
+      # The retries outlast the five minutes for which a killed backup holds a bucket's lock.
+      backoffLimit: 7
       {{- include "rialto.backup" . | nindent 6 }}
 {{- if not .Values.node.maintenance }}
 ---
