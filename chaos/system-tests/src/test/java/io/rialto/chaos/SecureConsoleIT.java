@@ -272,6 +272,28 @@ class SecureConsoleIT {
   }
 
   @Test
+  void aTabStaysItselfWhenOthersComeAndGo() {
+    try (BrowserContext context = visitor()) {
+      Page page = asRoot(context, "#users");
+      assertThat(page.locator("nav a[href='#rules']")).isVisible();
+      page.locator("nav a[href='#users']").focus();
+
+      // Ranking and Rules are offered only once a frame has told the storage format.
+      Object focused =
+          page.evaluate(
+              """
+              async () => {
+                (await import("/state.js")).change({ frames: [] });
+                await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
+                return document.activeElement.textContent;
+              }
+              """);
+
+      assertThat(focused).isEqualTo("Users");
+    }
+  }
+
+  @Test
   void focusAndAnOpenFormStayWithTheirUserWhenRowsMove() {
     try (BrowserContext context = visitor()) {
       Page page = asRoot(context, "#users");
@@ -490,9 +512,9 @@ class SecureConsoleIT {
   @Test
   void aMachineKnowsTheConsoleByItsCertificate() throws IOException, InterruptedException {
     try (BrowserContext context = visitor()) {
-      Page page = open(context);
-      logIn(page, "root", rootPassword);
-      assertThat(page.locator(".menu")).isVisible();
+      Page page = asRoot(context, "#trade");
+      // The tabs move when this one appears.
+      assertThat(page.locator("nav a[href='#rules']")).isVisible();
       page.getByText("Cluster", new Page.GetByTextOptions().setExact(true)).click();
       press(page, "Add a host");
       String line = page.locator("#invitation").textContent();

@@ -1,6 +1,7 @@
 // The header of every tab: navigation, price source, connection, user menu and banners.
 import { html } from "./lit-html.js";
 import { halts } from "./calls.js";
+import { repeat } from "./directives/repeat.js";
 import { HOME, place } from "./link.js";
 import { logOut } from "./log-in.js";
 import { sourceName } from "./price-source.js";
@@ -19,7 +20,7 @@ export function header(current) {
       <h1>Rialto</h1>
       ${about.environment === "" ? "" : html`<strong class="environment colour-${colour}">${about.environment}</strong>`}
       <nav aria-label="Tabs">
-        ${tabs().map(({ view, name }) => html`<a href="#${view}" aria-current=${view === current ? "page" : "false"}>${name}</a>`)}
+        ${repeat(tabs(), ({ view }) => view, ({ view, name }) => html`<a href="#${view}" aria-current=${view === current ? "page" : "false"}>${name}</a>`)}
       </nav>
       <p id="source">${frames.length === 0 ? "" : sourceName()}</p>
       ${connection()} ${who?.isClosed && who.user !== "" ? userMenu(who.user) : ""}
