@@ -42,6 +42,7 @@ public final class ClusterVerb implements Runnable {
     throw new ParameterException(
         spec.commandLine(),
         "missing subcommand: up, down, status, kill, pause, resume, restart, lead,"
-            + " snapshot, upgrade, symbols, add, remove, replace, move, recover or log");
+            + " snapshot, scrub, upgrade, symbols, rewind-time, add, remove, replace, move, recover"
+            + " or log");
   }
 }

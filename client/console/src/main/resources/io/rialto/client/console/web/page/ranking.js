@@ -23,7 +23,7 @@ let limit = PAGE_ACCOUNTS;
 let isExporting = false;
 
 export const seesRanking = () =>
-  hasTypedCalls() && (["viewer", "operator", "administrator"].includes(state.who?.role ?? "") || rules()?.ranking === "everyone");
+  hasTypedCalls() && (["viewer", "administrator"].includes(state.who?.role ?? "") || rules()?.ranking === "everyone");
 
 /** All pages are of one log index, so nothing is saved unless each arrives. */
 async function exportCsv() {
