@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.rialto</groupId>
     <artifactId>machine-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
     <relativePath>../../raft-node/parent/pom.xml</relativePath>
   </parent>
 

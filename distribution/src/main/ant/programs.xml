@@ -7,6 +7,12 @@
   <target name="programs">
     <!-- The launcher takes a folder without this file for one that is not built. -->
     <delete file="${programs}/build"/>
+    <!-- What a checkout has kept from builds of the former version would be packaged too, and come first in lib/*. -->
+    <delete>
+      <fileset dir="target" includes="rialto?0.1.0*,lib/*-0.1.0-SNAPSHOT.jar"/>
+      <fileset dir=".." includes="raft-node/server/target/lib/*-0.1.0-SNAPSHOT.jar,quote-proxy/target/lib/*-0.1.0-SNAPSHOT.jar,
+                                  client/console/target/lib/*-0.1.0-SNAPSHOT.jar"/>
+    </delete>
     <copy todir="${programs}" flatten="true">
       <fileset file="target/rialto.jar"/>
       <fileset file="../raft-node/server/target/raft-node.jar"/>

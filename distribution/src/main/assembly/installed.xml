@@ -17,6 +17,14 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>../CHANGELOG.md</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../SECURITY.md</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>../examples/bookstore/target/bookstore.jar</source>
       <outputDirectory>machines</outputDirectory>
       <fileMode>0644</fileMode>

@@ -118,6 +118,8 @@ class DocumentsTest {
     List<Path> documents = new ArrayList<>(files("docs", ".md"));
     documents.add(ROOT.resolve("README.md"));
     documents.add(ROOT.resolve("CONTRIBUTING.md"));
+    documents.add(ROOT.resolve("CHANGELOG.md"));
+    documents.add(ROOT.resolve("SECURITY.md"));
     return documents;
   }
 
