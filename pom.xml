@@ -396,6 +396,12 @@
         <artifactId>guava</artifactId>
         <version>33.6.0-jre</version>
       </dependency>
+      <!-- Gson, which gRPC and protobuf bring: one version, so that the SBOM lists what is shipped. -->
+      <dependency>
+        <groupId>com.google.code.gson</groupId>
+        <artifactId>gson</artifactId>
+        <version>2.14.0</version>
+      </dependency>
       <!-- Guava's annotations: one version, since the programs share a lib folder. -->
       <dependency>
         <groupId>org.jspecify</groupId>
