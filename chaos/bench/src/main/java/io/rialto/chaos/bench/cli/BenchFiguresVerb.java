@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Regenerates the figures of docs/performance.md in a checkout. Runs each part's benchmarks,"
           + " stores their results in docs/figures for this major version of the JDK, and renders"
-          + " the tables and charts. Each part takes under an hour; the first three need etcd."
+          + " the tables and charts. Each part takes under an hour; the first four need etcd."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
@@ -57,7 +57,8 @@ final class BenchFiguresVerb implements Callable<Integer> {
       paramLabel = "N",
       defaultValue = "3",
       description =
-          "Alternating runs of Rialto and etcd in throughput and latency (default: ${DEFAULT-VALUE}).")
+          "Alternating runs of Rialto and etcd in throughput, latency and million (default:"
+              + " ${DEFAULT-VALUE}).")
   private int pairs;
 
   @Option(

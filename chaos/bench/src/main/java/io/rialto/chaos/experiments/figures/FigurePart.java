@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 public enum FigurePart {
   THROUGHPUT("Throughput"),
   LATENCY("Latency"),
+  MILLION("A million accounts"),
   RATES("Latency by rate"),
   UNARY("Unary calls"),
   USERS("Cost by number of users"),
@@ -29,7 +30,7 @@ public enum FigurePart {
   }
 
   public boolean needsEtcd() {
-    return this == THROUGHPUT || this == LATENCY || this == RATES;
+    return this == THROUGHPUT || this == LATENCY || this == MILLION || this == RATES;
   }
 
   /** The words after {@code rialto bench} for each run. A run with etcd is one pair. */
@@ -42,6 +43,8 @@ public enum FigurePart {
     return switch (this) {
       case THROUGHPUT -> Collections.nCopies(settings.pairs(), "throughput" + pair);
       case LATENCY -> Collections.nCopies(settings.pairs(), "latency --rate 500" + pair + tail);
+      case MILLION ->
+          Collections.nCopies(settings.pairs(), "throughput --users 1000000 --heap 2048" + pair);
       case RATES ->
           List.of(
               "latency --rate 10000 --further-rates 100,500,1000,2000,5000,20000 --compare etcd"

@@ -57,7 +57,7 @@ record FigureSection(String markdown, Optional<BarChart> chart) {
   static FigureSection of(FigurePart part, List<JsonNode> runs) {
     JsonNode first = runs.get(0);
     return switch (part) {
-      case THROUGHPUT -> text(pairs(runs));
+      case THROUGHPUT, MILLION -> text(pairs(runs));
       case LATENCY ->
           text(pairs(runs) + "\n" + table("after that load", AFTER_LOAD, SYSTEMS, runs));
       case RATES -> rates(first);

@@ -88,6 +88,15 @@ class FiguresPageTest {
   }
 
   @Test
+  void aMillionAccountsAreComparedWithEtcdInPairs() throws Exception {
+    assertThat(measure(FigurePart.MILLION, 25, pair(900), pair(400), pair(500)))
+        .contains(
+            "## A million accounts on JDK 25",
+            "| requests/s | 500 (400 to 900) | 1,000 |",
+            "throughput --users 1000000 --heap 2048 --compare etcd");
+  }
+
+  @Test
   void anInterruptedPartKeepsTheEarlierFiguresAndResumes() throws Exception {
     String earlier = measure(FigurePart.THROUGHPUT, 25, pair(1), pair(2), pair(3));
 
