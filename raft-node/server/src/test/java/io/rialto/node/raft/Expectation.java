@@ -23,6 +23,8 @@ public record Expectation(Map<String, String> figures) {
   /** How much an entry settled. Earlier fixtures do not say it: none of theirs has as much. */
   private static final String SETTLED_PER_ENTRY_MAX = "settledPerEntryMax";
 
+  private static final String REQUESTS_MAX = "requestsMax";
+
   public static Expectation of(StateView state) {
     AppliedMark applied = state.applied();
     Map<String, String> figures = new TreeMap<>();
@@ -42,7 +44,7 @@ public record Expectation(Map<String, String> figures) {
     return new MachineLimits(
         limits.sessionsMax(),
         limits.sequenceWindow(),
-        limits.requestsMax(),
+        figures.containsKey(REQUESTS_MAX) ? (int) number(REQUESTS_MAX) : limits.requestsMax(),
         limits.cachedAccountsMax(),
         limits.packedAccountsBytesMax(),
         settled == null
@@ -53,6 +55,7 @@ public record Expectation(Map<String, String> figures) {
   /** Says what the log was applied with. */
   Expectation with(MachineLimits limits) {
     figures.put(SETTLED_PER_ENTRY_MAX, Integer.toString(limits.settledPerEntryMax()));
+    figures.put(REQUESTS_MAX, Long.toString(limits.requestsMax()));
     return this;
   }
 
@@ -63,6 +66,7 @@ public record Expectation(Map<String, String> figures) {
   Map<String, String> comparable() {
     Map<String, String> comparable = new TreeMap<>(figures);
     comparable.remove(SETTLED_PER_ENTRY_MAX);
+    comparable.remove(REQUESTS_MAX);
     if (!LASTING_FORMS.contains(figures.getOrDefault("form", ""))) {
       comparable.keySet().removeAll(List.of("form", "hash", "rows"));
     }

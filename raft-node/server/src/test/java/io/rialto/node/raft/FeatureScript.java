@@ -68,7 +68,7 @@ final class FeatureScript {
 
   /** Writes every kind of row. Authentication must be disabled. */
   EntryResult beforeSnapshot() throws Exception {
-    // The request ids of earlier entries expire, which makes room for the script's.
+    // The entries before the script become old enough for the archive.
     nowMillis += 2 * DAY_MILLIS;
     archive();
     users();

@@ -8,9 +8,10 @@ import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Rows;
-import io.rialto.node.machine.rows.Table;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
+import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.model.RandomGroupLog;
 import io.rialto.node.model.SampleLog;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.raft.apply.MachineState;
@@ -33,6 +34,8 @@ class FixtureWriter {
   private static final Path FIXTURES = Path.of("src/test/resources/fixtures");
   private static final int ENTRIES_EACH = 600;
   private static final int ENTRIES_IN_DIRECTORY = 60;
+  private static final int GROUP_LOGS = 6;
+  private static final List<Integer> STEPS_PER_ENTRY = List.of(1_000, 1, 3);
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int UNPROTECTED = 7;
 
@@ -47,21 +50,38 @@ class FixtureWriter {
     Files.createDirectories(fixture);
     List<SampleLog> logs = SampleLog.ofEveryRule(ENTRIES_EACH);
     for (SampleLog log : logs) {
-      writeLog(fixture.resolve("log-" + log.seed()), log, log.seed() == logs.get(0).seed());
+      boolean withScripts = log.seed() == logs.get(0).seed();
+      writeLog(fixture.resolve("log-" + log.seed()), log.entries(), SampleLog.LIMITS, withScripts);
+    }
+    for (int seed = 0; seed < GROUP_LOGS; seed++) {
+      MachineLimits limits = groupLimits(STEPS_PER_ENTRY.get(seed % STEPS_PER_ENTRY.size()));
+      writeLog(
+          fixture.resolve("group-" + seed),
+          RandomGroupLog.ofShippedCalls(seed, limits),
+          limits,
+          false);
     }
     writeDirectory(fixture, logs.get(0));
   }
 
-  private void writeLog(Path base, SampleLog log, boolean withScript) throws Exception {
-    List<Entry> entries = new ArrayList<>(log.entries());
+  private static MachineLimits groupLimits(int stepsPerEntry) {
+    MachineLimits small = SampleLog.LIMITS;
+    return new MachineLimits(
+        small.sessionsMax(),
+        small.sequenceWindow(),
+        10_000,
+        small.cachedAccountsMax(),
+        small.packedAccountsBytesMax(),
+        stepsPerEntry);
+  }
+
+  private void writeLog(Path base, List<Entry> log, MachineLimits limits, boolean withScript)
+      throws Exception {
+    List<Entry> entries = new ArrayList<>(log);
     LiveDirectory live = new LiveDirectory(work.resolve(base.getFileName()));
     try (MachineState state =
         MachineState.open(
-            live,
-            null,
-            StoreOptions.standard(),
-            new HostedTrading(SampleLog.LIMITS),
-            failure -> {})) {
+            live, null, StoreOptions.standard(), new HostedTrading(limits), failure -> {})) {
       entries.forEach(entry -> state.apply(entry, false));
       if (withScript) {
         appendScript(state, entries);
@@ -69,9 +89,8 @@ class FixtureWriter {
       LogFile.write(base.resolveSibling(base.getFileName() + ".entries.gz"), entries);
       try (StateView view = state.view()) {
         assertThat(Rows.formOf(view)).isEqualTo(Chassis.NEWEST_FORM);
-        assertThat(hasIndexedAuditLog(view)).as("a stretch of the audit log has ended").isTrue();
         Expectation.of(view)
-            .with(SampleLog.LIMITS)
+            .with(limits)
             .write(base.resolveSibling(base.getFileName() + ".properties"));
       }
     }
@@ -86,25 +105,15 @@ class FixtureWriter {
           entries.add(next);
           return state.apply(next, false);
         };
-    FeatureScript script = new FeatureScript(log, entries.get(entries.size() - 1).stampMillis());
-    script.beforeSnapshot();
+    FeatureScript script = new FeatureScript(log, Format7Script.prepare(log));
+    Format7Script later = new Format7Script(log, script.beforeSnapshot().logTimeMillis());
+    later.beforeSnapshot();
     script.afterSnapshot();
+    later.afterSnapshot();
     try (StateView view = state.view()) {
       FeatureScript.assertStored(view);
+      Format7Script.assertStored(view);
     }
-  }
-
-  private static boolean hasIndexedAuditLog(StateView view) {
-    boolean[] has = {false};
-    view.scan(
-        Table.AUDIT_INDEX,
-        new byte[0],
-        null,
-        (key, row) -> {
-          has[0] = true;
-          return false;
-        });
-    return has[0];
   }
 
   /**
@@ -122,13 +131,14 @@ class FixtureWriter {
       for (Entry entry : entries) {
         node.submit(entry);
       }
-      FeatureScript script =
-          new FeatureScript(
-              (stamp, facts, operations) ->
-                  node.submit(new Entry(0, 0, LoneNode.ID, stamp, facts, operations)),
-              entries.get(entries.size() - 1).stampMillis());
-      fillUntilSnapshotHas(node, script.beforeSnapshot());
+      FeatureScript.Log append =
+          (stamp, facts, operations) ->
+              node.submit(new Entry(0, 0, LoneNode.ID, stamp, facts, operations));
+      FeatureScript script = new FeatureScript(append, Format7Script.prepare(append));
+      Format7Script later = new Format7Script(append, script.beforeSnapshot().logTimeMillis());
+      fillUntilSnapshotHas(node, later.beforeSnapshot());
       EntryResult replayed = script.afterSnapshot();
+      later.afterSnapshot();
       expected = trade(node, replayed.logTimeMillis());
       assertThat(node.status().snapshotIndex()).isLessThan(replayed.index());
       Archive.copy(directory.resolve("raft"), killed.resolve("raft"));
@@ -160,6 +170,7 @@ class FixtureWriter {
     assertThat(node.status().snapshotIndex()).isPositive().isLessThan(last.index());
     try (StateView view = node.viewAt(last.index())) {
       FeatureScript.assertStored(view);
+      Format7Script.assertStored(view);
       Expectation expected = Expectation.of(view);
       expected.figures().put("session", Long.toString(session));
       expected.figures().put("stampMillis", Long.toString(now));

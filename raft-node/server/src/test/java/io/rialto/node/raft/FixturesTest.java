@@ -79,7 +79,7 @@ class FixturesTest {
     }
   }
 
-  private static Expectation expected(Path log) throws IOException {
+  static Expectation expected(Path log) throws IOException {
     String name = log.getFileName().toString().replace(".entries.gz", ".properties");
     return Expectation.read(log.resolveSibling(name));
   }
@@ -141,6 +141,7 @@ class FixturesTest {
   private void assertGoesOn(Expectation expected) throws Exception {
     boolean hasScript =
         expected.figures().containsKey("form") && expected.number("form") >= Rows.SIXTH_FORM;
+    boolean hasFormat7 = hasScript && expected.number("form") >= Rows.SEVENTH_FORM;
     Identity.claim(work, LoneNode.CLUSTER, LoneNode.ID, false);
     try (LoneNode node = new LoneNode(work)) {
       try (StateView view = node.viewAt(expected.number("index"))) {
@@ -151,6 +152,9 @@ class FixturesTest {
         assertFindsAuditLogOf(USER, view);
         if (hasScript) {
           FeatureScript.assertStored(view);
+        }
+        if (hasFormat7) {
+          Format7Script.assertStored(view);
         }
       }
       long cash = expected.number("cashCents");
@@ -164,6 +168,9 @@ class FixturesTest {
       assertThat(cash(node, next.index())).isEqualTo(cash + 500);
       if (hasScript) {
         FeatureScript.assertRetriesAnswered(node, now);
+      }
+      if (hasFormat7) {
+        Format7Script.assertRepeatsAnswered(node, now);
       }
       assertThat(node.halts).isEmpty();
     }

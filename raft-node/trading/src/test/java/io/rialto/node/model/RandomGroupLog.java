@@ -13,11 +13,13 @@ import io.rialto.node.machine.chassis.Role;
 import io.rialto.node.machine.trading.Call;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
+import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Quote;
 import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.PlaceOrderRequest;
 import io.rialto.proto.calls.ResumeSymbolRequest;
 import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.testcalls.TestCallsProto;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +32,7 @@ import java.util.stream.Stream;
  * The log of a cluster whose rules keep changing. It begins in an older storage format, and ends at
  * two limits.
  */
-final class RandomGroupLog {
+public final class RandomGroupLog {
   static final int ENTRIES = 300;
   private static final long DAY_MILLIS = 86_400_000;
 
@@ -45,6 +47,7 @@ final class RandomGroupLog {
   private final List<Long> times = new ArrayList<>();
 
   private List<Operation> previous = List.of();
+  private boolean hasTestCalls = true;
   private boolean moreIsDue;
   private int index;
 
@@ -56,6 +59,20 @@ final class RandomGroupLog {
             random, new RandomCommands(random, seed % 4 == 3, seed % 5 != 4), both::orders);
     calls.commands.hasSpellings = true;
     upgradeIndex = seed % 4 == 2 ? 30 : 2;
+  }
+
+  /** The log of a seed, with only the calls that a released node knows. */
+  public static List<Entry> ofShippedCalls(int seed, MachineLimits limits) {
+    SideBySide both = new SideBySide(limits);
+    RandomGroupLog log = new RandomGroupLog(seed, both);
+    log.hasTestCalls = false;
+    List<Entry> entries = new ArrayList<>();
+    while (entries.size() < ENTRIES) {
+      Entry entry = log.next();
+      entries.add(entry);
+      log.applied(both.apply(entry));
+    }
+    return entries;
   }
 
   void applied(EntryResult result) {
@@ -137,13 +154,19 @@ final class RandomGroupLog {
     sent.add(
         index < upgradeIndex || random.nextBoolean() || command.user().isEmpty()
             ? command
-            : calls.next(command.user(), command.number()));
+            : callInsteadOf(command));
     MachineCommand chosen =
         sent.get(
             sent.size()
                 - 1
                 - (random.nextInt(8) == 0 ? random.nextInt(Math.min(50, sent.size())) : 0));
     return new RequestCommand("r" + sent.size(), calls.of("", "", "", chosen.user()), chosen);
+  }
+
+  private MachineCommand callInsteadOf(Command command) {
+    Call call = calls.next(command.user(), command.number());
+    boolean isTestCall = call.type().startsWith(TestCallsProto.getDescriptor().getPackage());
+    return isTestCall && !hasTestCalls ? command : call;
   }
 
   /**

@@ -33,8 +33,8 @@ public final class Rows implements StateReader, RowSink {
   public static final int SEVENTH_FORM = 7;
 
   /**
-   * Format 7 is unreleased and changes without migrations. Raise this with every change to its
-   * rows, entries or results, so that no build misreads the data of another.
+   * The revision of format 7 that 0.2.0 stores. It never changes: development builds wrote lower
+   * ones, which are refused, and a change to rows, entries or results needs a new format.
    */
   public static final int REVISION = 3;
 

@@ -66,6 +66,21 @@ final class AccessEncoder {
     } else if (operation instanceof Operation.LogInsRefused refused) {
       logged.setLogInsRefused(
           LogInsRefused.newBuilder().setUser(refused.user()).setCount(refused.count()));
+    } else if (operation instanceof Operation.CreateKey create) {
+      logged
+          .getLogInBuilder()
+          .setUser(create.user())
+          .setSecret(create.secret())
+          .setKeyName(create.key().name())
+          .setKeyMayTrade(create.key().mayTrade());
+    } else if (operation instanceof Operation.RevokeKey revoke) {
+      logged.getLogOutBuilder().setUser(revoke.user()).setKeyName(revoke.name());
+    } else if (operation instanceof Operation.AcceptInvitation accept) {
+      logged
+          .getSignUpBuilder()
+          .setUser(accept.user())
+          .setPassword(accept.password())
+          .setInvitation(accept.secret());
     } else {
       throw new IllegalArgumentException("nobody has said how to write " + operation);
     }

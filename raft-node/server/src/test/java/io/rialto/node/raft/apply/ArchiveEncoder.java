@@ -38,6 +38,22 @@ final class ArchiveEncoder {
       logged.getArchiveNoteBuilder().setRequestRestore(restore(request.restore()));
     } else if (operation instanceof ArchiveNote.RestoreProgress progress) {
       logged.getArchiveNoteBuilder().setRestoreProgress(restore(progress.restore()));
+    } else if (operation instanceof ArchiveNote.Finding finding) {
+      logged
+          .getArchiveNoteBuilder()
+          .getFindingBuilder()
+          .setStore(finding.store())
+          .setIsHeld(finding.isHeld())
+          .getRangeBuilder()
+          .setFirstLogIndex(finding.range().first())
+          .setLastLogIndex(finding.range().last());
+    } else if (operation instanceof ArchiveNote.MoveProgress progress) {
+      logged
+          .getArchiveNoteBuilder()
+          .getMoveProgressBuilder()
+          .setMove(progress.move().number())
+          .setUpToLogIndex(progress.move().upToIndex())
+          .setAliases(progress.move().aliases());
     } else if (operation instanceof Operation.DeclareLost lost) {
       logged
           .getDeclareLostBuilder()

@@ -4,8 +4,11 @@ import com.google.protobuf.ByteString;
 import io.rialto.node.machine.chassis.ArchiveNote;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.Fact;
+import io.rialto.node.machine.chassis.LogClock;
+import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Rows;
+import io.rialto.node.machine.trading.Call;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.MissingQuote;
 import io.rialto.node.machine.trading.Quote;
@@ -18,6 +21,7 @@ import io.rialto.proto.log.LoggedQuote;
 import io.rialto.proto.log.OpenSession;
 import io.rialto.proto.log.RequestCommand;
 import io.rialto.proto.log.Resolve;
+import io.rialto.proto.trading.MachineCall;
 import io.rialto.proto.trading.SessionCommand;
 
 /** The way back of {@link EntryDecoder}: what a leader puts into the log. */
@@ -52,6 +56,8 @@ public final class EntryEncoder {
             .setReasonValue(missing.reason().number());
       } else if (fact instanceof SymbolSetting.SwitchToExchange) {
         logged.setExchangeSymbols(true);
+      } else if (fact instanceof LogClock.RewindRequest) {
+        logged.setRewindTime(true);
       }
     }
     entry.operations().forEach(operation -> logged.addOperations(operation(operation)));
@@ -91,14 +97,14 @@ public final class EntryEncoder {
                   .setSequence(session.sequence())
                   .setLowestUnanswered(session.lowestUnanswered())
                   .setPredecessor(session.predecessor())
-                  .setCommand(command((Command) session.command())));
+                  .setCommand(command(session.command())));
     } else if (operation instanceof Operation.RequestCommand request) {
       logged
           .setCaller(request.caller())
           .setRequestCommand(
               RequestCommand.newBuilder()
                   .setRequestId(request.requestId())
-                  .setCommand(command((Command) request.command())));
+                  .setCommand(command(request.command())));
     } else if (operation instanceof Operation.Resolve resolve) {
       logged.setResolve(
           Resolve.newBuilder()
@@ -109,6 +115,14 @@ public final class EntryEncoder {
       logged.setEndSession(EndSession.newBuilder().setSession(end.session()));
     } else if (operation instanceof Operation.OpenSession) {
       logged.setOpenSession(OpenSession.getDefaultInstance());
+    } else if (operation instanceof Operation.CreateInvitation invitation) {
+      logged
+          .getSetCodeBuilder()
+          .setCode(invitation.secret())
+          .setInvitationSeats(invitation.seats())
+          .setLifeMillis(invitation.lifeMillis());
+    } else if (operation instanceof Operation.RevokeInvitation revoke) {
+      logged.getSetCodeBuilder().setRevokedInvitation(revoke.id());
     } else if (operation instanceof Operation.Setting || operation instanceof ArchiveNote) {
       ArchiveEncoder.encode(operation, logged);
     } else {
@@ -117,7 +131,15 @@ public final class EntryEncoder {
     return logged.build();
   }
 
-  private static io.rialto.proto.trading.Command command(Command command) {
+  private static io.rialto.proto.trading.Command command(MachineCommand any) {
+    if (any instanceof Call call) {
+      return io.rialto.proto.trading.Command.newBuilder()
+          .setUser(call.user())
+          .setNumber(call.number())
+          .setCall(MachineCall.newBuilder().setType(call.type()).setBody(call.body()))
+          .build();
+    }
+    Command command = (Command) any;
     return io.rialto.proto.trading.Command.newBuilder()
         .setKindValue(command.kind().number())
         .setUser(command.user())
