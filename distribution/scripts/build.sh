@@ -25,7 +25,7 @@ lock_to_build() {
 
 refuse_build() {
   say "$1, but you cannot write to $2." \
-    "Have the same verb run once by somebody who can, or use a copy of your own: cp -R $root DIRECTORY"
+    "Ask a user who can to run the same subcommand once, or use a copy of your own: cp -R $root DIRECTORY"
   exit $exit_build_failed
 }
 

@@ -182,7 +182,7 @@ def test_a_command_does_not_go_on_in_another_life_of_the_cluster(start_node: Sta
     client.add("alice", 1)
     node.life = 8
     node.steps.append(trading.Reply(code="UNKNOWN_SESSION"))
-    with pytest.raises(RetryError, match="life 8 after 7"):
+    with pytest.raises(RetryError, match="incarnation 8 after 7"):
         client.add("alice", 1)
     client.add("alice", 1)
     assert node.commands[-1].session == 102

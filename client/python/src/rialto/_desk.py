@@ -39,7 +39,7 @@ class Desk:
                 session = self._sessions.current(deadline)
                 if life not in (0, session.life) and session.life != 0:
                     # It was meant for other accounts, and whoever sent it is to know.
-                    message = f"the cluster was made anew or restored (life {session.life} after {life})"
+                    message = f"the cluster was recreated or restored (incarnation {session.life} after {life})"
                     raise RetryError(ResultCode.UNAVAILABLE, f"{message}; it was not applied")
                 if self._may_send(session, command, deadline):
                     reply = self._execute_in(session, command, deadline)
@@ -67,7 +67,7 @@ class Desk:
         try:
             with self._lock:
                 if not self._changed.wait_for(lambda: user not in self._busy, max(0.0, deadline - time.monotonic())):
-                    message = f"other commands of {user} were under way until the deadline"
+                    message = f"other commands of {user} were in flight until the deadline"
                     raise RetryError(ResultCode.OVERLOADED, message)
                 self._busy[user] = turn
             yield
@@ -141,9 +141,9 @@ class Desk:
         try:
             ending = self._calls.call(RESOLVE, lambda: request, deadline)
         except RialtoError as refusal:
-            raise UnknownOutcomeError(f"nobody could be asked: {refusal}", handle) from refusal
+            raise UnknownOutcomeError(f"the outcome could not be looked up: {refusal}", handle) from refusal
         if ending.reply is None or not ending.is_settled:
-            raise UnknownOutcomeError(f"nobody could tell by the deadline ({ending.trouble})", handle)
+            raise UnknownOutcomeError(f"no node reported the outcome by the deadline ({ending.trouble})", handle)
         reply = ending.reply.reply
         if reply.code in (trading.UNKNOWN_SESSION, trading.SEQUENCE_FORGOTTEN, trading.NOT_LOGGED_IN):
             raise UnknownOutcomeError(reply.message, handle, reply.code)

@@ -50,7 +50,7 @@ class Identity:
             return self._shown()
         asked = time.monotonic()
         if not self._turn.acquire(timeout=max(0.0, deadline - asked)):
-            raise RetryError(ResultCode.UNAVAILABLE, "no log-in was made by the deadline")
+            raise RetryError(ResultCode.UNAVAILABLE, "no login was completed by the deadline")
         try:
             if not self._token or time.monotonic() - self._made > _limits.LOG_IN_SECONDS_MAX:
                 self._renew(asked, deadline)

@@ -299,5 +299,5 @@ class Client:
         else:
             ending = self._anybody.call(LOG_IN_WITH_CERTIFICATE, access_pb2.CertificateRequest, deadline)
         if ending.reply is None or not ending.is_settled:
-            raise RetryError(ResultCode.UNAVAILABLE, f"no log-in could be made by the deadline ({ending.trouble})")
+            raise RetryError(ResultCode.UNAVAILABLE, f"could not log in by the deadline ({ending.trouble})")
         return ending.reply

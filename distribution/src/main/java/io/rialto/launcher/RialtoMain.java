@@ -118,7 +118,7 @@ public final class RialtoMain implements Runnable {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "the cluster's machine is "
+                    "the cluster's state machine is "
                         + machine.contract().name()
                         + ", whose subcommands are "
                         + String.join(", ", MachineVerbs.synopses(machine))))

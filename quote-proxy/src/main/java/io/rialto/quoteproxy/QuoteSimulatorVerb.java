@@ -98,7 +98,7 @@ final class QuoteSimulatorVerb implements Callable<Integer> {
       names = "--http",
       paramLabel = "HOST:PORT",
       description =
-          "Also serve the prices over plain HTTP at this address, in the form of Finnhub's API. Any key is accepted.")
+          "Also serve the prices over plain HTTP at this address, in the format of Finnhub's API. Any key is accepted.")
   private Endpoint http;
 
   @Option(names = "--health", paramLabel = "HOST:PORT", description = QuoteProxyVerb.HEALTH)

@@ -223,7 +223,7 @@ class BookstoreIT {
     assertThat(jar).hasSameBinaryContentAs(BuiltPrograms.find().machine("bookstore").path());
     Files.delete(jar);
     assertThat(checkout.run("rialto", "cluster", "up", "--data", restored.toString()).words())
-        .contains("(IDENTITY)", "the cluster's machine is bookstore");
+        .contains("(IDENTITY)", "the cluster's state machine is bookstore");
   }
 
   private static HttpResponse<String> http(String method, String address)

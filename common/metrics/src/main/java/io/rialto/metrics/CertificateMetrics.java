@@ -23,7 +23,7 @@ public final class CertificateMetrics implements MeterBinder {
   @Override
   public void bindTo(MeterRegistry registry) {
     Gauge.builder("rialto.certificate.expiry.timestamp", () -> end.get().getEpochSecond())
-        .description("When this program's certificate ends, in seconds since 1970-01-01 UTC.")
+        .description("When this program's certificate expires, as Unix time in seconds.")
         .baseUnit("seconds")
         .register(registry);
     Gauge.builder("rialto.certificate.reload.failed", () -> isReloadFailed.getAsBoolean() ? 1 : 0)

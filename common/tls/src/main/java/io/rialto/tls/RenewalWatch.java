@@ -61,9 +61,9 @@ final class RenewalWatch {
       alarmedAt = now;
       alarm.accept(
           file
-              + " or a certificate in its chain ends on "
+              + " or a certificate in its chain expires on "
               + end.get()
-              + ", and nobody is connected with it after that: ./rialto certs makes a new one");
+              + ", after which new connections fail: renew it with ./rialto certs");
     }
   }
 }

@@ -88,7 +88,7 @@ public final class CommandShape {
         || OrderTerms.areIn(command)
         || !command.getSymbol().isEmpty()
         || !command.getFilename().isEmpty()) {
-      return "a machine's call takes no kind, symbol, amount or file name";
+      return "a call to a custom state machine takes no kind, symbol, amount or file name";
     }
     return checkUser(command.getUser())
         .or(() -> MachineCalls.check(command.getCall()))

@@ -84,7 +84,8 @@ public final class MachineCalls {
             ? call.getSignedAtMillis() == 0
             : call.getSignature().size() == SIGNATURE_BYTES && call.getSignedAtMillis() > 0;
     if (!isWhole) {
-      return Optional.of("a fact has a time, and a signature of " + SIGNATURE_BYTES + " bytes");
+      return Optional.of(
+          "a signed input needs a time and a signature of " + SIGNATURE_BYTES + " bytes");
     }
     return call.getUnknownFields().getSerializedSize() == 0
         ? Optional.empty()

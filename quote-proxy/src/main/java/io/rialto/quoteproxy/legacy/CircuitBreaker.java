@@ -101,9 +101,9 @@ public final class CircuitBreaker {
     }
     return Optional.of(
         SourceException.paused(
-            "the quote source is silent ("
+            "the quote source does not reply ("
                 + failuresInARow
-                + " hits in a row, the last: "
+                + " requests in a row, the last: "
                 + lastFailure
                 + "); it is tried again in "
                 + retryMillis()
@@ -141,7 +141,8 @@ public final class CircuitBreaker {
         if (failuresInARow >= Limits.BREAKER_FAILURES) {
           openings++;
           LOG.warn(
-              "the quote source is silent: {} hits in a row had no reply, the last: {}",
+              "the quote source does not reply: the circuit breaker opened after {} unanswered"
+                  + " requests in a row, the last: {}",
               failuresInARow,
               reason);
           open();

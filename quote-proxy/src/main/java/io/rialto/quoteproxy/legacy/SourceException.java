@@ -61,7 +61,7 @@ public final class SourceException extends Exception {
   }
 
   static SourceException abandoned() {
-    return new SourceException(Kind.ABANDONED, "nobody waits for this price any more");
+    return new SourceException(Kind.ABANDONED, "no caller is waiting for this price any more");
   }
 
   /** A hit brought the source's final answer. */

@@ -18,10 +18,10 @@ public record SourceOptions(
   public SourceOptions {
     if (endpoint.port() == 0) {
       throw new IllegalArgumentException(
-          "the source " + endpoint + " has port 0, at which nobody can be asked");
+          "the source " + endpoint + " has port 0: name the port that it listens on");
     }
     Bounds.require("connections", connectionsMax, 1, Limits.CONNECTIONS_MAX);
-    Bounds.require("hits per second", hitsPerSecondMax, 1, Limits.HITS_PER_SECOND_MAX);
-    Bounds.require("milliseconds for a hit", hitMillis, 1, Limits.HIT_MILLIS_MAX);
+    Bounds.require("upstream requests per second", hitsPerSecondMax, 1, Limits.HITS_PER_SECOND_MAX);
+    Bounds.require("upstream request timeout in milliseconds", hitMillis, 1, Limits.HIT_MILLIS_MAX);
   }
 }

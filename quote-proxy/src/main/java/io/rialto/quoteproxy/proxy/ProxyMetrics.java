@@ -34,7 +34,7 @@ final class ProxyMetrics implements MeterBinder {
     Gauge.builder(
             "rialto.proxy.source.silent",
             () -> breaker.state() == CircuitBreaker.State.CLOSED ? 0 : 1)
-        .description("1 while the source is left alone because it does not reply, else 0.")
+        .description("1 while the circuit breaker is open or half-open, else 0.")
         .register(registry);
   }
 
@@ -48,12 +48,12 @@ final class ProxyMetrics implements MeterBinder {
         .baseUnit("dollars")
         .register(registry);
     FunctionCounter.builder("rialto.proxy.hedges", hits, HitCounts::hedges)
-        .description("Those of the hits that were made because an earlier one was slow.")
+        .description("Hedged upstream requests, sent because an earlier one was slow.")
         .register(registry);
     for (HitFault fault : HitFault.values()) {
       FunctionCounter.builder(
               "rialto.proxy.faults", hits, all -> all.faults().getOrDefault(fault, 0L))
-          .description("Hits that brought no price, by what was wrong.")
+          .description("Upstream requests that returned no price, by fault.")
           .tag("fault", fault.name())
           .register(registry);
     }
@@ -108,10 +108,10 @@ final class ProxyMetrics implements MeterBinder {
         .description("Calls that were answered from the cache.")
         .register(registry);
     FunctionCounter.builder("rialto.proxy.joined", calls, CallCounts::joined)
-        .description("Calls that were answered with the hit of another one.")
+        .description("Calls that shared the upstream request of another call.")
         .register(registry);
     FunctionCounter.builder("rialto.proxy.refreshes", calls, CallCounts::refreshesBegun)
-        .description("Prices that were fetched anew before anybody waited.")
+        .description("Background refreshes of cached prices.")
         .register(registry);
   }
 }

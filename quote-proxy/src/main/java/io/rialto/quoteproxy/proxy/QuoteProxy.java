@@ -220,8 +220,8 @@ public final class QuoteProxy implements AutoCloseable {
     callThreads.shutdown();
     HitCounts hits = source.counts();
     LOG.info(
-        "{} ends after {} hits ({} of them hedges, {} replies refused, {} without reply),"
-            + " {} answers from the cache, {} calls that joined a hit, {} refreshes",
+        "{} stops after {} upstream requests ({} hedged, {} replies refused, {} without reply),"
+            + " {} answers from the cache, {} calls that shared a request, {} refreshes",
         options.name(),
         hits.hits(),
         hits.hedges(),

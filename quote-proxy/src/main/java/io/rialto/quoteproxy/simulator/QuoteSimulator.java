@@ -184,7 +184,7 @@ public final class QuoteSimulator implements AutoCloseable {
       Thread.currentThread().interrupt();
     }
     LOG.info(
-        "quote simulator ends after {} hits ({} faulty, {} lies) and {} bad requests",
+        "quote simulator stops after {} requests ({} faulty, {} wrong replies) and {} bad requests",
         desk.hits(),
         desk.faulty(),
         desk.lies(),

@@ -20,10 +20,10 @@ final class SimulatorMetrics implements MeterBinder {
         .description("Requests that were understood: what the real source would charge.")
         .register(registry);
     FunctionCounter.builder("rialto.simulator.faults", desk, Desk::faulty)
-        .description("Hits that were made to end in a fault.")
+        .description("Requests that ended in an injected fault.")
         .register(registry);
     FunctionCounter.builder("rialto.simulator.lies", desk, Desk::lies)
-        .description("Hits that were answered wrongly because too many came.")
+        .description("Requests that got a wrong reply because of overload.")
         .register(registry);
     FunctionCounter.builder("rialto.simulator.bad.requests", desk, Desk::badRequests)
         .description("Requests that were not understood.")

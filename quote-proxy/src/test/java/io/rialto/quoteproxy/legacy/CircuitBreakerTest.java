@@ -52,7 +52,7 @@ class CircuitBreakerTest {
     assertThat(breaker.openings()).isEqualTo(1);
     pass(500);
     assertThatThrownBy(breaker::begin)
-        .hasMessageContaining("10 hits in a row, the last: no reply within 8000 ms")
+        .hasMessageContaining("10 requests in a row, the last: no reply within 8000 ms")
         .hasMessageContaining("tried again in 1500 ms");
     assertThat(refusal()).isEqualTo(Kind.PAUSED);
     assertThat(breaker.retryMillis()).isEqualTo(1_500);

@@ -68,7 +68,7 @@ class SilentSourceTest {
     Status status = statusOf("XYZ");
     assertThat(status.getCode()).isEqualTo(Status.Code.UNAVAILABLE);
     assertThat(status.getDescription())
-        .contains("the quote source is silent (10 hits in a row")
+        .contains("the quote source does not reply (10 requests in a row")
         .contains("the connection ended without a reply")
         .contains("tried again in 1300 ms");
     assertThat(source.hits()).isEqualTo(hitsBefore);

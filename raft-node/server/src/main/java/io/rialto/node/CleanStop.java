@@ -41,7 +41,7 @@ final class CleanStop {
                   try {
                     node.close();
                   } catch (IOException e) {
-                    LOG.warn("the engine did not close cleanly; the log is safe on disk", e);
+                    LOG.warn("Ratis did not close cleanly; the log is safe on disk", e);
                   }
                   stopped.countDown();
                 },

@@ -156,7 +156,7 @@ public final class NodeMain implements Callable<Integer> {
       boolean taken = e instanceof BindException || e.getCause() instanceof BindException;
       return refuse(taken ? ExitCode.ADDRESS : ExitCode.STORE, e);
     } catch (RuntimeException e) {
-      LOG.error("nobody foresaw this", e);
+      LOG.error("unexpected error", e);
       return refuse(ExitCode.UNEXPECTED, e);
     }
   }

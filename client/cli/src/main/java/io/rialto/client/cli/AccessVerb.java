@@ -67,11 +67,12 @@ final class AccessVerb implements Runnable {
             }
             console.print(
                 reply.getIsClosed()
-                    ? "closed; sign-up " + (reply.getAllowsSignUp() ? "on" : "off")
-                    : "open: everybody who reaches it is an administrator");
+                    ? "authentication is enabled; sign-up "
+                        + (reply.getAllowsSignUp() ? "on" : "off")
+                    : "authentication is disabled: every client is an administrator");
             console.print(
                 reply.getUser().isEmpty()
-                    ? "nobody is logged in here"
+                    ? "you are not logged in"
                     : "you are "
                         + reply.getUser()
                         + ", "
@@ -119,7 +120,7 @@ final class AccessVerb implements Runnable {
                 console,
                 reply.getCode(),
                 reply.getMessage(),
-                "closed" + at + ". Next: ./rialto login " + name);
+                "authentication is enabled" + at + ". Next: ./rialto login " + name);
           });
     }
   }
@@ -135,7 +136,7 @@ final class AccessVerb implements Runnable {
       return change(
           AccessGrpc.getSetAccessMethod(),
           SetAccessRequest.getDefaultInstance(),
-          "open: everybody who reaches it is an administrator");
+          "authentication is disabled: every client is an administrator");
     }
   }
 

@@ -206,7 +206,7 @@ public record ClusterFile(
           file
               + " is damaged ("
               + damaged.getOriginalMessage()
-              + "). Move it away: ./rialto cluster up writes it anew from what the data says",
+              + "). Move it away: ./rialto cluster up recreates it from the data directories",
           damaged);
     }
   }

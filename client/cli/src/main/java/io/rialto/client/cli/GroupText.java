@@ -81,7 +81,7 @@ final class GroupText {
     if (action.getStatus().equals("completed")
         && !action.getSymbol().isEmpty()
         && action.getHoldings() == 0) {
-      lines.add("warning: nobody held " + action.getSymbol() + "; check its spelling");
+      lines.add("warning: no account held " + action.getSymbol() + "; check its spelling");
     }
     if (action.getCappedHoldings() > 0) {
       lines.add(

@@ -37,8 +37,8 @@ final class UnwritableFileException extends IOException {
             && (Files.isRegularFile(named) || !Files.exists(named));
     String advice =
         onDisk
-            ? "see to that disk (df), or name a place on another"
-            : "see to whoever takes it, or name a plain file";
+            ? "check that disk (df), or name a path on another disk"
+            : "check the program that reads the output, or name a regular file";
     return new UnwritableFileException(named, inWords(cause, advice), cause);
   }
 

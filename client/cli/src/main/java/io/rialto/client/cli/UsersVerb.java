@@ -240,7 +240,7 @@ final class UsersVerb implements Runnable {
     }
 
     private static String line(AccessEvent event) {
-      String actor = event.getActor().isEmpty() ? "somebody" : event.getActor();
+      String actor = event.getActor().isEmpty() ? "an anonymous client" : event.getActor();
       String user = event.getUser();
       String what =
           switch (event.getKind()) {
@@ -253,7 +253,7 @@ final class UsersVerb implements Runnable {
             case ACCESS ->
                 actor
                     + (event.getDetail().isEmpty()
-                        ? " said who may come in"
+                        ? " changed the authentication or sign-up setting"
                         : " changed a setting");
             case COMMANDS ->
                 actor
@@ -264,8 +264,8 @@ final class UsersVerb implements Runnable {
             case REFUSED ->
                 event.getCount()
                     + " wrong passwords for "
-                    + (user.isEmpty() ? "names that nobody has" : user);
-            case RECOVERY -> "who can start a node made " + user + " an administrator";
+                    + (user.isEmpty() ? "unknown users" : user);
+            case RECOVERY -> "access recovery made " + user + " an administrator";
             case UNRECOGNIZED -> "something that this version does not know";
           };
       String detail = event.getDetail().isEmpty() ? "" : ": " + event.getDetail();

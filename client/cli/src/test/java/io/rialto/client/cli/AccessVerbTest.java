@@ -39,7 +39,7 @@ class AccessVerbTest {
     try (ScriptedNode node = new ScriptedNode(new ScriptedLog())) {
       node.guard.who = WhoAmIReply.getDefaultInstance();
       String[] show = {"access", "show", "--endpoints", node.endpoint()};
-      assertThat(CommandLineRun.of(show).out()).startsWith("open");
+      assertThat(CommandLineRun.of(show).out()).startsWith("authentication is disabled");
 
       node.guard.password = "secret";
       CommandLineRun run = CommandLineRun.of(show);

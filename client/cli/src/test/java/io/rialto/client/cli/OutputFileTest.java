@@ -101,7 +101,7 @@ class OutputFileTest {
     assumeTrue(run("mknod", device.toString(), "c", "1", "7"), "not run: mknod needs root");
     assertThatThrownBy(() -> OutputFile.write(device, "text"))
         .hasMessageStartingWith("cannot write " + device + ": ")
-        .hasMessageEndingWith("; see to whoever takes it, or name a plain file");
+        .hasMessageEndingWith("; check the program that reads the output, or name a regular file");
   }
 
   @Test
@@ -113,7 +113,7 @@ class OutputFileTest {
       Path file = Files.writeString(folder.resolve("out.xml"), "old");
       assertThatThrownBy(() -> OutputFile.write(file, "x".repeat(100_000)))
           .hasMessageStartingWith("cannot write " + file + ": ")
-          .hasMessageEndingWith("; see to that disk (df), or name a place on another");
+          .hasMessageEndingWith("; check that disk (df), or name a path on another disk");
       assertThat(file).hasContent("old");
       assertThatOnlyThereIs(file);
     } finally {

@@ -22,6 +22,6 @@ public record Credentials(String token, String user, String password) {
     if (!user.isEmpty()) {
       return user;
     }
-    return token.isEmpty() ? "nobody" : "a log-in";
+    return token.isEmpty() ? "anonymous" : "a token";
   }
 }

@@ -57,7 +57,7 @@ final class Sessions {
 
   /** The end of a life, in words. */
   String lifesEnd() {
-    return "the cluster was made anew or restored (life "
+    return "the cluster was recreated or restored (incarnation "
         + successor.life()
         + " after "
         + current.life()

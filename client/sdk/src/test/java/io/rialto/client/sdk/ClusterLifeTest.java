@@ -72,7 +72,7 @@ class ClusterLifeTest {
 
     CommandResult told = client.execute(add("alice", 100));
     assertThat(told.kind()).isEqualTo(Kind.RETRY);
-    assertThat(told.reply().getMessage()).contains("made anew", "it was not applied");
+    assertThat(told.reply().getMessage()).contains("recreated or restored", "it was not applied");
     assertThat(log.applied()).isEmpty();
     execute("alice", 3);
     assertThat(log.appliedFor("alice")).containsExactly(1L, 2L, 3L);
@@ -93,7 +93,7 @@ class ClusterLifeTest {
 
     log.beginLife(SECOND_LIFE, FAR_SESSION);
     showFormat(SECOND_LIFE, 5);
-    assertThat(client.execute(named).reply().getMessage()).contains("made anew");
+    assertThat(client.execute(named).reply().getMessage()).contains("recreated or restored");
     assertThat(client.execute(named).reply().getMessage()).contains("cluster upgrade");
     assertThat(log.applied()).isEmpty();
   }
@@ -123,7 +123,7 @@ class ClusterLifeTest {
     CommandResult result = client.execute(add("alice", 2));
     assertThat(result.kind()).isEqualTo(Kind.UNKNOWN);
     assertThat(result.reply().getCode()).isEqualTo(ResultCode.UNKNOWN_SESSION);
-    assertThat(result.reply().getMessage()).contains("made anew");
+    assertThat(result.reply().getMessage()).contains("recreated or restored");
     assertThat(client.resolve(result.session(), result.sequence()).join().kind())
         .isEqualTo(Kind.UNKNOWN);
     execute("alice", 2);
@@ -152,7 +152,7 @@ class ClusterLifeTest {
         .allSatisfy(
             result -> {
               assertThat(result.kind()).isEqualTo(Kind.UNKNOWN);
-              assertThat(result.reply().getMessage()).contains("made anew");
+              assertThat(result.reply().getMessage()).contains("recreated or restored");
             });
     assertThat(log.applied()).isEmpty();
     execute("user1", 1);

@@ -58,7 +58,7 @@ public final class MachineJar {
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
-                        "there is no machine " + named + ": name its jar, or bookstore"));
+                        "there is no state machine " + named + ": name its jar, or bookstore"));
     requireJar(path);
     try {
       return new MachineJar(path.toAbsolutePath().normalize());

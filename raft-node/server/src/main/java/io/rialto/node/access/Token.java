@@ -36,7 +36,7 @@ public record Token(long life, long logIndex, ByteString secret, String user) {
     ByteBuffer bytes =
         ByteBuffer.wrap(Base64.getUrlDecoder().decode(text.substring(PREFIX.length())));
     if (bytes.remaining() <= HEAD_BYTES) {
-      throw new IllegalArgumentException("the token is cut off");
+      throw new IllegalArgumentException("the token is truncated");
     }
     long life = bytes.getLong();
     long logIndex = bytes.getLong();

@@ -21,7 +21,7 @@ import org.slf4j.event.Level;
 public final class JoinRequester implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(JoinRequester.class);
   private static final String LISTENS =
-      "this node is a listener, and gets a vote when it has caught up";
+      "this node is a learner, and gets a vote when it has caught up";
 
   private final Membership membership;
   private final io.rialto.proto.cluster.Member self;

@@ -55,7 +55,7 @@ final class LeaderQuestions {
                   refused.getStatus().getDescription(), refused.getMessage()));
         }
       }
-      why = status.isPresent() ? "nobody leads" : why;
+      why = status.isPresent() ? "there is no leader" : why;
     }
     return Optional.of(why);
   }

@@ -129,7 +129,7 @@ record MemberSurvey(SortedMap<String, Disk> disks, Set<String> neverHeldData) {
     int missing = majority() - holders.size() - silent.size();
     if (missing > 0) {
       sentences.add(
-          "Nobody leads until "
+          "No leader can be elected until "
               + missing
               + " of "
               + and(blank)

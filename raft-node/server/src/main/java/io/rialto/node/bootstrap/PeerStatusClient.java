@@ -97,7 +97,7 @@ final class PeerStatusClient implements AutoCloseable {
               .summary(QuorumProbe.REQUEST);
       return QuorumProbe.provesQuorum(reply.getCode());
     } catch (StatusRuntimeException noAnswer) {
-      LOG.debug("{} answers no strict read", id, noAnswer);
+      LOG.debug("{} did not answer a linearizable read", id, noAnswer);
       return false;
     }
   }

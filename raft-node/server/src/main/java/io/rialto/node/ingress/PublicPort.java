@@ -92,7 +92,7 @@ public final class PublicPort {
   /** Returns the port that was bound. */
   int start() throws IOException {
     if (options.transport().certificates().isEmpty()) {
-      LOG.warn("ports speak plain text: serve trusted networks only");
+      LOG.warn("this node runs without TLS: expose its ports to trusted networks only");
     }
     return server.start().getPort();
   }

@@ -33,7 +33,7 @@ final class LogMetrics implements MeterBinder {
         "rialto.applied.log.index",
         "Index of the log entry that was applied last.",
         LogFigures::appliedIndex);
-    add(registry, "rialto.term", "The Raft engine's term.", LogFigures::term);
+    add(registry, "rialto.term", "The current Raft term.", LogFigures::term);
     Gauge.builder("rialto.leader", () -> node.machine().leadership().leading() ? 1 : 0)
         .description("1 while this node leads and is ready to, else 0.")
         .register(registry);

@@ -38,8 +38,8 @@ public final class PlaintextAlarm implements MeterBinder {
       if (isEnabled && !isRaised) {
         LOG.error(
             "authentication is enabled, but this node runs without --tls beyond loopback: passwords"
-                + " and tokens can be read on the network, and whoever reaches its ports can act as"
-                + " a node. Restart all nodes and quote proxies with --tls, then change passwords");
+                + " and tokens can be read on the network, and anyone who reaches its ports can act"
+                + " as a node. Restart all nodes and quote proxies with --tls, then change passwords");
       }
       isRaised = isEnabled;
     } catch (NotOpenException | StoreException e) {

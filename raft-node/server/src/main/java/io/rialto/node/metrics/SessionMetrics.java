@@ -40,7 +40,7 @@ final class SessionMetrics implements MeterBinder {
   private void addLogIns(
       MeterRegistry registry, String result, ToDoubleFunction<LogInCounts> count) {
     FunctionCounter.builder("rialto.log.ins", logIns, count)
-        .description("Tries to log in at this node.")
+        .description("Login attempts at this node.")
         .tag("result", result)
         .register(registry);
   }

@@ -33,7 +33,7 @@ final class StoreMetrics implements MeterBinder {
     addBytes(
         registry,
         "rialto.rocksdb.memtables",
-        "Memory outside the heap for rows that are in no file yet.",
+        "Off-heap memory of memtables that are not flushed yet.",
         StoreFigures::memtableBytes);
     FunctionCounter.builder(
             "rialto.audit.written", this, all -> all.figure(StoreFigures::auditBytesWritten))

@@ -132,7 +132,7 @@ final class S3Store implements ObjectStore {
     try (OutputStream out = Files.newOutputStream(file)) {
       long saved = body.transferTo(out);
       if (bytes != null && saved != bytes) {
-        throw new IOException("the download was cut off");
+        throw new IOException("the download was truncated");
       }
       return saved;
     }

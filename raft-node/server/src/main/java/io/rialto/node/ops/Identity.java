@@ -88,7 +88,7 @@ public record Identity(String clusterId, String nodeId, UUID incarnation, long l
           directory
               + " holds a node's log or state, but "
               + FILE
-              + " is missing, so nobody can tell whose they are. Put the file back if you have it. "
+              + " is missing, so their owner is unknown. Put the file back if you have it. "
               + Advice.REBUILD_OR_RECOVER);
     }
     if (!bootstrap) {
@@ -121,7 +121,7 @@ public record Identity(String clusterId, String nodeId, UUID incarnation, long l
     if (files.hasLogOrState() || !bootstrap) {
       throw new ForeignDirectoryException(
           directory
-              + " has an identity, but the term and vote of its Raft engine are gone"
+              + " has an identity, but its Raft term and vote are gone"
               + " (raft/*/current/raft-meta). A node that has forgotten its votes could elect two"
               + " leaders. Put the raft directory back if you have it. "
               + Advice.REBUILD_OR_RECOVER);

@@ -159,7 +159,7 @@ public record Member(String id, Address raft, Address service) {
     for (Member other : before) {
       if (other.raft.equals(member.raft)) {
         throw new IllegalArgumentException(
-            "the engines of nodes '"
+            "the Raft endpoints of nodes '"
                 + other.id
                 + "' and '"
                 + member.id

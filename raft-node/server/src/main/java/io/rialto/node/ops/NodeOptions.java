@@ -474,7 +474,7 @@ public final class NodeOptions {
     }
     if (memtableBytes != null && memtableBytes > StoreOptions.machineBytes()) {
       throw new IllegalArgumentException(
-          "--memtable-bytes is more than the machine's or container's memory, "
+          "--memtable-bytes is more than the host's or container's memory, "
               + StoreOptions.machineBytes());
     }
     return Optional.ofNullable(memtableBytes);

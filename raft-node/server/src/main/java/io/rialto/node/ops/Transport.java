@@ -62,7 +62,7 @@ public final class Transport {
   public Status notANode(Origin origin) {
     return Status.PERMISSION_DENIED.withDescription(
         origin.advice().isEmpty()
-            ? "only nodes call this, with a certificate of the nodes' authority"
+            ? "only nodes call this, with a certificate of the nodes' CA"
             : "only nodes call this: " + origin.advice());
   }
 

@@ -49,7 +49,7 @@ final class ServiceCallGuard {
   }
 
   private static Answer failed(Contract.Method method, Throwable bug) {
-    LOG.warn("the machine failed at {}", method.name(), bug);
+    LOG.warn("the state machine failed at {}", method.name(), bug);
     // Its message depends on the JVM.
     return rejected(Contract.FAILURE + bug.getClass().getName() + "; the node's log says where");
   }

@@ -21,7 +21,7 @@ final class EngineHealth {
 
   static Health look(DivisionInfo engine, MachineHost host) {
     if (!engine.isAlive()) {
-      return new Health(List.of("the engine is " + engine.getLifeCycleState()), List.of());
+      return new Health(List.of("Ratis is " + engine.getLifeCycleState()), List.of());
     }
     return new Health(List.of(), notReady(engine, host));
   }

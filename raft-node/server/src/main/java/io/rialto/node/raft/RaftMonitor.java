@@ -78,7 +78,7 @@ public final class RaftMonitor {
           ? health.andNotReady("has not caught up with the leader since its start")
           : health;
     } catch (IOException e) {
-      return new Health(List.of("the engine does not answer: " + e.getMessage()), List.of());
+      return new Health(List.of("Ratis does not answer: " + e.getMessage()), List.of());
     }
   }
 

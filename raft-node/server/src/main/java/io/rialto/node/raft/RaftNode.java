@@ -269,7 +269,7 @@ public final class RaftNode implements AutoCloseable {
     try {
       DivisionInfo info = division().getInfo();
       if (!monitor.isClosing() && !info.isAlive()) {
-        host.ratisShutdown().halt("the engine is " + info.getLifeCycleState());
+        host.ratisShutdown().halt("Ratis is " + info.getLifeCycleState());
       }
       PeerAddresses.refresh(division(), group);
       safety.checkConfiguration(division());
@@ -282,7 +282,7 @@ public final class RaftNode implements AutoCloseable {
       monitor.announceReadiness();
     } catch (IOException | RuntimeException e) {
       if (!monitor.isClosing()) {
-        failStop.halt(ExitCode.ENGINE, "the engine does not answer", e);
+        failStop.halt(ExitCode.ENGINE, "Ratis does not answer", e);
       }
     }
   }
@@ -310,7 +310,7 @@ public final class RaftNode implements AutoCloseable {
     try {
       events.execute(this::announceLeadership);
     } catch (RejectedExecutionException e) {
-      LOG.debug("stopping: nobody is left to be told of a change of leadership", e);
+      LOG.debug("a change of leadership is ignored because the node is stopping", e);
     }
   }
 

@@ -101,7 +101,7 @@ final class Answers {
   }
 
   private static Refusal otherAttempt() {
-    return Refusal.unknown("another attempt of this command is under way");
+    return Refusal.unknown("another attempt of this command is in flight");
   }
 
   /** What was answered until now. Any thread. */

@@ -29,7 +29,7 @@ final class DepositWarning {
       }
       return "there is no user "
           + name
-          + ", so nobody can log in to this account"
+          + ", so this account has no login"
           + (similar == null ? "" : ". Did you mean " + similar.id() + "?");
     } catch (NotOpenException starting) {
       // The sequencer refuses the command.

@@ -322,7 +322,7 @@ public final class QuoteInput implements ExternalInput {
             : CompletableFuture.failedFuture(QuoteUnavailableException.logTimeAhead(ahead.get())),
         (quote, failure) -> {
           if (failure != null && !(failure instanceof QuoteUnavailableException)) {
-            throw new IllegalStateException("the quote desk failed", failure);
+            throw new IllegalStateException("fetching a quote failed", failure);
           }
 
           then.accept(quote, (QuoteUnavailableException) failure);

@@ -56,7 +56,8 @@ class MemberSurveyTest {
   void aLostMajorityIsToldWhoHasDataAndWhoseMustComeBack() {
     assertThat(call(Disk.BLANK, Disk.BLANK, Disk.HOLDS_DATA).advice())
         .isEqualTo(
-            "n3 holds data of this cluster, n1 and n2 hold none. Nobody leads until 1 of n1 and n2"
+            "n3 holds data of this cluster, n1 and n2 hold none. No leader can be elected"
+                + " until 1 of n1 and n2"
                 + " can start from its former data: stop it, put its directory or disk back, start"
                 + " it");
     assertThat(call(Disk.BLANK, Disk.BLANK, Disk.BLANK, Disk.BLANK, Disk.HOLDS_DATA).advice())

@@ -183,7 +183,7 @@ class ClusterLifeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"6, 0, does not know rows of form 7", "7, 9999, n2 has revision 9999"})
+  @CsvSource({"6, 0, does not support storage format 7", "7, 9999, n2 has revision 9999"})
   void anUpgradeIsRefusedBesideAnotherFormatOrRevision(int format, int revision, String reason) {
     try (PeerClock peer = new PeerClock()) {
       peer.supports(format, revision);

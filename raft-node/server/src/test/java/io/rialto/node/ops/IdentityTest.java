@@ -97,7 +97,7 @@ class IdentityTest {
     for (boolean bootstrap : new boolean[] {true, false}) {
       assertThatThrownBy(() -> Identity.claim(directory, "c1", "n1", bootstrap))
           .isInstanceOf(ForeignDirectoryException.class)
-          .hasMessageContaining("vote of its Raft engine are gone");
+          .hasMessageContaining("its Raft term and vote are gone");
     }
   }
 

@@ -62,7 +62,7 @@ class NodeOptionsTest {
         "--snapshot-entries=-1                | --snapshot-entries is not negative",
         "--log-entries-kept=-1                | --log-entries-kept is not negative",
         "--log-segment-bytes=-1               | --log-segment-bytes is not negative",
-        "--memtable-bytes=9223372036854775807 | --memtable-bytes is more than the machine's",
+        "--memtable-bytes=9223372036854775807 | --memtable-bytes is more than the host's",
         "--disk-free-bytes-min=-1             | --disk-free-bytes-min not negative",
         "--health=nowhere                     | --health: address 'nowhere' is not HOST:PORT",
         "--health=h:1                         | --health: h:1 is this node's in --members already",

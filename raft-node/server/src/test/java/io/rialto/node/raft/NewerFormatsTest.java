@@ -58,7 +58,9 @@ class NewerFormatsTest {
       newer[newer.length - 1] = 9;
       store.write(writer -> writer.write(Table.META, FORMAT_KEY, newer));
     }
-    assertRefused("STORE the state cannot be opened: rows of form 9, this machine knows 7");
+    assertRefused(
+        "STORE the state cannot be opened: found storage format 9,"
+            + " and the newest that this version supports is 7");
   }
 
   @Test

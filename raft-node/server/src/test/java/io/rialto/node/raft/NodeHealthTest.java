@@ -50,9 +50,9 @@ class NodeHealthTest {
       assertThat(get(server, "ready").body())
           .isEqualTo("{\"ready\":false,\"reasons\":[\"the  disk  is full\"]}\n");
 
-      health.set(new Health(List.of("the engine is CLOSED"), List.of()));
+      health.set(new Health(List.of("Ratis is CLOSED"), List.of()));
       assertThat(get(server, "live").statusCode()).isEqualTo(503);
-      assertThat(get(server, "ready").body()).contains("the engine is CLOSED");
+      assertThat(get(server, "ready").body()).contains("Ratis is CLOSED");
     }
   }
 

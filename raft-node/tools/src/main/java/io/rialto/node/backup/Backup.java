@@ -382,11 +382,11 @@ final class Backup {
         folder.root()
             + " holds backups of another cluster ("
             + before.getClusterId()
-            + ", life "
+            + ", incarnation "
             + before.getClusterLife()
             + "; this is "
             + status.getClusterId()
-            + ", life "
+            + ", incarnation "
             + life
             + "): name another folder");
   }

@@ -123,7 +123,7 @@ final class RestoreCommand implements Callable<Integer> {
           "Next: "
               + next
               + (restored.hasAuthentication() ? " --secure" : "")
-              + ", or docs/operating/backup.md for nodes on other machines");
+              + ", or docs/operating/backup.md for nodes on other hosts");
     }
     out.flush();
   }

@@ -319,7 +319,10 @@ public final class Chassis {
         applied.index() == 0 ? form == 0 : form >= Rows.FOURTH_FORM && form <= NEWEST_FORM;
     if (!known) {
       throw new IllegalStateException(
-          "rows of form " + form + ", this machine knows " + NEWEST_FORM);
+          "found storage format "
+              + form
+              + ", and the newest that this version supports is "
+              + NEWEST_FORM);
     }
   }
 }

@@ -8,7 +8,7 @@ public final class OtherMachineException extends IllegalStateException {
 
   OtherMachineException(MachineMark found, MachineMark own) {
     super(
-        "the cluster's machine is "
+        "the cluster's state machine is "
             + found
             + ", and this one is "
             + own

@@ -84,13 +84,14 @@ public final class PluggedAdapter implements MachineAdapter {
           ? Refusal.overloaded(call.getType() + " needs this node's jar: ./rialto cluster upgrade")
           : Refusal.invalid(e.getMessage());
     } catch (RuntimeException bug) {
-      LOG.warn("the machine failed to say since when it has {}", call.getType(), bug);
+      LOG.warn(
+          "the state machine failed to report which version introduced {}", call.getType(), bug);
       return Refusal.invalid(Contract.FAILURE + bug);
     }
     // UNAVAILABLE would send the client to another node, with all of its commands.
     return since > version
         ? Refusal.overloaded(
-            call.getType() + " needs rows of version " + since + ": ./rialto cluster upgrade")
+            call.getType() + " needs state machine version " + since + ": ./rialto cluster upgrade")
         : signatureFault(call);
   }
 
@@ -119,12 +120,11 @@ public final class PluggedAdapter implements MachineAdapter {
     }
     return signers.stream().anyMatch(key -> MachineCalls.isSignedBy(call, key))
         ? null
-        : Refusal.invalid(
-            call.getType() + " is a fact, and none of its signers has signed this one");
+        : Refusal.invalid(call.getType() + " needs a valid signature from one of its signers");
   }
 
   private String isNotTrading() {
-    return "this cluster's machine is " + plugged.contract().name() + ", not trading";
+    return "this cluster's state machine is " + plugged.contract().name() + ", not trading";
   }
 
   @Override

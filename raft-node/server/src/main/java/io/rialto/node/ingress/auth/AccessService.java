@@ -170,7 +170,7 @@ public final class AccessService extends AccessGrpc.AccessImplBase {
   public void logOut(LogOutRequest request, StreamObserver<AccessReply> out) {
     Token token = Authentication.identity().token();
     if (token == null) {
-      AccessOperations.refuse(out, KIND, Refusal.invalid("nobody is logged in"));
+      AccessOperations.refuse(out, KIND, Refusal.invalid("you are not logged in"));
       return;
     }
     LogOut order = LogOut.newBuilder().setUser(token.user()).setSecret(token.secretHash()).build();
@@ -335,7 +335,7 @@ public final class AccessService extends AccessGrpc.AccessImplBase {
           out,
           KIND,
           Refusal.invalid(
-              "ports speak plain text beyond this machine, where passwords could be read: give the"
+              "the nodes run without TLS beyond loopback, so passwords could be read: give the"
                   + " nodes certificates first (--tls)"));
     }
     return !transport.isPrivate();
@@ -344,7 +344,7 @@ public final class AccessService extends AccessGrpc.AccessImplBase {
   private String advice() {
     return transport.certificates().isPresent()
         ? ""
-        : "ports speak plain text: keep them on this machine, or give the nodes certificates";
+        : "the nodes run without TLS: keep them on loopback, or give them certificates";
   }
 
   @Override

@@ -44,7 +44,7 @@ public final class Authentication {
 
   private static final String SCHEME = "Bearer ";
   private static final Refusal NOT_HEARD_OF =
-      Refusal.unavailable("this node has not heard of that log-in yet");
+      Refusal.unavailable("this node has not heard of that login yet");
   private static final Context.Key<Identity> IDENTITY =
       Context.keyWithDefault("rialto-identity", Identity.UNKNOWN);
   private static final Context.Key<Origin> ORIGIN = Context.key("rialto-origin");
@@ -105,7 +105,7 @@ public final class Authentication {
       token = Token.parse(given.startsWith(SCHEME) ? given.substring(SCHEME.length()) : given);
     } catch (IllegalArgumentException e) {
       return refusals.refuse(
-          call, Refusal.notLoggedIn("that is no token of a log-in: " + e.getMessage()));
+          call, Refusal.notLoggedIn("the token is malformed: " + e.getMessage()));
     }
     if (isApplied(token)) {
       return decide(token, hasCaughtUp, call, headers, next);
@@ -129,7 +129,7 @@ public final class Authentication {
       BiFunction<T, Throwable, ServerCall.Listener<Q>> then) {
     if (!waiting.tryAcquire()) {
       return refusals.refuse(
-          call, Refusal.overloaded("too many log-ins are waited for on this node"));
+          call, Refusal.overloaded("too many calls are waiting for authentication on this node"));
     }
     Deferred<Q> deferred = new Deferred<>();
     wait.get()

@@ -41,11 +41,11 @@ public record Identity(Token token, LoggedIn loggedIn, Refusal refusal) {
   static Identity in(StateView view, Token token) {
     if (token == null) {
       return AccessReader.state(view).isClosed()
-          ? refused(null, "this cluster is closed")
+          ? refused(null, "authentication is required")
           : new Identity(null, null, null);
     }
     if (ClusterLife.idIn(view) != token.life()) {
-      return refused(token, "the cluster was made anew or restored since that log-in");
+      return refused(token, "the cluster was recreated or restored since that login");
     }
     LoggedIn loggedIn =
         AccessReader.loggedIn(

@@ -89,7 +89,8 @@ public final class UpgradeCheck {
     String digest = blueprint.code().map(Code::digest).orElse("");
     int version = Math.max(1, reading.getNewestMachineVersion());
     if (reading.getNewestRowForm() < Chassis.NEWEST_FORM) {
-      return Optional.of("has a version that does not know rows of form " + Chassis.NEWEST_FORM);
+      return Optional.of(
+          "has a version that does not support storage format " + Chassis.NEWEST_FORM);
     }
     if (reading.getFormatRevision() != Rows.REVISION) {
       return Optional.of(

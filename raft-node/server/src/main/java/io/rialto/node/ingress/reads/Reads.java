@@ -256,8 +256,8 @@ public final class Reads {
                         Refusal.unavailable(
                             "log index "
                                 + index
-                                + " is not in this log: it was seen before the cluster was made"
-                                + " anew or restored")));
+                                + " is not in this log: it was seen before the cluster was"
+                                + " recreated or restored")));
   }
 
   /**

@@ -323,7 +323,7 @@ public final class MachineHost extends BaseStateMachine
   @Override
   public void close() {
     if (!closing) {
-      shutdown.halt("the engine closed its state machine");
+      shutdown.halt("Ratis closed its state machine");
     }
     lock.lock();
     try {
@@ -581,7 +581,7 @@ public final class MachineHost extends BaseStateMachine
   @Override
   public void notifyServerShutdown(RoleInfoProto role, boolean allServers) {
     if (!closing) {
-      shutdown.halt("the engine shut down");
+      shutdown.halt("Ratis shut down");
     }
   }
 

@@ -63,7 +63,7 @@ public final class RatisShutdown {
           : latest.getCurrentPeers().stream()
               .noneMatch(peer -> peer.getId().toString().equals(membership.nodeId()));
     } catch (IOException e) {
-      LOG.debug("the engine does not say any more who the members are", e);
+      LOG.debug("Ratis no longer reports the cluster's members", e);
       return false;
     }
   }

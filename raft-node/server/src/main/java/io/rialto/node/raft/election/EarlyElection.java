@@ -142,7 +142,7 @@ public final class EarlyElection {
         callIfMine();
       }
     } catch (IOException | RejectedExecutionException e) {
-      LOG.debug("no election is called: the engine is not there", e);
+      LOG.debug("no early election is started because Ratis is not running", e);
     }
   }
 
@@ -175,7 +175,7 @@ public final class EarlyElection {
         call(mine);
       }
     } catch (IOException e) {
-      LOG.warn("an election could not be called; the engine's timeout follows", e);
+      LOG.warn("an early election could not be started; waiting for the election timeout", e);
     }
   }
 

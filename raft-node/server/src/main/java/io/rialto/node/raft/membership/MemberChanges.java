@@ -91,7 +91,7 @@ public final class MemberChanges {
     // The engine keeps its address even if it never gets into the log.
     membership.meet(newcomer);
     return change(now, now.getCurrentPeers(), List.of(Configuration.peer(newcomer)))
-        .thenRun(() -> LOG.info("{} is a listener now", newcomer.id()));
+        .thenRun(() -> LOG.info("{} is a learner now", newcomer.id()));
   }
 
   /**
@@ -171,11 +171,11 @@ public final class MemberChanges {
       askedNanos = nowNanos;
     } else if (nowNanos - askedNanos
         > TimeUnit.MILLISECONDS.toNanos(Limits.LISTENER_SILENT_MILLIS_MAX)) {
-      LOG.warn("listener {} has fallen silent, and is let go", listeners(now).get(0).getId());
+      LOG.warn("removing unresponsive learner {}", listeners(now).get(0).getId());
       dropListener(now)
           .exceptionally(
               failure -> {
-                LOG.debug("the listener stays until the next look", failure);
+                LOG.debug("the learner could not be removed; the next check retries", failure);
                 return null;
               });
     }

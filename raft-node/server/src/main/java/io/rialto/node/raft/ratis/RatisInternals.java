@@ -172,7 +172,7 @@ final class RatisInternals {
           call(START_TIMER, call(ROLE, engine), engine, "is a newcomer");
         }
       } catch (IllegalAccessException e) {
-        throw new IllegalStateException("the engine hides its life cycle", e);
+        throw new IllegalStateException("cannot access the life cycle state of Ratis", e);
       }
     }
   }
@@ -185,7 +185,7 @@ final class RatisInternals {
     try {
       return Class.forName(name);
     } catch (ClassNotFoundException e) {
-      throw new IllegalStateException("this engine has no " + name, e);
+      throw new IllegalStateException("this version of Ratis has no " + name, e);
     }
   }
 
@@ -199,7 +199,7 @@ final class RatisInternals {
       field.setAccessible(true);
       return field;
     } catch (NoSuchFieldException e) {
-      throw new IllegalStateException("this engine has no " + owner + "." + name, e);
+      throw new IllegalStateException("this version of Ratis has no " + owner + "." + name, e);
     }
   }
 
@@ -213,7 +213,7 @@ final class RatisInternals {
       method.setAccessible(true);
       return method;
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("this engine has no " + owner + "." + name, e);
+      throw new IllegalStateException("this version of Ratis has no " + owner + "." + name, e);
     }
   }
 
@@ -237,7 +237,7 @@ final class RatisInternals {
     try {
       return method.invoke(target, arguments);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("the engine refuses " + method.getName(), e);
+      throw new IllegalStateException("cannot call the Ratis method " + method.getName(), e);
     }
   }
 }

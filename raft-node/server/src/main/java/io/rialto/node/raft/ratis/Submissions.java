@@ -43,7 +43,7 @@ public final class Submissions {
           .submitClientRequestAsync(request)
           .whenComplete((reply, error) -> settle(message, reply, error));
     } catch (IOException | RuntimeException e) {
-      fail(message, "the engine failed", true, e);
+      fail(message, "Ratis failed", true, e);
     }
   }
 
@@ -60,7 +60,7 @@ public final class Submissions {
   /** A success has been handed over while the entry was applied; here failures end. */
   private static void settle(EntryMessage message, RaftClientReply reply, Throwable error) {
     if (error != null) {
-      fail(message, "the engine failed", true, error);
+      fail(message, "Ratis failed", true, error);
     } else if (!reply.isSuccess()) {
       // Most of the engine's refusals do not tell whether the entry is in the log already.
       boolean mayStillApply = !(reply.getException() instanceof LeaderNotReadyException);

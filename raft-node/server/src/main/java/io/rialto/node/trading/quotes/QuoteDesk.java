@@ -463,9 +463,9 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
             task.run();
           } catch (RuntimeException unforeseen) {
             LOG.error(
-                "the quote desk failed with an answer for {}", flight.ask.symbol(), unforeseen);
+                "unexpected error while handling a quote for {}", flight.ask.symbol(), unforeseen);
             if (!flight.quote.isDone()) {
-              giveUp(flight, "the desk failed: " + unforeseen, Reason.NOT_IN_TIME);
+              giveUp(flight, "unexpected error: " + unforeseen, Reason.NOT_IN_TIME);
             }
           }
         });
@@ -475,7 +475,7 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
     try {
       thread.execute(task);
     } catch (RejectedExecutionException closed) {
-      LOG.debug("an answer of a quote proxy came after the desk was closed");
+      LOG.debug("a quote proxy answered after quote fetching had stopped");
     }
   }
 

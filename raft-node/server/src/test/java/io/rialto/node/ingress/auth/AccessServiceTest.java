@@ -324,7 +324,7 @@ class AccessServiceTest {
         trading(token).execute(ExecuteRequest.newBuilder().setCommand(add("alice", 1)).build());
 
     assertThat(reply.getCode()).isEqualTo(ResultCode.NOT_LOGGED_IN);
-    assertThat(reply.getMessage()).contains("no token");
+    assertThat(reply.getMessage()).contains("token is malformed");
   }
 
   @Test
@@ -336,7 +336,7 @@ class AccessServiceTest {
             trading(foreign.text())
                 .execute(ExecuteRequest.newBuilder().setCommand(add("alice", 1)).build())
                 .getMessage())
-        .contains("made anew or restored");
+        .contains("recreated or restored");
   }
 
   @Test
@@ -447,7 +447,7 @@ class AccessServiceTest {
     assertThatThrownBy(() -> trading(william).watch(WatchRequest.getDefaultInstance()).next())
         .hasMessageContaining("PERMISSION_DENIED: william may not read every account");
     assertThatThrownBy(() -> trading("").watch(himself).next())
-        .hasMessageContaining("NOT_LOGGED_IN: this cluster is closed");
+        .hasMessageContaining("NOT_LOGGED_IN: authentication is required");
 
     PutUserRequest disable =
         PutUserRequest.newBuilder().setUser("william").setIsDisabled(true).build();

@@ -38,7 +38,10 @@ class OtherMachineTest {
       Throwable unused = catchThrowable(() -> cluster.start("n1", Board.plugged(1)));
       System.setErr(err);
 
-      assertThat(cluster.halts).first().asString().contains("IDENTITY the cluster's machine is");
+      assertThat(cluster.halts)
+          .first()
+          .asString()
+          .contains("IDENTITY the cluster's state machine is");
       assertThat(logUntilHalt.toString(StandardCharsets.UTF_8))
           .doesNotContain("has failed (STARTING");
     }

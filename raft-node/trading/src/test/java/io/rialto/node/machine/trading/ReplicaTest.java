@@ -183,7 +183,9 @@ class ReplicaTest {
     floor.state.write(writer -> writer.write(Table.META, Keys.FORMAT, foreign));
     assertThatThrownBy(floor::restart)
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("rows of form 9, this machine knows " + Chassis.NEWEST_FORM);
+        .hasMessageContaining(
+            "found storage format 9, and the newest that this version supports is "
+                + Chassis.NEWEST_FORM);
   }
 
   private List<String> hashes(MachineLimits limits, int restartEvery) {
