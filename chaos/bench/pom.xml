@@ -9,7 +9,7 @@
   </parent>
   <artifactId>bench</artifactId>
   <name>bench</name>
-  <description>Measurements, and experiments of published reports.</description>
+  <description>Benchmarks and experiments.</description>
 
   <dependencies>
     <dependency>

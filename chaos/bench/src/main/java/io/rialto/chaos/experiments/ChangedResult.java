@@ -18,7 +18,7 @@ import java.util.Locale;
 record ChangedResult(int symbols, Latencies hit, Latencies miss, long fetchedAnew, long changed)
     implements Result {
 
-  /** Of another system, in its report. */
+  /** Without a verifiable source: only in the JSON, whose fields are kept for compatibility. */
   private static final double PUBLISHED_HIT_MILLIS = 1.9;
 
   private static final double PUBLISHED_MISS_MILLIS = 9.0;
@@ -74,10 +74,9 @@ record ChangedResult(int symbols, Latencies hit, Latencies miss, long fetchedAne
             "mean ms",
             "p50 ms",
             "p99 ms",
-            "max ms",
-            "published, another system: ms");
-    row(table, "hit: the price is known", hit, PUBLISHED_HIT_MILLIS);
-    row(table, "miss: it has run out, and is fetched", miss, PUBLISHED_MISS_MILLIS);
+            "max ms");
+    row(table, "hit: the price is known", hit);
+    row(table, "miss: it has run out, and is fetched", miss);
     return String.format(
             Locale.ROOT,
             """
@@ -93,15 +92,14 @@ record ChangedResult(int symbols, Latencies hit, Latencies miss, long fetchedAne
         + table.text();
   }
 
-  private static void row(MarkdownTable table, String name, Latencies latencies, double published) {
+  private static void row(MarkdownTable table, String name, Latencies latencies) {
     table.row(
         name,
         Decimals.shown(latencies.count()),
         Decimals.shown(latencies.meanMillis()),
         Decimals.shown(latencies.p50Millis()),
         Decimals.shown(latencies.p99Millis()),
-        Decimals.shown(latencies.maxMillis()),
-        Decimals.shown(published));
+        Decimals.shown(latencies.maxMillis()));
   }
 
   @Override
@@ -113,10 +111,7 @@ record ChangedResult(int symbols, Latencies hit, Latencies miss, long fetchedAne
                 "ms",
                 List.of("hit", "miss"),
                 List.of(
-                    new BarChart.Series(
-                        "published, another system",
-                        List.of(PUBLISHED_HIT_MILLIS, PUBLISHED_MISS_MILLIS)),
-                    new BarChart.Series("here", List.of(hit.meanMillis(), miss.meanMillis()))))
+                    new BarChart.Series("mean", List.of(hit.meanMillis(), miss.meanMillis()))))
             .svg();
     return List.of(new Picture("c-changed-prices.svg", title, svg));
   }

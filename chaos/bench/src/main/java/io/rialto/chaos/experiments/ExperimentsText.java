@@ -35,7 +35,7 @@ public final class ExperimentsText {
    */
   public static String markdown(ExperimentsOutcome outcome, boolean withPictures) {
     StringBuilder text = new StringBuilder();
-    text.append("# The experiments of the published reports, in our system\n\n");
+    text.append("# Rialto experiments\n\n");
     text.append(
         String.format(
             Locale.ROOT,

@@ -30,7 +30,7 @@ record OneUserResult(
   private static final double MILLIS_PER_SECOND = 1_000;
   private static final double PERCENT = 100;
 
-  /** Of another system with another workload of one user, in its report. */
+  /** Without a verifiable source: only in the JSON, whose fields are kept for compatibility. */
   private static final double PUBLISHED_WITHOUT_MILLIS = 24_800;
 
   private static final double PUBLISHED_WITH_MILLIS = 1_100;
@@ -101,11 +101,7 @@ record OneUserResult(
     }
     row(table, "**all**", without.total(), Optional.of(with.total()));
     MarkdownTable totals = new MarkdownTable(1, "total", "without", "with");
-    totals.row("here", seconds(totalMillis(without.total())), seconds(totalMillis(with.total())));
-    totals.row(
-        "published, another system",
-        seconds(PUBLISHED_WITHOUT_MILLIS),
-        seconds(PUBLISHED_WITH_MILLIS));
+    totals.row("time", seconds(totalMillis(without.total())), seconds(totalMillis(with.total())));
     return String.format(
             Locale.ROOT,
             """

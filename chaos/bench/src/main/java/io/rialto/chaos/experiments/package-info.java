@@ -1,10 +1,9 @@
 /**
- * The experiments of the published reports on systems of this kind, in our system: what a price
- * cache is worth, where a command's time goes, what each process takes, and what second requests to
- * a slow source bring. Each runs on clusters of its own, of real processes, that are gone
- * afterwards.
+ * Experiments: what the quote cache saves, where a command's time goes, what each process consumes,
+ * and what hedged requests to a slow source gain. Each runs on temporary clusters of real
+ * processes.
  *
- * <p>The figures of other systems that stand beside ours were measured elsewhere, on other
- * machines: they are there to compare orders of magnitude, and take no part in any verdict.
+ * <p>The JSON fields named {@code published...} are constants without a verifiable source. They are
+ * kept for compatibility, and must not appear in text, charts or verdicts.
  */
 package io.rialto.chaos.experiments;

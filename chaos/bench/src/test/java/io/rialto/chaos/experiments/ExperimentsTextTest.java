@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
@@ -64,8 +65,30 @@ class ExperimentsTextTest {
       assertThat(table).allSatisfy(row -> assertThat(cells(row)).isEqualTo(cells(table.get(0))));
     }
     assertThat(text)
-        .contains("## a. ", "## e. ", "24.8 s", "1.1 s", "| leader | 10 |", "](e-retrieval.svg)")
+        .contains("## a. ", "## e. ", "| 7.0 s | 0.1 s |", "| leader | 10 |", "](e-retrieval.svg)")
         .doesNotContain("NaN", "null");
+  }
+
+  @Test
+  void figuresWithoutASourceAreOnlyInTheJson() {
+    ExperimentsOutcome outcome = Outcomes.all();
+    Shopper.Times times = new Shopper.Times(3, 2, 1, 10, 0);
+    BookstoreResult bookstore =
+        new BookstoreResult(
+            List.of(new BookstoreResult.Row(1, true, "search", times)),
+            times,
+            times,
+            Map.of("n1", 1));
+
+    assertThat(ExperimentsText.markdown(outcome, true)).doesNotContain("published", "24.8 s");
+    assertThat(bookstore.markdown()).doesNotContain("published", "67.2");
+    assertThat(outcome.results().stream().flatMap(result -> result.pictures().stream()))
+        .isNotEmpty()
+        .allSatisfy(picture -> assertThat(picture.svg()).doesNotContain("published"));
+    ObjectNode json = ExperimentsText.json(outcome);
+    assertThat(json.at("/a/publishedWithMillis").asDouble()).isEqualTo(1_100);
+    assertThat(json.at("/c/publishedHitMillis").asDouble()).isEqualTo(1.9);
+    assertThat(json.at("/c/publishedMissMillis").asDouble()).isEqualTo(9.0);
   }
 
   private static long cells(String row) {

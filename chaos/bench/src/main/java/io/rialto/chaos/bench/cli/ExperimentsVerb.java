@@ -24,8 +24,8 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Repeats the experiments from published reports on similar systems. Shows"
-          + " Rialto's results next to the published ones:",
+      "Measures what the quote cache saves, where a command's time goes and what each"
+          + " process consumes:",
       "  a  one user's commands with and without a quote cache",
       "  b  response times of QUOTE and BUY, broken down by stage",
       "  c  response times with a cached quote and after it has expired",
