@@ -45,7 +45,7 @@ final class FileForm {
     if (length >= HEAD_BYTES
         && (number(head, HEAD_BYTES) == ZIP || number(head, HEAD_BYTES) == COMPOUND_FILE)) {
       throw new IOException(
-          "the workload is no text but a ZIP archive or a spreadsheet in its program's own form:"
+          "the workload is a ZIP archive or a binary spreadsheet, not text:"
               + " unpack it, or save the sheet as CSV");
     }
   }

@@ -33,7 +33,7 @@ class ScriptsIT {
   @Test
   void aWorkloadIsAnsweredWholeWhileNodesDie() throws IOException, InterruptedException {
     assertThat(checkout.ok("chaos/scripts/replay-while-nodes-die.sh", "workloads/files/small.txt"))
-        .contains("killed n1", "1,000 of 1,000 answered", "hold the same");
+        .contains("killed n1", "1,000 of 1,000 answered", "hold identical state");
   }
 
   @Test
@@ -45,7 +45,7 @@ class ScriptsIT {
   @Test
   void aNodeComesBackOnAnEmptyDisk() throws IOException, InterruptedException {
     assertThat(checkout.ok("chaos/scripts/disk-replaced.sh", "n2"))
-        .contains("restarted n2", "the 3 that answer hold the same");
+        .contains("restarted n2", "the 3 that answer hold identical state");
   }
 
   @ParameterizedTest

@@ -102,7 +102,8 @@ class ThreeMachinesIT {
         .untilAsserted(
             () ->
                 assertThat(yours.ok(ROOT, "cd " + FOLDER + " && rialto cluster status" + CLUSTER))
-                    .contains("n2.2", ADDRESSES + "14:7001", "the 3 that answer hold the same")
+                    .contains(
+                        "n2.2", ADDRESSES + "14:7001", "the 3 that answer hold identical state")
                     .doesNotContain(ADDRESSES + "12"));
     assertThat(yours.ok(ROOT, summary)).contains("1000.00");
     assertThat(yours.run("nobody", summary).words()).contains("NOT_LOGGED_IN");

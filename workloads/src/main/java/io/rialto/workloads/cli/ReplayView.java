@@ -105,7 +105,7 @@ final class ReplayView implements ReplayListener, AutoCloseable {
     String of = total < 0 ? "" : String.format(Locale.ROOT, " of %d", total);
     return String.format(
         Locale.ROOT,
-        "%.0f s: %d%s answered, %.0f/s, %d under way",
+        "%.0f s: %d%s answered, %.0f/s, %d in flight",
         seconds,
         progress.answered(),
         of,

@@ -23,7 +23,7 @@ final class FigureTable {
   FigureTable load(SustainedFigures load) {
     return row(
         "under load",
-        "%,d commands acknowledged at %,d a second; lost: %d, doubled: %d",
+        "%,d commands acknowledged at %,d a second; lost: %d, duplicated: %d",
         load.acknowledged(),
         load.commandsPerSecond(),
         load.lost(),
@@ -31,7 +31,7 @@ final class FigureTable {
   }
 
   FigureTable replicas(boolean agree) {
-    return row("replicas", agree ? "hold the same" : "DIFFER");
+    return row("replicas", agree ? "hold identical state" : "DIFFER");
   }
 
   /** All lines, each ended. */

@@ -44,7 +44,7 @@ public final class LoadText {
     text.row("secure", json.path("secure"), share);
     text.row("", json.path("secure"), LATENCIES);
     JsonNode logIns = json.path("secureWithLogIns");
-    text.row("  log-ins", logIns, share + ", beside {logInsPerSecond:1} log-ins a second");
+    text.row("  logins", logIns, share + ", with {logInsPerSecond:1} logins a second");
     text.row("", logIns, LATENCIES);
     return text.table.toString();
   }

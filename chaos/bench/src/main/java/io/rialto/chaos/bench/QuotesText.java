@@ -66,8 +66,8 @@ public final class QuotesText {
   public static String text(QuotesOutcome outcome) {
     FigureTable text = new FigureTable(NAME_WIDTH);
     text.row(
-        "hits",
-        "%,d where %,d were needed (%,d of them for armed triggers alone): ratio %.2f, %.2f dollars",
+        "requests",
+        "%,d upstream where %,d were needed (%,d of them for armed triggers alone): ratio %.2f, %.2f dollars",
         outcome.hits(),
         outcome.needed(),
         outcome.neededByTriggers(),
@@ -76,7 +76,7 @@ public final class QuotesText {
     Histogram micros = outcome.priceMicros();
     text.row(
         "a price",
-        "half of %,d commands answered within %,.1f ms, 99 of 100 within %,.1f, the slowest %,.1f",
+        "%,d commands: p50 %,.1f ms, p99 %,.1f ms, max %,.1f ms",
         micros.getTotalCount(),
         millis(micros, 50),
         millis(micros, 99),
@@ -84,15 +84,15 @@ public final class QuotesText {
     QuoteProxyStatus proxy = outcome.proxy();
     text.row(
         "a node's wait",
-        "%,.1f ms for a price from the proxy on average; of the latest calls half took %,d ms, 9 of"
-            + " 10 %,d, 99 of 100 %,d",
+        "%,.1f ms for a price from the proxy on average; latest calls: p50 %,d ms, p90 %,d ms,"
+            + " p99 %,d ms",
         callMeanMillis(proxy),
         proxy.getCallP50Millis(),
         proxy.getCallP90Millis(),
         proxy.getCallP99Millis());
     text.row(
         policy(outcome.plan()),
-        "%,d second hits, %,d of them were first; %,d quotes refreshed before anybody waited",
+        "%,d hedged requests, %,d of them answered first; %,d quotes refreshed ahead of demand",
         proxy.getHedges(),
         proxy.getHedgesWon(),
         proxy.getRefreshes());
@@ -107,7 +107,7 @@ public final class QuotesText {
         "examined",
         "%s; replicas %s",
         outcome.findings().isEmpty() ? "nothing is wrong" : "WRONG",
-        outcome.replicasAgree() ? "hold the same" : "DIFFER");
+        outcome.replicasAgree() ? "hold identical state" : "DIFFER");
     outcome.findings().kept().forEach(wrong -> text.row("", "%s", wrong.text()));
     return text.toString();
   }

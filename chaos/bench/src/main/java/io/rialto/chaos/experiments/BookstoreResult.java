@@ -36,13 +36,7 @@ record BookstoreResult(List<Row> rows, Times hit, Times miss, Map<String, Intege
   @Override
   public String markdown() {
     MarkdownTable table =
-        new MarkdownTable(
-            2,
-            "clients, cache",
-            "request",
-            "client",
-            "front end",
-            "nodes");
+        new MarkdownTable(2, "clients, cache", "request", "client", "front end", "nodes");
     for (Row row : rows) {
       String setting = row.clients() + (row.cache() ? ", with" : ", without");
       table.row(
@@ -56,10 +50,10 @@ record BookstoreResult(List<Row> rows, Times hit, Times miss, Map<String, Intege
         Locale.ROOT,
 """
 Mean milliseconds. Each client sends %s requests of a kind, one after the other and for the same book or topic, after as
-many to warm up. Nodes are catalogue and orders in one, timed by the front end; their reads are strict.
+many to warm up. Nodes are catalogue and orders in one, timed by the front end; their reads are linearizable.
 
 %s
-A hit takes a client %s ms, the miss after a purchase of the same book %s ms.
+A cache hit takes a client %s ms, the miss after a purchase of the same book %s ms.
 
 Nine purchases of a book with ten in stock, the leader killed after the fourth and the next one after the seventh, each
 brought back: all nine succeeded. Stock by node: %s.

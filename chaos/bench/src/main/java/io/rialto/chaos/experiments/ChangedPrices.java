@@ -53,7 +53,7 @@ final class ChangedPrices {
         throw new ExperimentException(
             "the price of "
                 + fetched.get(symbol).getSymbol()
-                + " ran out before it was asked for again: this machine is too slow for that");
+                + " expired before it was requested again: this host is too slow for experiment c");
       }
     }
   }

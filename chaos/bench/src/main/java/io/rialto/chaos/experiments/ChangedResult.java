@@ -67,23 +67,16 @@ record ChangedResult(int symbols, Latencies hit, Latencies miss, long fetchedAne
   @Override
   public String markdown() {
     MarkdownTable table =
-        new MarkdownTable(
-            1,
-            "QUOTE",
-            "count",
-            "mean ms",
-            "p50 ms",
-            "p99 ms",
-            "max ms");
-    row(table, "hit: the price is known", hit);
-    row(table, "miss: it has run out, and is fetched", miss);
+        new MarkdownTable(1, "QUOTE", "count", "mean ms", "p50 ms", "p99 ms", "max ms");
+    row(table, "hit: the quote is cached", hit);
+    row(table, "miss: it has expired, and is fetched", miss);
     return String.format(
             Locale.ROOT,
             """
         One client, one command after the other, for %s symbols: first while their prices are known, then a little \
         more than 60 s later. The simulated source answers at once here (delay scale 0): with its own delays, up to \
-        4 s, there would be nothing else to see in a miss. %s prices were fetched anew, %s of them were others than \
-        before.
+        4 s, there would be nothing else to see in a miss. %s prices were fetched again, and %s of them had \
+        changed.
 
         """,
             Decimals.shown(symbols),
@@ -104,14 +97,13 @@ record ChangedResult(int symbols, Latencies hit, Latencies miss, long fetchedAne
 
   @Override
   public List<Picture> pictures() {
-    String title = "QUOTE for a known price, and after it has run out: mean";
+    String title = "QUOTE with a cached quote, and after it has expired: mean";
     String svg =
         BarChart.even(
                 title,
                 "ms",
                 List.of("hit", "miss"),
-                List.of(
-                    new BarChart.Series("mean", List.of(hit.meanMillis(), miss.meanMillis()))))
+                List.of(new BarChart.Series("mean", List.of(hit.meanMillis(), miss.meanMillis()))))
             .svg();
     return List.of(new Picture("c-changed-prices.svg", title, svg));
   }

@@ -94,8 +94,8 @@ record ComponentsResult(List<Run> runs) implements Result {
   public String markdown() {
     String text =
         """
-        Generated workloads, as fast as answers come, up to 16 commands of a user under way; a fresh cluster each. \
-        Processor time: what a process used from the first command to the end of the audit log's dump. Memory: what \
+        Generated workloads, as fast as answers come, up to 16 commands in flight per user; a fresh cluster each. \
+        CPU time: what a process used from the first command to the end of the audit log's dump. Memory: what \
         it occupied at the end (resident, which for a Java program says more of the room it was given than of what \
         it needs). The client is the process of this command, and what earlier runs left in its memory counts too.
 
@@ -108,7 +108,7 @@ record ComponentsResult(List<Run> runs) implements Result {
   private String table() {
     MarkdownTable table =
         new MarkdownTable(
-            1, "process", "users", "commands", "run s", "processor s", "ms a command", "memory MB");
+            1, "process", "users", "commands", "run s", "CPU s", "ms a command", "memory MB");
     for (Run run : runs) {
       for (Use use : run.uses()) {
         row(table, run, use.name(), use);
@@ -141,7 +141,7 @@ record ComponentsResult(List<Run> runs) implements Result {
         ? List.of(
             picture(
                 "d-processors.svg",
-                "Processor time of each process, by number of users",
+                "CPU time of each process, by number of users",
                 "s",
                 Use::processorSeconds),
             picture(

@@ -7,9 +7,9 @@ import java.util.Optional;
 public enum Experiment {
   ONE_USER('a', "One user's commands with and without a quote cache"),
   RESPONSE_TIMES('b', "Response times of QUOTE and BUY, and where the time goes"),
-  CHANGED_PRICES('c', "A price that is known, and the same one after it has run out"),
-  COMPONENTS('d', "Processor time and memory of each process"),
-  RETRIEVAL('e', "Retrieving quotes with and without second requests"),
+  CHANGED_PRICES('c', "Response times with a cached quote and after it has expired"),
+  COMPONENTS('d', "CPU time and memory of each process"),
+  RETRIEVAL('e', "Retrieving quotes with and without hedged requests"),
   BOOKSTORE('f', "The bookstore: response times with and without a cache, and a crash"),
   MEMORY('g', "Memory of each process over a run"),
   AUDIT('h', "Audit logging and dump throughput"),

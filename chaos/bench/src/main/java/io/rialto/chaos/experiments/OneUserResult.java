@@ -111,8 +111,8 @@ record OneUserResult(
 
         The file has %s commands of one user, each sent when the one before was answered. %s of them need a price \
         (QUOTE, BUY, SELL) and name %s different symbols: there are so many symbols that hardly any is drawn twice, but \
-        a sale of what was bought names the symbol of its purchase, whose price may be known by then. Hits on the \
-        source: %s without, %s with; those that keep the prices of armed triggers fresh are among them, and those for commands that were rejected \
+        a sale of what was bought names the symbol of its purchase, whose price may be known by then. Upstream \
+        quote requests: %s without, %s with; those that keep the prices of armed triggers fresh are among them, and those for commands that were rejected \
         for want of money in the first run and not in the second.
 
         """,

@@ -99,7 +99,7 @@ record ResponseResult(List<Row> rows) implements Result {
             "proxy: mean ms",
             "calls",
             "state machine: mean ms",
-            "hits");
+            "upstream requests");
     for (Row row : rows) {
       table.row(
           row.kind().name(),
@@ -117,7 +117,7 @@ record ResponseResult(List<Row> rows) implements Result {
     }
     return """
         Each client has a connection and a user of its own and sends a command when the one before was answered. \
-        *Without*: for symbols that nobody has asked for, so that each price is fetched. *With*: for the same symbols \
+        *Without*: for symbols that have not been requested yet, so that each price is fetched. *With*: for the same symbols \
         again. At the client: from sending to the answer. At the node: from a command's arrival at the leader to its \
         answer. At the proxy: of a call for a price, of which there is none while the price is known. In the state \
         machine: to apply a command in the leader, without the way through the log.

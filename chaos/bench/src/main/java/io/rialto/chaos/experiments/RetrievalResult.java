@@ -71,9 +71,9 @@ record RetrievalResult(List<Run> runs) implements Result {
             "p95 ms",
             "p99 ms",
             "max ms",
-            "hits",
-            "second hits",
-            "of them first");
+            "upstream requests",
+            "hedges",
+            "hedges won");
     for (Run run : runs) {
       Latencies latencies = Latencies.of(run.micros());
       table.row(
@@ -93,8 +93,8 @@ record RetrievalResult(List<Run> runs) implements Result {
             Locale.ROOT,
             """
         Prices asked of the quote proxy itself, each of a symbol of its own, %s requests side by side. *Thrifty* waits \
-        for the reply to its one hit. *Hedged* makes a second hit when the first one takes longer than so many of a \
-        hundred recent ones, and takes the reply that comes first. For each row the proxy and the source start anew \
+        for the reply to its one upstream request. *Hedged* sends a second one when the first takes longer than the given \
+        percentile of recent requests, and takes the first reply. For each row the proxy and the source are restarted \
         with the same delays, and %s requests before the measured ones let a hedged proxy learn.
 
         """,

@@ -38,6 +38,6 @@ class LoadTextTest {
     LoadJson.putCeiling(json, outcome, new NoopCeiling(4_000, 1_000, 4, 400));
 
     assertThat(LoadText.of(json))
-        .contains("50 % of the above, beside 20.0 log-ins", "the load reaches 25 % of it");
+        .contains("50 % of the above, with 20.0 logins", "the load reaches 25 % of it");
   }
 }

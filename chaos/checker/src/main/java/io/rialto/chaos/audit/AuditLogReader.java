@@ -238,7 +238,7 @@ public final class AuditLogReader {
 
   private AuditedCall call(String element) {
     if (!element.equals("call")) {
-      throw new IllegalArgumentException("no element of a machine that is plugged in");
+      throw new IllegalArgumentException("not an element of a custom state machine's audit log");
     }
     return new AuditedCall(
         number("logIndex"),

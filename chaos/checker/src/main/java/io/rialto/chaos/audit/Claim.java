@@ -25,4 +25,12 @@ public record Claim(boolean holds, String claim, String detail) {
         ? new Claim(true, claim, detail)
         : new Claim(false, claim, String.format(Locale.ROOT, "%,d violations", found));
   }
+
+  /** The claim as people read it. Programs match {@link #claim} in JSON, so its words are fixed. */
+  public String printed() {
+    return claim
+        .replace("replicas hold the same", "replicas hold identical state")
+        .replace("was true when it had to be", "met its consistency level")
+        .replace("all of it could be looked at", "the whole history could be checked");
+  }
 }

@@ -45,7 +45,7 @@ public final class ReplyCheck {
       findings.add(
           Kind.ORDER,
           command.number(),
-          "command " + command.number() + " of " + command.user() + " stands after " + previous);
+          "command " + command.number() + " of " + command.user() + " appears after " + previous);
     }
   }
 
@@ -66,7 +66,7 @@ public final class ReplyCheck {
         findings.add(
             Kind.DUPLICATED,
             number,
-            "command " + number + " stands " + logged.size() + " times in the audit log");
+            "command " + number + " appears " + logged.size() + " times in the audit log");
       }
       heard.forEach(answer -> check(answer, logged));
     }
@@ -108,7 +108,7 @@ public final class ReplyCheck {
               + number
               + " was sent back ("
               + said(reply)
-              + "), but stands in the audit log");
+              + "), but appears in the audit log");
     }
   }
 
@@ -133,7 +133,7 @@ public final class ReplyCheck {
     others.removeAll(sent);
     for (long number : others) {
       findings.add(
-          Kind.EVENT, number, "the audit log has command " + number + ", which nobody sent");
+          Kind.EVENT, number, "the audit log has command " + number + ", which no client sent");
     }
   }
 
@@ -147,7 +147,7 @@ public final class ReplyCheck {
           findings.add(
               Kind.ORDER,
               number,
-              "command " + number + " of log index " + logIndex + " stands after " + latest);
+              "command " + number + " of log index " + logIndex + " appears after " + latest);
         }
         latest = Math.max(latest, logIndex);
       }

@@ -33,7 +33,7 @@ public final class ReplyComparison {
       findings.add(
           Kind.LOST,
           number,
-          "command " + number + " stands in the audit log as another command: " + entry.command());
+          "command " + number + " appears in the audit log as another command: " + entry.command());
       return;
     }
     Reply reply = result.reply();

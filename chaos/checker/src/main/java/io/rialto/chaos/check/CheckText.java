@@ -17,7 +17,7 @@ public final class CheckText {
     StringBuilder text = new StringBuilder();
     line(
         text,
-        "%,d operations by %,d clients' lives: %,d commands, %,d acknowledged, %,d unknown",
+        "%,d operations by %,d client processes: %,d commands, %,d acknowledged, %,d unknown",
         figures.operations(),
         figures.processes(),
         figures.commands(),

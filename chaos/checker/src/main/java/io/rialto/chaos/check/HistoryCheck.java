@@ -105,7 +105,7 @@ public final class HistoryCheck {
         .map(Operation::command)
         .anyMatch(command -> command.hasCall() && !TypedCalls.isCommand(command.getCall()))) {
       throw new IOException(
-          "this is a history of another machine than trading: name its jar with --machine");
+          "this history is of a custom state machine: name its jar with --machine");
     }
     return new TradingReplay(findings, history, match, settledPerEntryMax);
   }

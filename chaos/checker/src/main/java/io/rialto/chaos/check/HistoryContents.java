@@ -155,7 +155,7 @@ final class HistoryContents {
   List<String> doubts() {
     List<String> doubts = new ArrayList<>();
     if (cut) {
-      doubts.add("the history is cut off: what wrote it was killed");
+      doubts.add("the history is truncated: the process that wrote it was killed");
     }
     if (began == null) {
       doubts.add("the history lacks its first line");

@@ -50,7 +50,7 @@ final class LogMatch {
       findings.add(
           Kind.DUPLICATED,
           number,
-          "command " + number + " stands in the audit log again, at log time " + timeMillis);
+          "command " + number + " appears in the audit log again, at log time " + timeMillis);
       return;
     }
     boolean open = mayBeOf(operation);
@@ -105,7 +105,7 @@ final class LogMatch {
             + (strangers == 1 ? " command" : " commands")
             + " in the audit log, the first of number "
             + firstStranger
-            + ", that nobody sent by the history";
+            + ", that no client sent according to the history";
     if (whole) {
       findings.add(Kind.EVENT, firstStranger, text);
       return "";

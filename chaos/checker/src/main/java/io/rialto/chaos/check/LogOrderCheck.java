@@ -14,7 +14,7 @@ import java.util.Map;
 
 /**
  * One order of everything: log indexes rise along the audit log, log time and term along the log
- * indexes, and what one client sent for one user stands in the order in which it was sent.
+ * indexes, and what one client sent for one user appears in the order in which it was sent.
  */
 final class LogOrderCheck {
 
@@ -50,7 +50,7 @@ final class LogOrderCheck {
                 + number(operation)
                 + " of log index "
                 + operation.settledReply().getLogIndex()
-                + " stands in the audit log after one of log index "
+                + " appears in the audit log after one of log index "
                 + before.settledReply().getLogIndex()
                 + ": "
                 + before.describe());
@@ -184,7 +184,7 @@ final class LogOrderCheck {
         number(later),
         "the same user's commands changed places: command "
             + number(later)
-            + " was sent after, and stands before: "
+            + " was sent later, but is logged earlier, than: "
             + earlier.describe());
   }
 

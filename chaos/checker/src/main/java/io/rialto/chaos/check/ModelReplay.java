@@ -104,7 +104,7 @@ final class ModelReplay implements Replay {
           logged.number(),
           "command "
               + logged.number()
-              + " or its reply stand otherwise in the audit log, at log index "
+              + " or its reply differs from the audit log, at log index "
               + logged.logIndex());
     }
   }

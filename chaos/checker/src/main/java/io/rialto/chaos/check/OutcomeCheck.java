@@ -56,7 +56,7 @@ final class OutcomeCheck {
         findings.add(
             Kind.REPLY,
             operation.command().getNumber(),
-            name(operation) + " was sent back, but stands in the audit log");
+            name(operation) + " was sent back, but appears in the audit log");
       }
     } else {
       unknown++;
@@ -127,7 +127,7 @@ final class OutcomeCheck {
             Kind.RESOLVE,
             operation.command().getNumber(),
             name(operation)
-                + " was settled as never to be applied, but stands in the audit log: "
+                + " was settled as never to be applied, but appears in the audit log: "
                 + resolve.describe());
       }
     }

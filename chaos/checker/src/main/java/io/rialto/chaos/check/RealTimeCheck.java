@@ -86,7 +86,7 @@ final class RealTimeCheck {
           command.getNumber(),
           "command "
               + command.getNumber()
-              + " stands at log index "
+              + " is at log index "
               + logIndex
               + ", although it was called after log index "
               + newest.logIndexSeen()
@@ -100,7 +100,7 @@ final class RealTimeCheck {
           command.getNumber(),
           "command "
               + command.getNumber()
-              + " stands in the log before what had been answered before it was called: "
+              + " is logged before an operation that was answered before it was called: "
               + furthest.describe());
     }
   }

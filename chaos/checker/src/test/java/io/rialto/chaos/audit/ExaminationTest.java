@@ -101,7 +101,7 @@ class ExaminationTest {
     Findings findings = conclude(balance(180_000).build());
 
     assertThat(findings.numbersConcerned(Kind.DUPLICATED)).isEqualTo(1);
-    assertThat(texts(findings, Kind.DUPLICATED)).contains("command 1 stands 2 times");
+    assertThat(texts(findings, Kind.DUPLICATED)).contains("command 1 appears 2 times");
     assertThat(findings.none(Kind.BALANCE)).isTrue();
   }
 
@@ -197,7 +197,7 @@ class ExaminationTest {
 
     Findings findings = conclude(balance(80_000).build());
 
-    assertThat(texts(findings, Kind.EVENT)).contains("command 77, which nobody sent");
+    assertThat(texts(findings, Kind.EVENT)).contains("command 77, which no client sent");
   }
 
   @Test
@@ -209,7 +209,7 @@ class ExaminationTest {
 
     Findings findings = conclude(balance(80_000).build());
 
-    assertThat(texts(findings, Kind.ORDER)).contains("command 4 of alice stands after 5");
+    assertThat(texts(findings, Kind.ORDER)).contains("command 4 of alice appears after 5");
   }
 
   @Test

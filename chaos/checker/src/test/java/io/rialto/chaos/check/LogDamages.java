@@ -17,7 +17,7 @@ final class LogDamages {
         new Damage("a lost command", Kind.LOST, "is not in the audit log", LogDamages::lost),
         new Damage("a doubled command", Kind.DUPLICATED, "again", LogDamages::doubled),
         new Damage("an audit log cut short", Kind.LOST, "is not in", LogDamages::cut),
-        new Damage("a stranger's command", Kind.EVENT, "nobody sent", LogDamages::stranger),
+        new Damage("a stranger's command", Kind.EVENT, "no client sent", LogDamages::stranger),
         new Damage("another amount logged", Kind.LOST, "another command", LogDamages::amount),
         new Damage("a change of cash lost", Kind.EVENT, "lacks the", LogDamages::transaction),
         new Damage("places changed in the log", Kind.REAL_TIME, "before", LogDamages::swapped),

@@ -40,15 +40,15 @@ final class ContainerEngine {
   static Optional<String> lacking() {
     if (!System.getProperty("os.name").equals("Linux")) {
       return Optional.of(
-          "containers need Linux: elsewhere their addresses are not reached from outside the"
-              + " engine's own machine");
+          "containers need Linux: elsewhere their addresses are unreachable from outside"
+              + " Docker's virtual machine");
     }
     try {
       find();
       return Optional.empty();
     } catch (IllegalStateException none) {
       return Optional.of(
-          "containers need a container engine that this user may talk to (Debian, Ubuntu: apt-get"
+          "containers need a Docker daemon that this user can access (Debian, Ubuntu: apt-get"
               + " install docker.io, and start it): "
               + say(none));
     }

@@ -43,7 +43,7 @@ final class ContainerNetwork implements AutoCloseable {
       } catch (DockerException overlap) {
         taken = overlap;
       } catch (UnknownHostException e) {
-        throw new ClusterException("the engine's subnet is no address: " + e.getMessage(), e);
+        throw new ClusterException("Docker's subnet is not a valid address: " + e.getMessage(), e);
       }
     }
     throw new ClusterException(

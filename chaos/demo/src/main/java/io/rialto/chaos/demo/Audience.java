@@ -37,7 +37,7 @@ final class Audience implements ProgressScreen, AutoCloseable {
     int port = Ports.forConsole();
     ConsoleOptions options = ConsoleOptions.onLoopback(port, Home.folder().resolve("machine-keys"));
     ConsoleServer console = new ConsoleServer(cluster.clientOptions(), options);
-    screen.event("it goes on as soon as you open " + console.address());
+    screen.event("the demo continues when you open " + console.address());
     long deadline = System.nanoTime() + WAIT_NANOS_MAX;
     while (console.viewers() == 0 && System.nanoTime() < deadline) {
       TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
@@ -69,8 +69,11 @@ final class Audience implements ProgressScreen, AutoCloseable {
 
   /** Says the verdict, and that this was it. */
   void dismiss(Verdict verdict) throws InterruptedException {
-    verdict.points().forEach(point -> console.tell((point.holds() ? "✓ " : "✗ ") + point.claim()));
-    console.tell("The demo is over: its cluster is gone. One to keep: ./rialto cluster up");
+    verdict
+        .points()
+        .forEach(point -> console.tell((point.holds() ? "✓ " : "✗ ") + point.printed()));
+    console.tell(
+        "The demo has ended and stopped its cluster. For one that stays: ./rialto cluster up");
     TimeUnit.MILLISECONDS.sleep(LAST_WORD_MILLIS);
   }
 

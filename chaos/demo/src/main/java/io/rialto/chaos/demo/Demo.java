@@ -61,8 +61,8 @@ public final class Demo {
             screen::event);
     try (Cleanup cleanup = Cleanup.of(cluster, folder, plan.keep())) {
       steps.before(
-          "a slow price source, the quote proxy before it, and " + plan.nodes() + " nodes start",
-          "In a second terminal have this ready, it is for all that follows: ./rialto cluster status"
+          "a slow quote server, the quote proxy and " + plan.nodes() + " nodes start",
+          "To follow the next steps, run this in a second terminal: ./rialto cluster status"
               + " --cluster "
               + folder
               + ".");
@@ -71,7 +71,7 @@ public final class Demo {
           plan.watched() ? runWatched(cluster, sent) : run(cluster, sent, started);
       steps.before(
           "all processes stop" + (cleanup.keepsFolder() ? "" : " and their data is deleted"),
-          "It is the last moment to ask the cluster anything; afterwards comes the verdict.");
+          "This is your last opportunity to query the cluster before the verdict.");
       screen.event(
           "stopping all processes" + (cleanup.keepsFolder() ? "" : " and deleting their data"));
       return outcome;
@@ -103,7 +103,7 @@ public final class Demo {
       ReplayReport report = replay(client, recorder, schedule);
       List<LeaderKill> kills = killer.finish();
       steps.before(
-          "the audit log and all balances are read, and replayed by rules written a second time",
+          "the audit log and all balances are read, and checked by an independent replay",
           "All replicas have the same hash again.");
       long logIndex = examine(client, recorder, cluster.directory().resolve("audit.xml"));
       screen.event("comparing the replicas");

@@ -37,7 +37,7 @@ public final class DemoText {
     verdict
         .points()
         .forEach(
-            point -> text.append(lettering.line(point.holds(), point.claim(), point.detail())));
+            point -> text.append(lettering.line(point.holds(), point.printed(), point.detail())));
     for (Discrepancy discrepancy : verdict.discrepancies()) {
       text.append("    ").append(discrepancy.kind()).append(": ").append(discrepancy.text());
       text.append(System.lineSeparator());
@@ -45,7 +45,7 @@ public final class DemoText {
     String last =
         verdict.holds()
             ? "Nothing was lost, nothing was doubled."
-            : "A promise is broken: see above.";
+            : "A guarantee was violated: see above.";
     text.append(System.lineSeparator());
     text.append(lettering.conclusion(verdict.holds(), last));
     text.append(String.format(Locale.ROOT, " (%.1f s in all)%n", outcome.elapsedMillis() / 1000.0));

@@ -67,7 +67,7 @@ final class LeaderKiller implements AutoCloseable {
       cluster.awaitReady(leader);
       LeaderKill kill =
           new LeaderKill(leader, successor, killed, succeeded, System.nanoTime(), before);
-      progress.accept(leader + " takes part again, " + kill.backMillis() + " ms after its death");
+      progress.accept(leader + " has rejoined, " + kill.backMillis() + " ms after it was killed");
       whole = true;
       return kill;
     } finally {

@@ -36,28 +36,28 @@ public record Verdict(List<Claim> points, List<Discrepancy> discrepancies) {
         Claim.of(
             findings,
             "no acknowledged command is lost",
-            count(outcome.replay().answered()) + " acknowledged, each in the audit log as answered",
+            count(outcome.replay().answered()) + " acknowledged, all found in the audit log",
             Kind.LOST));
     points.add(
         Claim.of(
             findings,
             "no command was done twice",
-            "each stands once in the audit log of "
-                + count(outcome.examination().events())
-                + " events",
+            "each appears once among " + count(outcome.examination().events()) + " audit events",
             Kind.DUPLICATED));
     points.add(
         Claim.of(
             findings,
             "each reply follows from the audit log",
-            "results, messages, figures, log times, and each user's order",
+            "results, messages, amounts, log times, and each user's command order",
             Kind.REPLY,
             Kind.ORDER));
     points.add(
         Claim.of(
             findings,
             "the audit log follows the rules",
-            "replayed anew with its " + count(outcome.examination().quotes()) + " quotes",
+            "checked by an independent replay with "
+                + count(outcome.examination().quotes())
+                + " quotes",
             Kind.RULE,
             Kind.EVENT,
             Kind.EXPIRY,
@@ -143,12 +143,12 @@ public record Verdict(List<Claim> points, List<Discrepancy> discrepancies) {
     String claim =
         "the leader was killed " + (wanted == 1 ? "once" : wanted + " times") + " with -9";
     if (kills < wanted) {
-      return new Claim(false, claim, "only " + kills + ": the workload was over too soon");
+      return new Claim(false, claim, "only " + kills + ": the workload ended too soon");
     }
     return new Claim(
         true,
         claim,
-        "for at most " + count(outcome.unavailableMillis()) + " ms nobody was answered");
+        "the longest pause between replies was " + count(outcome.unavailableMillis()) + " ms");
   }
 
   private static String count(long number) {

@@ -156,7 +156,7 @@ public final class ProveVerb implements Callable<Integer> {
             + " commands in flight.");
     for (Claim claim : claims) {
       out.println(
-          (claim.holds() ? "yes  " : "NO   ") + claim.claim() + " (" + claim.detail() + ")");
+          (claim.holds() ? "yes  " : "NO   ") + claim.printed() + " (" + claim.detail() + ")");
     }
     out.flush();
   }

@@ -39,6 +39,15 @@ class VerdictTest {
     assertThat(DemoText.json(outcome).get("moneyConserved").asBoolean()).isTrue();
   }
 
+  @Test
+  void aClaimKeepsItsWordsInTheJsonWhenItIsPrintedDifferently() {
+    DemoOutcome outcome = outcome(SAME, 10, 5_000);
+    assertThat(new DemoText(false, false).text(outcome))
+        .contains("all 3 replicas hold identical state");
+    assertThat(DemoText.json(outcome).findValuesAsText("claim"))
+        .contains("all 3 replicas hold the same");
+  }
+
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
@@ -52,7 +61,7 @@ class VerdictTest {
     assertThat(new DemoText(false, false).text(outcome))
         .contains("NO")
         .contains(kind + ": command 7 is not as it must be")
-        .contains("A promise is broken");
+        .contains("A guarantee was violated");
   }
 
   @Test

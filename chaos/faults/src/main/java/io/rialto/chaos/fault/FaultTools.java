@@ -40,7 +40,7 @@ final class FaultTools {
           "install " + String.join(", ", missing) + " (Debian: e2fsprogs mount util-linux)");
     }
     if (!Files.exists(Paths.get("/dev/loop-control"))) {
-      return Optional.of("give this machine loop devices: /dev/loop-control is not there");
+      return Optional.of("enable loop devices on this host: /dev/loop-control is missing");
     }
     return compilerLacking();
   }

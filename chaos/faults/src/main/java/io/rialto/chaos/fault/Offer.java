@@ -5,7 +5,7 @@ public record Offer(FaultKind kind, Target target) {
 
   public Offer {
     if (!kind.targets().contains(target)) {
-      throw new IllegalArgumentException(kind + " does not hit " + target);
+      throw new IllegalArgumentException(kind + " cannot target " + target);
     }
   }
 

@@ -148,7 +148,7 @@ public final class Preparation implements Closeable {
     } catch (ClusterException refused) {
       // Root in a container often may not mount.
       disks.discard();
-      lack(OF_DISKS, "let this machine mount over loop devices: " + refused.getMessage());
+      lack(OF_DISKS, "allow mounting loop devices on this host: " + refused.getMessage());
     }
   }
 

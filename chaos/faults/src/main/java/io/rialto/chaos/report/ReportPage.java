@@ -71,7 +71,7 @@ public final class ReportPage {
   private String headline() {
     return switch (report.judgement()) {
       case PASS -> "Nothing was lost, nothing was doubled.";
-      case FAIL -> "A promise is broken.";
+      case FAIL -> "A guarantee was violated.";
       case UNKNOWN -> "Nothing bad was seen, and that is not enough.";
     };
   }
@@ -114,7 +114,7 @@ public final class ReportPage {
     page.append("<ul class=\"claims\">\n");
     for (Claim claim : report.claims()) {
       page.append("<li class=\"").append(claim.holds() ? "holds" : "broken").append("\"><b>");
-      page.append(escaped(claim.claim())).append("</b><span>").append(escaped(claim.detail()));
+      page.append(escaped(claim.printed())).append("</b><span>").append(escaped(claim.detail()));
       page.append("</span></li>\n");
     }
     page.append("</ul>\n</section>\n");
@@ -133,13 +133,13 @@ public final class ReportPage {
         load.throughput());
     chart(
         "Latency",
-        "<i class=\"key p50\"></i>half <i class=\"key p99\"></i>99 in 100"
+        "<i class=\"key p50\"></i>p50 <i class=\"key p99\"></i>p99"
             + " <i class=\"key max\"></i>longest",
         load.latency());
     chart("Leader", "each bar a leader's time, with its term", events.leaders());
     chart(
         "Faults",
-        "<i class=\"key fault\"></i>broken <i class=\"key recovering\"></i>mended, not yet whole",
+        "<i class=\"key fault\"></i>fault active <i class=\"key recovering\"></i>recovering",
         events.faults());
     page.append("</div>\n</section>\n");
   }
@@ -152,12 +152,11 @@ public final class ReportPage {
   private void outages() {
     Outages outages = report.outages();
     section("Unavailability");
-    page.append(
-        "<p>The longest time between two answers around each fault. Half of the faults: at");
-    page.append(" most ").append(LoadChart.duration(outages.p50Millis()));
-    page.append(", nine in ten: ").append(LoadChart.duration(outages.p90Millis()));
-    page.append(", 99 in 100: ").append(LoadChart.duration(outages.p99Millis()));
-    page.append(", all: ").append(LoadChart.duration(outages.maxMillis())).append(".</p>\n");
+    page.append("<p>The longest time between two answers around each fault.");
+    page.append(" p50: ").append(LoadChart.duration(outages.p50Millis()));
+    page.append(", p90: ").append(LoadChart.duration(outages.p90Millis()));
+    page.append(", p99: ").append(LoadChart.duration(outages.p99Millis()));
+    page.append(", max: ").append(LoadChart.duration(outages.maxMillis())).append(".</p>\n");
     page.append("<figure>").append(new OutageChart(report).svg()).append("</figure>\n");
     page.append("</section>\n");
   }
@@ -166,7 +165,8 @@ public final class ReportPage {
     section("The faults");
     page.append("<div class=\"wide\"><table>\n<thead><tr><th>at</th><th>fault</th>");
     page.append("<th>what was done</th><th class=\"n\">broken for</th>");
-    page.append("<th class=\"n\">whole after</th><th class=\"n\">unavailable</th></tr></thead>\n");
+    page.append(
+        "<th class=\"n\">recovered after</th><th class=\"n\">unavailable</th></tr></thead>\n");
     for (Break fault : report.faults()) {
       page.append("<tr><td class=\"n\">").append(LoadChart.duration(fault.fromMillis()));
       page.append("</td><td><code>").append(escaped(fault.kind())).append("</code></td><td>");
@@ -215,7 +215,7 @@ public final class ReportPage {
     entry("cluster", settings.nodes() + " nodes, " + settings.cluster());
     entry("planned", settings.seconds() + " s");
     entry("version", settings.version());
-    entry("machine", settings.machine());
+    entry("host", settings.machine());
     entry("started", settings.startedAt());
     page.append("</dl>\n</section>\n");
   }

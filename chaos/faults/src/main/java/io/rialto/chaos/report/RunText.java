@@ -35,7 +35,7 @@ public final class RunText {
     report
         .claims()
         .forEach(
-            claim -> text.append(lettering.line(claim.holds(), claim.claim(), claim.detail())));
+            claim -> text.append(lettering.line(claim.holds(), claim.printed(), claim.detail())));
     report.violations().stream()
         .limit(VIOLATIONS_SHOWN)
         .forEach(violation -> text.append(lines(violation)));

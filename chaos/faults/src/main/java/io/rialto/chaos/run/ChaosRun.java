@@ -161,8 +161,7 @@ public final class ChaosRun implements AutoCloseable {
   private void requireSomething(List<Offer> offers, Map<String, String> lacking)
       throws ClusterException {
     if (offers.isEmpty()) {
-      throw new ClusterException(
-          plan.scenario().word() + " cannot be broken on this machine: " + lacking);
+      throw new ClusterException(plan.scenario().word() + " cannot run on this host: " + lacking);
     }
   }
 
@@ -185,7 +184,7 @@ public final class ChaosRun implements AutoCloseable {
       survivors.forEach(RialtoClient::close);
       return first.report();
     }
-    screen.event("making the cluster anew, while its clients live on");
+    screen.event("recreating the cluster while its clients keep running");
     makeAnew(cluster);
     RecordedLife.Outcome second = life.run(plan.directory(), survivors);
     second.clients().forEach(RialtoClient::close);

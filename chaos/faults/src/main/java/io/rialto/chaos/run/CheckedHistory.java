@@ -40,17 +40,17 @@ record CheckedHistory(CheckOutcome outcome, boolean isOfTrading) {
     claims.add(
         claim(
             "no acknowledged command is lost",
-            count(figures.acknowledged()) + " acknowledged, each in the audit log as answered",
+            count(figures.acknowledged()) + " acknowledged, all found in the audit log",
             Kind.LOST));
     claims.add(
         claim(
             "no command was done twice",
-            "each stands once among " + count(figures.auditEvents()) + " events",
+            "each appears once among " + count(figures.auditEvents()) + " audit events",
             Kind.DUPLICATED));
     claims.add(
         claim(
             "each reply follows from the log",
-            "replayed anew: results, figures, order, " + count(figures.resolved()) + " resolved",
+            "results, amounts and order match a replay; " + count(figures.resolved()) + " resolved",
             Kind.REPLY,
             Kind.ORDER,
             Kind.RESOLVE,
@@ -69,7 +69,7 @@ record CheckedHistory(CheckOutcome outcome, boolean isOfTrading) {
             "the log follows the rules",
             isOfTrading
                 ? "orders, expiries and triggers, with " + count(figures.quotes()) + " quotes"
-                : "as the machine's own model has them",
+                : "checked against the state machine's own model",
             Kind.RULE,
             Kind.EVENT,
             Kind.EXPIRY,

@@ -29,7 +29,7 @@ final class ClosedCluster implements Closeable {
     try (AccessClient client = AccessClient.connect(cluster.clientOptions())) {
       LogInReply logIn = client.logIn(ClusterAccess.ADMINISTRATOR, password);
       if (logIn.getCode() != ResultCode.OK) {
-        throw new IOException("nobody could log in: " + logIn.getMessage());
+        throw new IOException("the administrator could not log in: " + logIn.getMessage());
       }
       LogInFile logIns = LogInFile.of(cluster);
       logIns.put(ClusterAccess.ADMINISTRATOR, logIn.getToken());

@@ -199,7 +199,7 @@ final class RecordedLife {
       }
       if (!end.ending().await(interval.quietMillis(), TimeUnit.MILLISECONDS)) {
         intervals.run(interval);
-        whole = health.await("after it was mended");
+        whole = health.await("after the faults ended");
         runFaults.recovered();
       }
       workload.check();

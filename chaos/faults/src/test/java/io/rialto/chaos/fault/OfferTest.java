@@ -50,7 +50,7 @@ class OfferTest {
   @Test
   void aFaultIsNotOfferedForWhomItCannotHit() {
     assertThatThrownBy(() -> new Offer(FaultKind.BLANK_NODE, Target.ALL))
-        .hasMessage("BLANK_NODE does not hit ALL");
+        .hasMessage("BLANK_NODE cannot target ALL");
   }
 
   @Test

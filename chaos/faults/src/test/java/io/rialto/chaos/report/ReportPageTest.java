@@ -31,7 +31,7 @@ class ReportPageTest {
         .contains(report.settings().repeat())
         .contains("23,456", "n2 (the leader) is killed (SIGKILL)")
         .contains("Not broken here", "power-cut");
-    report.claims().forEach(claim -> assertThat(page).contains(claim.claim(), claim.detail()));
+    report.claims().forEach(claim -> assertThat(page).contains(claim.printed(), claim.detail()));
   }
 
   @Test
@@ -62,7 +62,7 @@ class ReportPageTest {
     Violation violation = report.violations().get(0);
 
     assertThat(ReportPage.html(report))
-        .contains("FAIL", "A promise is broken.", "What must not be")
+        .contains("FAIL", "A guarantee was violated.", "What must not be")
         .contains(violation.text())
         .contains(violation.operations());
   }

@@ -182,7 +182,7 @@ public final class CertificateMaker {
     }
     if (Files.exists(certificate)) {
       throw new IOException(
-          key + " is not there: make certificates where the keys of the authorities are kept");
+          key + " is missing: issue certificates on the host that has the CAs' private keys");
     }
     if (Files.exists(key)) {
       throw new IOException(

@@ -110,7 +110,7 @@ public final class DistantMembers {
       throws ClusterException, InterruptedException {
     long deadline = System.nanoTime() + patience.toNanos();
     if (ids().stream().noneMatch(isMeant)) {
-      progress.accept("waiting for the new node. Start it on its machine:");
+      progress.accept("waiting for the new node. Start it on its host:");
       progress.accept("  " + command(name, address, isReadReplica));
     }
     ClusterFile.Node newcomer = awaitJoin(isMeant, isReadReplica, deadline);

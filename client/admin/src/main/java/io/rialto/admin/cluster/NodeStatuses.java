@@ -134,7 +134,7 @@ public final class NodeStatuses implements AutoCloseable {
       if (!answers.isEmpty()) {
         throw new ClusterException(
             String.join(", ", answers.keySet())
-                + " still answer: somebody else has started them. End them by hand: kill "
+                + " still answer: they were started some other way. Stop them with: kill "
                 + answers.values().stream()
                     .map(status -> Long.toString(status.getProcessId()))
                     .collect(Collectors.joining(" ")));

@@ -214,7 +214,7 @@ class CertificateMakerTest {
 
     Files.delete(ours.path().resolve("nodes-ca.key"));
     assertThatThrownBy(() -> CertificateMaker.make(ours.path(), HERE))
-        .hasMessageContaining("nodes-ca.key is not there");
+        .hasMessageContaining("nodes-ca.key is missing");
   }
 
   /** Knows the service, and shows a certificate of an authority that the service does not know. */

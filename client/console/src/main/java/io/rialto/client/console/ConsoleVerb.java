@@ -103,7 +103,7 @@ public final class ConsoleVerb implements Callable<Integer> {
       splitSynopsisLabel = ",",
       description =
           "The reverse proxies whose X-Forwarded-For header names the visitor, for limits"
-              + " per address: addresses, or ranges such as 10.0.0.0/8. Nobody else's counts.")
+              + " per address: addresses, or ranges such as 10.0.0.0/8. Others' headers are ignored.")
   private List<String> trustedProxies = List.of();
 
   @Option(

@@ -53,7 +53,7 @@ final class ChaosView implements ChaosScreen {
             Locale.ROOT,
             "%.0f/s, %s, %s",
             answersPerSecond,
-            moment.leader().map(ChaosView::leader).orElse("nobody leads yet"),
+            moment.leader().map(ChaosView::leader).orElse("no leader yet"),
             broken(moment));
     long second = Math.min(seconds, moment.elapsedMillis() / 1000);
     view.progress(

@@ -163,7 +163,7 @@ class ClusterVerbsIT {
     Files.delete(data.resolve("cluster.json"));
     whatCannotBeMadeCurrentIsStopped(data);
     ok("cluster", "up", "--data", data.toString());
-    assertThat(ok("cluster", "status").out()).contains("hold the same");
+    assertThat(ok("cluster", "status").out()).contains("hold identical state");
   }
 
   private static void allServeMetricsWhereTheyDidAtFirst(JsonNode health) throws IOException {

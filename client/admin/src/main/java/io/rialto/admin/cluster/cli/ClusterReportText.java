@@ -212,7 +212,7 @@ final class ClusterReportText {
   private static String hits(QuoteProxyStatus figures) {
     return String.format(
         Locale.ROOT,
-        "%-15s %s, %,d hits (%.2f dollars), %,d wrong or missing, source %s%n",
+        "%-15s %s, %,d upstream requests (%.2f dollars), %,d wrong or missing, source %s%n",
         "",
         figures.getPolicy().name().toLowerCase(Locale.ROOT),
         figures.getHits(),
@@ -227,9 +227,9 @@ final class ClusterReportText {
         report.hashes().agrees()
             ? "the "
                 + report.hashes().hashes().size()
-                + " that answer hold the same at log index "
+                + " that answer hold identical state at log index "
                 + at
-            : "what the nodes hold could not be shown to be the same at log index " + at;
+            : "the nodes' state hashes could not be shown to match at log index " + at;
     String sick =
         report.nodes().stream()
             .filter(node -> !node.problems().isEmpty())

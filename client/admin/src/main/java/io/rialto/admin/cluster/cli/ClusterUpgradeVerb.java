@@ -71,9 +71,9 @@ final class ClusterUpgradeVerb implements Callable<Integer> {
   }
 
   private static String text(UpgradeRowsReply upgraded) {
-    return "all rows have "
+    return "the state has "
         + (upgraded.getMachineVersion() == 0
-            ? "form " + upgraded.getRowForm()
+            ? "storage format " + upgraded.getRowForm()
             : "version " + upgraded.getMachineVersion())
         + (upgraded.getMachineDigest().isEmpty()
             ? ""

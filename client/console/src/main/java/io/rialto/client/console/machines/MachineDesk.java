@@ -35,7 +35,8 @@ public final class MachineDesk {
     synchronized (this) {
       Machine before = machines.get(id);
       if (before == null && machines.size() >= ConsoleLimits.MACHINES_MAX) {
-        throw new IOException("there are " + ConsoleLimits.MACHINES_MAX + " machines already");
+        throw new IOException(
+            "the console already monitors " + ConsoleLimits.MACHINES_MAX + " hosts");
       }
       HostFigures earlier =
           before == null || before.latest().getUptimeMillis() >= figures.getUptimeMillis()
@@ -48,7 +49,7 @@ public final class MachineDesk {
 
   static HostFigures parse(JsonNode line) throws IOException {
     if (!line.isObject()) {
-      throw new IOException("a machine sent something else than its figures");
+      throw new IOException("a host's report is not a JSON object");
     }
     HostFigures.Builder figures = HostFigures.newBuilder();
     for (FieldDescriptor field : HostFigures.getDescriptor().getFields()) {

@@ -64,8 +64,7 @@ public final class MachineKeys {
     String secret = Files.readString(file).strip();
     if (secret.isEmpty()) {
       throw new IOException(
-          file
-              + " is empty: copy it from another console, or delete it and add the machines again");
+          file + " is empty: copy it from another console, or delete it and add the hosts again");
     }
     return new MachineKeys(secret.getBytes(StandardCharsets.US_ASCII), Path.of(file + ".revoked"));
   }
@@ -137,7 +136,7 @@ public final class MachineKeys {
     try {
       return !Files.notExists(revoked) && Files.readString(revoked).contains(id);
     } catch (IOException failure) {
-      LOG.warn("machine keys are refused: cannot read {}: {}", revoked, failure.toString());
+      LOG.warn("host keys are refused: cannot read {}: {}", revoked, failure.toString());
       return true;
     }
   }

@@ -119,7 +119,7 @@ public final class PolicyFilter extends Handler.Abstract {
       case OPERATOR ->
           PlainText.refuse(
               unavailable,
-              "only operators may " + (route == Route.INVITE ? "add machines" : "give orders"),
+              "only operators may " + (route == Route.INVITE ? "add hosts" : "give orders"),
               response,
               callback);
       case ADMINISTRATOR ->
@@ -131,8 +131,7 @@ public final class PolicyFilter extends Handler.Abstract {
               response,
               callback);
       case MACHINE_KEY ->
-          PlainText.refuse(
-              HttpStatus.UNAUTHORIZED_401, "no machine has this key", response, callback);
+          PlainText.refuse(HttpStatus.UNAUTHORIZED_401, "no host has this key", response, callback);
     };
   }
 

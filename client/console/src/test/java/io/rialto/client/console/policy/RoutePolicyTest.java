@@ -163,12 +163,12 @@ class RoutePolicyTest {
     "/audit-log.xml, false, 403, log in",
     "/call/lead, true, 503, only operators may give orders",
     "/call/snapshot, true, 503, only operators may give orders",
-    "/call/invite, true, 503, only operators may add machines",
+    "/call/invite, true, 503, only operators may add hosts",
     "/call/put-user, true, 503, only administrators may do that",
     "/call/accounts, false, 403, log in",
     "/call/break, true, 503, only administrators may do that",
     "/agent/guessed, true, 403, this line does not count",
-    "/machine, true, 401, no machine has this key"
+    "/machine, true, 401, no host has this key"
   })
   void aCallerWithoutTheRightIsRefusedBeforeItsBodyIsParsed(
       String path, boolean isTrader, int status, String words) throws Exception {

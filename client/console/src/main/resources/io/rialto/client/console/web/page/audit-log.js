@@ -49,7 +49,7 @@ async function read(user, range) {
     }
   }
   const log = new DOMParser().parseFromString(xml, "application/xml");
-  if (log.querySelector("parsererror")) throw new Error("the audit log was cut off");
+  if (log.querySelector("parsererror")) throw new Error("the audit log is truncated");
   const events = [...log.documentElement.children].map((event) => ({
     ...Object.fromEntries([...event.children].map((field) => [field.tagName, field.textContent ?? ""])),
     tag: event.tagName,

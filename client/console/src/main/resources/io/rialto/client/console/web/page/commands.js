@@ -102,7 +102,7 @@ function refused({ command, name, detail, needed, available, symbol, user, messa
     case "PERMISSION_DENIED":
       return `You may not do that for ${user === null ? "everybody" : user}.`;
     case "NOT_LOGGED_IN":
-      return "Your log-in is over: log in again.";
+      return "Your login has ended. Log in again.";
     default:
       return message === "" ? "That is not possible." : message;
   }
