@@ -2,6 +2,7 @@ package io.rialto.chaos;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.microsoft.playwright.Locator;
@@ -196,14 +197,19 @@ class ConsoleIT {
   }
 
   @Test
-  void aKilledLeaderIsSucceededAndNothingIsLost() {
+  void aKilledLeaderIsSucceededAndNothingIsLost() throws IOException {
     page.navigate(address + "#break");
     press("Send commands");
     assertThat(page.locator("#answered")).hasText(Pattern.compile("^[1-9]"));
     assertThat(page.locator("#killed")).hasText("none");
-    String leader = page.locator("tr:has(.badge) th").textContent();
     press("Kill the leader");
     shows(page.locator("#said"), "killed with SIGKILL");
+    // The load can move leadership at any time, so only the node's log says who led at the kill.
+    String leader = page.locator("#said").textContent().strip().split(" ", -1)[0];
+    assertThat(checkout.read("cluster/" + leader + ".log").lines())
+        .filteredOn(line -> line.contains("leads in term") || line.contains("leads no more"))
+        .last(STRING)
+        .contains("leads in term");
     Locator gone = page.locator("tr:has(.down)");
     assertThat(gone.locator("th")).hasText(leader);
     assertThat(page.locator("#killed")).hasText(leader);
