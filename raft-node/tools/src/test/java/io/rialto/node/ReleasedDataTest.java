@@ -40,7 +40,6 @@ import io.rialto.node.ops.NodeClock;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.plugged.PluggedReply;
-import io.rialto.node.raft.Archive;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.RaftSettings;
 import io.rialto.node.raft.StateView;
@@ -79,17 +78,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What 9b0dc7b and 7d54067 stored opens whole, and their logs give the same hashes as there. */
+/** What the releases since 9b0dc7b stored opens whole, and their logs give the same hashes. */
 @Tag("P3")
 @Tag("full")
 class ReleasedDataTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final HostedTrading TRADING = new HostedTrading(MachineLimits.standard());
-
-  private static final String HASH_AT_90 =
-      "dfd673edc49f868aa2f82bf6aac42e0e968722d8d59d9b7c4414b7e7a3becc12";
 
   @TempDir Path work;
 
@@ -184,9 +182,10 @@ class ReleasedDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aStoredJarStaysInForceWhenAnotherIsConfigured(boolean isReplayed) throws Exception {
-    Path directory = unpackFormat6("bookstore");
+  @CsvSource({"FORMAT_6, false", "FORMAT_6, true", "FORMAT_7, false", "FORMAT_7, true"})
+  void aStoredJarStaysInForceWhenAnotherIsConfigured(StoredRelease release, boolean isReplayed)
+      throws Exception {
+    Path directory = release.unpack("bookstore", work);
     if (isReplayed) {
       forgetLatestState(directory);
     }
@@ -195,9 +194,8 @@ class ReleasedDataTest {
 
     try (RaftNode node = start(directory, alone(Identity.in(directory).orElseThrow()), other);
         StateView view = node.machine().view()) {
-      assertThat(hex(view.applied().hash())).startsWith("a5be83557bc98773");
-      assertThat(StoredCode.in(view).orElseThrow().digest())
-          .isEqualTo("3447fd144daec7a40af32099b9679dc9f258bfe3eeb02de2bcd3be8289716dff");
+      assertThat(hex(view.applied().hash())).startsWith(release.hashes.bookstore());
+      assertThat(StoredCode.in(view).orElseThrow().digest()).isEqualTo(release.jarDigest);
       Plugged running = (Plugged) node.machine().blueprint();
       assertThat(running.inForce().service()).isNotSameAs(other.service());
       assertThat(lookUp(1, running, view)).contains("stock: 9", "price_cents: 3000");
@@ -205,9 +203,10 @@ class ReleasedDataTest {
     }
   }
 
-  @Test
-  void aReadReplicaKeepsItsRoleAdmissionAndAccounts() throws Exception {
-    Path directory = unpackFormat6("replica");
+  @ParameterizedTest
+  @EnumSource
+  void aReadReplicaKeepsItsRoleAdmissionAndAccounts(StoredRelease release) throws Exception {
+    Path directory = release.unpack("replica", work);
     JoinRecord joined = JoinRecord.in(directory).orElseThrow();
     assertThat(joined.isReadReplica()).isTrue();
     Membership membership =
@@ -227,15 +226,15 @@ class ReleasedDataTest {
       assertThat(membership.ids()).containsExactly("n1");
       assertThat(node.machine().readReplicas()).extracting(Member::id).containsExactly("n2");
       assertThat(hex(node.machine().withMachine(Chassis::applied).hash()))
-          .startsWith("b31a2ac010fd9a8f");
-      assertHoldsFormat6Accounts(node);
+          .startsWith(release.hashes.replica());
+      assertHoldsAccounts(release, node);
     }
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aVoterReadsItsArchive(boolean isReplayed) throws Exception {
-    Path directory = unpackFormat6("voter");
+  @CsvSource({"FORMAT_6, false", "FORMAT_6, true", "FORMAT_7, false", "FORMAT_7, true"})
+  void aVoterReadsItsArchive(StoredRelease release, boolean isReplayed) throws Exception {
+    Path directory = release.unpack("voter", work);
     if (isReplayed) {
       forgetLatestState(directory);
     }
@@ -243,58 +242,64 @@ class ReleasedDataTest {
 
     try (RaftNode node = start(directory, membership, TRADING)) {
       assertThat(hex(node.machine().withMachine(Chassis::applied).hash()))
-          .startsWith("fd9e9d1f674a1bdb");
+          .startsWith(release.hashes.voter());
       if (isReplayed) {
-        assertThat(hex(node.monitor().hashAt(90))).isEqualTo(HASH_AT_90);
+        assertThat(hex(node.monitor().hashAt(release.backup.index())))
+            .isEqualTo(release.backup.hash());
       }
-      assertHoldsFormat6Accounts(node);
-      assertReadsTheArchive(node, membership, 0);
+      assertHoldsAccounts(release, node);
+      assertReadsTheArchive(release, node, membership, 0);
     }
   }
 
-  @Test
-  void aFormat6BackupIsRestoredAndReadsItsArchive() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void aBackupIsRestoredAndReadsItsArchive(StoredRelease release) throws Exception {
     Path data = work.resolve("data");
 
     assertThat(
             BackupMain.commandLine()
-                .execute("restore", unpackFormat6("backup").toString(), "--data", data.toString()))
+                .execute(
+                    "restore",
+                    release.unpack("backup", work).toString(),
+                    "--data",
+                    data.toString()))
         .isZero();
 
     Path directory = data.resolve("n1");
     Identity identity = Identity.in(directory).orElseThrow();
     Membership membership = alone(identity);
     try (RaftNode node = start(directory, membership, TRADING)) {
-      assertThat(hex(node.machine().withMachine(Chassis::applied).hash())).isEqualTo(HASH_AT_90);
-      assertHoldsFormat6Accounts(node);
-      assertReadsTheArchive(node, membership, identity.life());
+      assertThat(hex(node.machine().withMachine(Chassis::applied).hash()))
+          .isEqualTo(release.backup.hash());
+      assertHoldsAccounts(release, node);
+      assertReadsTheArchive(release, node, membership, identity.life());
     }
   }
 
-  private Path unpackFormat6(String name) throws IOException {
-    Archive.unpack(ReleasedData.file("7d54067", name + ".zip"), work.resolve(name));
-    return work.resolve(name);
-  }
-
-  private static void assertHoldsFormat6Accounts(RaftNode node) {
-    assertThat(node.machine().withMachine(Chassis::rowForm)).isEqualTo(6);
+  private static void assertHoldsAccounts(StoredRelease release, RaftNode node) {
+    assertThat(node.machine().withMachine(Chassis::rowForm)).isEqualTo(release.format);
     try (StateView view = node.machine().view()) {
       assertThat(AccountReader.summary(view, "alice").cashCents()).isEqualTo(100_000);
       Summary bob = AccountReader.summary(view, "bob");
       assertThat(bob.cashCents()).isEqualTo(151_500);
       assertThat(bob.holdings()).containsExactly(new Summary.HoldingLine("ABC", 50, 50, 0, 99_200));
+      if (release == StoredRelease.FORMAT_7) {
+        // Two shares were bought at 19.84, and an open order reserves three cents.
+        assertThat(AccountReader.summary(view, "carol").cashCents()).isEqualTo(496_029);
+      }
     }
   }
 
-  private void assertReadsTheArchive(RaftNode node, Membership membership, long life)
-      throws IOException {
+  private void assertReadsTheArchive(
+      StoredRelease release, RaftNode node, Membership membership, long life) throws IOException {
     ArchivePolicy moved =
         ArchivePolicy.newBuilder()
-            .setTo(unpackFormat6("archive").toString())
+            .setTo(release.unpack("archive", work).toString())
             .setAfterMillis(Duration.ofDays(365).toMillis())
             .build();
     try (Ingress ingress = ingress(node, membership, life)) {
-      assertThat(ingress.archive().state().watermark()).isEqualTo(78);
+      assertThat(ingress.archive().state().watermark()).isEqualTo(release.backup.archivedIndex());
       ClientOptions options =
           ClientOptions.of(List.of("127.0.0.1:" + ingress.start())).withDeadline(PATIENCE);
       try (AccessClient operator = AccessClient.connect(options);
@@ -302,17 +307,19 @@ class ReleasedDataTest {
         assertThat(operator.call(ArchiveGrpc.getSetArchiveMethod(), moved).getCode())
             .isEqualTo(ResultCode.OK);
 
-        assertThat(dump(client, ""))
-            .isEqualTo(Files.readString(ReleasedData.file("7d54067", "dump.xml")));
+        assertThat(dump(client, "", release.backup.index()))
+            .isEqualTo(Files.readString(release.file("dump.xml")));
         // Only a user's dump reads the segments' indexes.
-        assertThat(dump(client, "alice")).contains(">100.00<", ">900.00<").doesNotContain("bob");
+        assertThat(dump(client, "alice", release.backup.index()))
+            .contains(">100.00<", ">900.00<")
+            .doesNotContain("bob");
       }
     }
   }
 
-  private static String dump(RialtoClient client, String user) throws IOException {
+  private static String dump(RialtoClient client, String user, long upTo) throws IOException {
     ByteArrayOutputStream dump = new ByteArrayOutputStream();
-    client.dumpLog(user, 90, dump);
+    client.dumpLog(user, upTo, dump);
     return dump.toString(StandardCharsets.UTF_8);
   }
 
