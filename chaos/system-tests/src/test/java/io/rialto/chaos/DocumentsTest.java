@@ -124,7 +124,7 @@ class DocumentsTest {
   }
 
   /** Files below a folder of this name, of the root or of a module. */
-  private static List<Path> files(String folder, String suffix) throws IOException {
+  static List<Path> files(String folder, String suffix) throws IOException {
     List<Path> found = new ArrayList<>();
     List<Path> places;
     try (Stream<Path> modules = Files.walk(ROOT, 2)) {

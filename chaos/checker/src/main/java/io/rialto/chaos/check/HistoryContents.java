@@ -165,7 +165,7 @@ final class HistoryContents {
     if (ended == null) {
       doubts.add("the history lacks its last line: the run did not come to its end");
     } else if (!ended.failure().isEmpty()) {
-      doubts.add("the run saw what must not be, or did not come to its end: " + ended.failure());
+      doubts.add("the run saw a violation, or did not finish: " + ended.failure());
     }
     oddities.stream().limit(CheckLimits.DOUBTS_PER_KIND_MAX).forEach(doubts::add);
     return doubts;

@@ -96,7 +96,7 @@ public final class ReportPage {
   }
 
   private void violations() {
-    section("What must not be");
+    section("Violations");
     for (Violation violation : report.violations()) {
       page.append("<article class=\"violation\"><h3>").append(escaped(violation.kind()));
       page.append("</h3><p>").append(escaped(violation.text())).append("</p>");

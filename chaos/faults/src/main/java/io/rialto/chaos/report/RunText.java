@@ -61,7 +61,7 @@ public final class RunText {
   private static String words(Judgement judgement) {
     return switch (judgement) {
       case PASS -> "PASS: nothing was lost, nothing was doubled.";
-      case FAIL -> "FAIL: a promise is broken.";
+      case FAIL -> "FAIL: a guarantee was violated.";
       case UNKNOWN -> "UNKNOWN: nothing bad was seen, and that is not enough.";
     };
   }

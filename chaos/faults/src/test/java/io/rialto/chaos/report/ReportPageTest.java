@@ -62,7 +62,7 @@ class ReportPageTest {
     Violation violation = report.violations().get(0);
 
     assertThat(ReportPage.html(report))
-        .contains("FAIL", "A guarantee was violated.", "What must not be")
+        .contains("FAIL", "A guarantee was violated.", "Violations")
         .contains(violation.text())
         .contains(violation.operations());
   }
@@ -109,7 +109,7 @@ class ReportPageTest {
 
     assertThat(text)
         .containsPattern("kill +2 +1400 ms")
-        .contains("✘ all 3 replicas", "FAIL: a promise is broken.", "report.html", "seed 7");
+        .contains("✘ all 3 replicas", "FAIL: a guarantee was violated.", "report.html", "seed 7");
   }
 
   @Test

@@ -149,7 +149,7 @@ public record ClusterReport(
     return listener.getNodeId()
         + " at "
         + listener.getEndpoint()
-        + " is a listener, and gets a vote when it has caught up";
+        + " is a learner, and gets a vote when it has caught up";
   }
 
   /** Looks at a cluster of this launcher, and at the nodes that joined it by hand. */

@@ -75,7 +75,7 @@ public final class Contract {
     name = service.contract().getName().toLowerCase(Locale.ROOT);
     if (name.equals("trading") || service.version() < 1) {
       throw new IllegalArgumentException(
-          "a machine needs another name than trading, and a version from 1 on");
+          "a state machine needs another name than trading, and a version of 1 or more");
     }
     service
         .contract()
@@ -97,7 +97,7 @@ public final class Contract {
   private void add(MethodDescriptor method, ClassLoader classes) {
     if (method.isClientStreaming() || method.isServerStreaming()) {
       throw new IllegalArgumentException(
-          method.getFullName() + " streams: a machine's methods have one request and one reply");
+          method.getFullName() + " streams, but a method must have one request and one reply");
     }
     boolean isQuery = method.getOptions().getIdempotencyLevel() == IdempotencyLevel.NO_SIDE_EFFECTS;
     Method other =

@@ -47,7 +47,7 @@ class ClusterReportTextTest {
         report(Optional.of("n1"), node("n1", leader.build()), node("n2", listener.build()));
 
     assertThat(ClusterReportText.table(report))
-        .contains("n2 at h:2 is a listener", "n2    LISTENER");
+        .contains("n2 at h:2 is a learner", "n2    LISTENER");
     assertThat(ClusterReportText.json(report).at("/listeners/0/id").asText()).isEqualTo("n2");
   }
 
