@@ -76,7 +76,8 @@ class RollingUpgradeIT {
     replace("n2", false);
     replace("n2", true);
     nodes.handOver("n3", "n1");
-    assertThatThrownBy(() -> upgrade()).hasMessageContaining("n3 has a version that does not know");
+    assertThatThrownBy(() -> upgrade())
+        .hasMessageContaining("n3 has a version that does not support");
     replace("n3", true);
     nodes.awaitSameHash();
 

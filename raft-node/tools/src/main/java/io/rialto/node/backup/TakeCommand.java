@@ -223,7 +223,10 @@ final class TakeCommand implements Callable<Integer> {
                 .setPreviousTimeMillis(taken.previousMillis())
                 .build());
     if (!deaf.isEmpty()) {
-      remark(String.join(", ", deaf) + " did not hear of it, and will with the next backup");
+      remark(
+          "the backup is complete, but "
+              + String.join(", ", deaf)
+              + " could not be told of it, and may keep more log until the next one");
     }
     say(taken);
     return Outcome.TAKEN;

@@ -212,13 +212,13 @@ final class ClusterReportText {
   private static String hits(QuoteProxyStatus figures) {
     return String.format(
         Locale.ROOT,
-        "%-15s %s, %,d upstream requests (%.2f dollars), %,d wrong or missing, source %s%n",
+        "%-15s policy %s, %,d upstream requests (%.2f dollars), %,d failed, circuit breaker %s%n",
         "",
         figures.getPolicy().name().toLowerCase(Locale.ROOT),
         figures.getHits(),
         figures.getCostCents() / CENTS_OF_A_DOLLAR,
         figures.getRefused() + figures.getFailed(),
-        figures.getBreaker() == BreakerState.CLOSED ? "asked" : "left alone");
+        figures.getBreaker() == BreakerState.CLOSED ? "closed" : "open");
   }
 
   private static String verdict(ClusterReport report) {

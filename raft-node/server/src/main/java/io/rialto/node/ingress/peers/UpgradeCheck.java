@@ -103,7 +103,9 @@ public final class UpgradeCheck {
       return Optional.of("has a jar from before " + own);
     }
     if (version > own.version()) {
-      return Optional.of("has a later jar than the leader's " + own);
+      return Optional.of(
+          "has a jar of version %d, but the leader still has %s: restart every member with the new jar"
+              .formatted(version, own));
     }
     return reading.getConfiguredDigest().equals(digest)
         ? Optional.empty()
