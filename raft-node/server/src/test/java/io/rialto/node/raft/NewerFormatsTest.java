@@ -54,8 +54,7 @@ class NewerFormatsTest {
   void rowsOfANewerFormatAreRefused() throws IOException {
     LiveDirectory live = new LiveDirectory(find("LIVE").getParent());
     try (StateStore store = StateStore.open(live.current(), StoreOptions.standard())) {
-      byte[] newer = store.reader().get(Table.META, FORMAT_KEY).clone();
-      newer[newer.length - 1] = 9;
+      byte[] newer = new RowEncoder().number(9).toBytes();
       store.write(writer -> writer.write(Table.META, FORMAT_KEY, newer));
     }
     assertRefused(
