@@ -38,6 +38,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class UnknownOutcomeIT {
 
   private static final int COMMANDS = 20;
+  private static final int REFUSED_MAX = 8;
   private static final int MOMENT_MILLIS = 20;
   private static final Duration SHORT = Duration.ofSeconds(4);
 
@@ -67,11 +68,12 @@ class UnknownOutcomeIT {
       }
       Map<Long, CommandResult> unknown = ofKind(Kind.UNKNOWN, ended);
       assertThat(ended).extracting(CommandResult::kind).doesNotContain(Kind.REJECTED);
-      CommandResult retry = execute(client, "bob", 1_000_000);
+      List<CommandResult> refused = sendUntilOneEndsAsRetry(client);
+      CommandResult retry = refused.get(refused.size() - 1);
 
       assertThat(unknown.values())
           .allMatch(result -> result.session() > 0 && result.sequence() > 0);
-      assertThat(retry.kind()).as(retry.toString()).isEqualTo(Kind.RETRY);
+      assertThat(retry.kind()).as(refused.toString()).isEqualTo(Kind.RETRY);
       assertThat(retry.reply().getCodeValue() / 1000).isEqualTo(8);
 
       bringBackAll();
@@ -93,8 +95,25 @@ class UnknownOutcomeIT {
       assertThat(cluster.auditedCommands("alice"))
           .map(AuditEvent.UserCommand::number)
           .isEqualTo(List.copyOf(done.keySet()));
-      assertThat(cluster.auditedCommands("bob")).isEmpty();
+      assertThat(refused.subList(0, refused.size() - 1))
+          .allMatch(result -> resolve(client, result).reply().getCode() == ResultCode.CANCELLED);
+      for (int user = 0; user < refused.size(); user++) {
+        assertThat(cluster.auditedCommands("bob" + user)).isEmpty();
+      }
     }
+  }
+
+  /**
+   * Without a leader, each attempt is refused. If the deadline falls between an attempt and its
+   * refusal, the client cannot know that, and the command rightly ends as unknown. The next one is
+   * another user's, so that it is sent and does not wait behind that one.
+   */
+  private static List<CommandResult> sendUntilOneEndsAsRetry(RialtoClient client) {
+    List<CommandResult> ended = new ArrayList<>();
+    do {
+      ended.add(execute(client, "bob" + ended.size(), 1_000_000));
+    } while (ended.get(ended.size() - 1).kind() == Kind.UNKNOWN && ended.size() < REFUSED_MAX);
+    return ended;
   }
 
   /**
