@@ -25,6 +25,9 @@ class VocabularyTest {
           "(?s)//[^\n]*|/\\*.*?\\*/|'(?:\\\\.|[^'\\\\])++'"
               + "|\"\"\"(.*?)\"\"\"|\"((?:[^\"\\\\\n]++|\\\\.)*+)\"");
 
+  /** Where a text block or a sum of strings continues on the next line. */
+  private static final Pattern LINE_JOIN = Pattern.compile("\\\\\n *|\"\n *\\+ \"");
+
   /** These enter replicated state or a signature, so they can never change. */
   private static final List<String> FROZEN =
       List.of(
@@ -38,7 +41,7 @@ class VocabularyTest {
     List<String> found = new ArrayList<>();
     for (Path source : DocumentsTest.files("src/main/java", ".java")) {
       TOKEN
-          .matcher(Files.readString(source))
+          .matcher(LINE_JOIN.matcher(Files.readString(source)).replaceAll(""))
           .results()
           .map(token -> token.group(1) != null ? token.group(1) : token.group(2))
           .filter(text -> text != null && text.contains(" ") && PRIVATE_TERM.matcher(text).find())

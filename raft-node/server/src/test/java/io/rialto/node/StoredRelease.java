@@ -8,6 +8,7 @@ import java.nio.file.Path;
  * The releases that stored the same set of files, with what each printed about them. A README in
  * the release's folder has the commands.
  */
+@SuppressWarnings("ImmutableEnumChecker") // Its records hold only strings and numbers.
 enum StoredRelease {
   FORMAT_6(
       "7d54067",

@@ -200,7 +200,7 @@ class PluggedMachineTest {
   @CsvSource({
     "Ambiguous, 1, First and Second need",
     "Streaming, 1, Follow streams",
-    "Board, 0, version from 1"
+    "Board, 0, version of 1 or more"
   })
   void aContractThatCannotBeCarriedIsRefused(String name, int version, String why) {
     assertThatThrownBy(() -> new Plugged(new Board(name, version, List.of())))
