@@ -153,10 +153,12 @@ public final class ReportPage {
     Outages outages = report.outages();
     section("Unavailability");
     page.append("<p>The longest time between two answers around each fault.");
-    page.append(" p50: ").append(LoadChart.duration(outages.p50Millis()));
-    page.append(", p90: ").append(LoadChart.duration(outages.p90Millis()));
-    page.append(", p99: ").append(LoadChart.duration(outages.p99Millis()));
-    page.append(", max: ").append(LoadChart.duration(outages.maxMillis())).append(".</p>\n");
+    page.append(" p50: ").append(LoadChart.duration((double) outages.p50Millis()));
+    page.append(", p90: ").append(LoadChart.duration((double) outages.p90Millis()));
+    page.append(", p99: ").append(LoadChart.duration((double) outages.p99Millis()));
+    page.append(", max: ")
+        .append(LoadChart.duration((double) outages.maxMillis()))
+        .append(".</p>\n");
     page.append("<figure>").append(new OutageChart(report).svg()).append("</figure>\n");
     page.append("</section>\n");
   }
