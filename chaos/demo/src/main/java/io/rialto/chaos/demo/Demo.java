@@ -64,8 +64,7 @@ public final class Demo {
           "a slow quote server, the quote proxy and " + plan.nodes() + " nodes start",
           "To follow the next steps, run this in a second terminal: ./rialto cluster status"
               + " --cluster "
-              + folder
-              + ".");
+              + folder);
       cluster.start();
       DemoOutcome outcome =
           plan.watched() ? runWatched(cluster, sent) : run(cluster, sent, started);

@@ -49,7 +49,7 @@ final class LeaderKiller implements AutoCloseable {
     try {
       String leader = required(statuses.awaitReadyLeader(SUCCESSION_MAX));
       steps.before(
-          leader + ", the leader, is killed with SIGKILL, as a power cut would end it",
+          leader + ", the leader, is killed with SIGKILL, as in a crash",
           "See in cluster status who leads afterwards, and in which term.");
       ServiceTime before = ServiceTime.of(statuses.of(leader).stream().toList());
       long killed = System.nanoTime();

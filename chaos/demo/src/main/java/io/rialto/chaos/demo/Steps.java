@@ -39,7 +39,7 @@ public final class Steps {
     if (answers.isEmpty()) {
       return;
     }
-    screen.accept("next: " + event + ". " + look + " Then press Enter.");
+    screen.accept("next: " + event + ". Press Enter to go on. " + look);
     int read = answers.get().read();
     while (read >= 0 && read != '\n') {
       read = answers.get().read();

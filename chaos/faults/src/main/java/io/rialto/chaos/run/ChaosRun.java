@@ -130,7 +130,7 @@ public final class ChaosRun implements AutoCloseable {
     if (!isSecure() || plan.scenario().isMadeAnew()) {
       return run(cluster, catalogue, offers, lacking);
     }
-    screen.event("closing the cluster: its clients are logged in");
+    screen.event("enabling authentication, and logging the clients in");
     ClosedCluster closed = ClosedCluster.close(cluster.file());
     try {
       return run(cluster, catalogue, offers, lacking);

@@ -50,6 +50,6 @@ final class EnoughWork {
     return new Claim(
         had >= needed,
         claim,
-        String.format(Locale.ROOT, "%,d %s; fewer than %,d prove nothing", had, of, needed));
+        String.format(Locale.ROOT, "%,d %s; a verdict needs at least %,d", had, of, needed));
   }
 }
