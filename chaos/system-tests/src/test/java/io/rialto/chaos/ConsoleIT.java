@@ -7,7 +7,6 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import io.rialto.client.browser.Chromium;
 import java.io.IOException;
@@ -29,8 +28,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 class ConsoleIT {
 
-  private static final double PATIENCE_MILLIS = 60_000;
-
   private static Chromium chromium;
   private static LinkedCheckout checkout;
   private static String address;
@@ -41,7 +38,6 @@ class ConsoleIT {
   @BeforeAll
   static void start() throws IOException, InterruptedException {
     chromium = Chromium.start();
-    PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MILLIS);
     checkout = LinkedCheckout.make();
     String said = checkout.ok("rialto", "cluster", "up", "--delay-scale", "0").strip();
     String last = said.lines().reduce((before, line) -> line).orElseThrow();
@@ -62,7 +58,7 @@ class ConsoleIT {
   @BeforeEach
   void open() {
     page = chromium.browser().newPage();
-    page.setDefaultTimeout(PATIENCE_MILLIS);
+    page.setDefaultTimeout(Chromium.PATIENCE_MILLIS);
     page.onPageError(complaints::add);
   }
 

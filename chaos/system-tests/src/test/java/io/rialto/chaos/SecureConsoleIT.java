@@ -8,7 +8,6 @@ import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.Cookie;
 import io.rialto.admin.certificates.CertificateMaker;
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class SecureConsoleIT {
 
-  private static final double PATIENCE_MILLIS = 60_000;
   private static final String PASSWORD = "a long enough one";
 
   private static Chromium chromium;
@@ -48,7 +46,6 @@ class SecureConsoleIT {
   @BeforeAll
   static void start() throws IOException, InterruptedException {
     chromium = Chromium.start();
-    PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MILLIS);
     checkout = LinkedCheckout.make();
     cli = new InProcessCli(checkout);
     checkout.ok("rialto", "cluster", "up", "--secure", "--no-console");
@@ -88,7 +85,7 @@ class SecureConsoleIT {
   private static BrowserContext visitor() {
     BrowserContext context =
         chromium.browser().newContext(new Browser.NewContextOptions().setIgnoreHTTPSErrors(true));
-    context.setDefaultTimeout(PATIENCE_MILLIS);
+    context.setDefaultTimeout(Chromium.PATIENCE_MILLIS);
     return context;
   }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
 import io.rialto.client.browser.Chromium;
 import io.rialto.client.cli.ClusterFile;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.Test;
 /** What is confirmed on the trading screen is what happens, in a real browser and cluster. */
 @Tag("full")
 class TradingScreenIT {
-  private static final double PATIENCE_MILLIS = 60_000;
 
   private static Chromium chromium;
   private static LinkedCheckout checkout;
@@ -39,7 +37,6 @@ class TradingScreenIT {
   @BeforeAll
   static void start() throws IOException, InterruptedException {
     chromium = Chromium.start();
-    PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MILLIS);
     checkout = LinkedCheckout.make();
     cli = new InProcessCli(checkout);
     String said = checkout.ok("rialto", "cluster", "up", "--delay-scale", "0").strip();
@@ -66,7 +63,7 @@ class TradingScreenIT {
   private TradingScreen open(String user) {
     Page page = chromium.browser().newPage();
     pages.add(page);
-    page.setDefaultTimeout(PATIENCE_MILLIS);
+    page.setDefaultTimeout(Chromium.PATIENCE_MILLIS);
     page.onPageError(complaints::add);
     page.addInitScript("delete Crypto.prototype.randomUUID;" + RandomTrading.WITNESS);
     page.navigate(address + "#trade/" + user);

@@ -6,6 +6,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,12 @@ import java.util.stream.Stream;
  */
 public final class Chromium implements AutoCloseable {
 
+  /**
+   * How long an assertion waits for the page. Playwright's default of five seconds is too short on
+   * a busy host, where a console may take longer to reach its first node.
+   */
+  public static final double PATIENCE_MILLIS = 60_000;
+
   private static final String DRIVER = "node_modules/playwright-core";
 
   private final Playwright playwright;
@@ -27,6 +34,7 @@ public final class Chromium implements AutoCloseable {
 
   private Chromium(Path node, Path program) throws IOException {
     layOutDriver();
+    PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MILLIS);
     Map<String, String> environment = Map.of("PLAYWRIGHT_NODEJS_PATH", node.toString());
     playwright = Playwright.create(new Playwright.CreateOptions().setEnv(environment));
     browser =

@@ -7,7 +7,6 @@ import com.google.protobuf.Message;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.LocatorAssertions;
-import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.BoundingBox;
 import io.rialto.client.browser.Chromium;
 import io.rialto.client.console.ops.ConsoleOptions;
@@ -46,7 +45,6 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(240)
 @Tag("full")
 class TradePageTest {
-  private static final double PATIENCE_MILLIS = 60_000;
   private static final long NOW = 1_800_000_000_000L;
 
   /** AAPL was last fetched five minutes ago. All KO is reserved. */
@@ -70,7 +68,6 @@ class TradePageTest {
   @BeforeAll
   static void startBrowser() throws IOException {
     chromium = Chromium.start();
-    PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MILLIS);
   }
 
   @AfterAll
@@ -105,7 +102,7 @@ class TradePageTest {
             ConsoleOptions.onLoopback(0, Path.of("target", "machine-keys")));
     page = chromium.browser().newPage();
     page.setViewportSize(1366, 768);
-    page.setDefaultTimeout(PATIENCE_MILLIS);
+    page.setDefaultTimeout(Chromium.PATIENCE_MILLIS);
     page.onPageError(complaints::add);
     page.routeWebSocket(Pattern.compile("/account"), feed -> feed.send(ACCOUNT));
     String missing = "{\"missing\": [{\"symbol\": \"APPL\", \"text\": \"unknown symbol\"}]}";
