@@ -1,6 +1,7 @@
 package io.rialto.chaos.audit;
 
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * One thing that must hold after a run.
@@ -8,6 +9,24 @@ import java.util.Locale;
  * @param detail the figures behind it
  */
 public record Claim(boolean holds, String claim, String detail) {
+
+  private static final Map<String, String> LABELS =
+      Map.ofEntries(
+          Map.entry("none that was answered is lost", "no acknowledged command is lost"),
+          Map.entry("none was done twice", "no command was done twice"),
+          Map.entry("each read was true when it had to be", "each read met its consistency level"),
+          Map.entry("all of it could be looked at", "the whole history could be checked"),
+          Map.entry(
+              "after each fault all was whole again", "the cluster recovered from each fault"),
+          Map.entry(
+              "nodes did what each fault makes them do", "nodes reacted to each fault as expected"),
+          Map.entry("no node ended without a reason", "no node exited unexpectedly"),
+          Map.entry(
+              "every unknown outcome is known in the end", "every unknown outcome was resolved"),
+          Map.entry("enough was asked of it", "the run had enough operations"),
+          Map.entry("enough was broken", "the run had enough faults"),
+          Map.entry("in enough ways", "the run had enough kinds of faults"),
+          Map.entry("leaders lost their place", "the run had enough leader changes"));
 
   /**
    * Holds if nothing of these kinds was found.
@@ -28,9 +47,7 @@ public record Claim(boolean holds, String claim, String detail) {
 
   /** The claim as people read it. Programs match {@link #claim} in JSON, so its words are fixed. */
   public String printed() {
-    return claim
-        .replace("replicas hold the same", "replicas hold identical state")
-        .replace("was true when it had to be", "met its consistency level")
-        .replace("all of it could be looked at", "the whole history could be checked");
+    // That one claim begins with the number of replicas.
+    return LABELS.getOrDefault(claim, claim).replace("hold the same", "hold identical state");
   }
 }

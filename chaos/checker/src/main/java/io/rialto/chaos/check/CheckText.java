@@ -69,7 +69,8 @@ public final class CheckText {
               outcome.violationCount(),
               outcome.lost(),
               outcome.duplicated());
-      case UNKNOWN -> "UNKNOWN: no violation was found, but not all could be looked at";
+      case UNKNOWN ->
+          "UNKNOWN: no violation was found, but part of the history could not be checked";
     };
   }
 

@@ -47,9 +47,10 @@ public final class RunText {
         lettering.conclusion(report.judgement() == Judgement.PASS, words(report.judgement())));
     line(
         text,
-        " (%,d operations, %,d faults of %d %s, %.0f s, seed %d)",
+        " (%,d operations, %,d %s of %d %s, %.0f s, seed %d)",
         report.totals().operations(),
         report.faults().size(),
+        report.faults().size() == 1 ? "fault" : "faults",
         report.kinds(),
         report.kinds() == 1 ? "kind" : "kinds",
         report.elapsedMillis() / 1000.0,

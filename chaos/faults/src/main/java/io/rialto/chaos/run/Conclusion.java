@@ -109,7 +109,8 @@ final class Conclusion {
     List<String> bad = List.of(kinds);
     long found = problems.stream().filter(problem -> bad.contains(problem.kind())).count();
     long faults = figures.runFaults().size();
-    return new Claim(found == 0, claim, found == 0 ? count(faults) + " faults" : count(found));
+    String injected = count(faults) + (faults == 1 ? " fault" : " faults");
+    return new Claim(found == 0, claim, found == 0 ? injected : count(found));
   }
 
   private Claim inTime() {

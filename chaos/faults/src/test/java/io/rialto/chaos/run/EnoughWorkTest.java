@@ -35,6 +35,17 @@ class EnoughWorkTest {
     assertThat(failing(5_000, List.of(), 0)).doesNotContain("leaders lost their place");
   }
 
+  @Test
+  void theClaimsArePrintedInPlainWords() {
+    assertThat(EnoughWork.claims(QUOTA, KINDS, 0, List.of(), 0))
+        .extracting(Claim::printed)
+        .containsExactly(
+            "the run had enough operations",
+            "the run had enough faults",
+            "the run had enough kinds of faults",
+            "the run had enough leader changes");
+  }
+
   private static List<String> failing(long operations, List<RunFault> runFaults, int changes) {
     return EnoughWork.claims(QUOTA, KINDS, operations, runFaults, changes).stream()
         .filter(claim -> !claim.holds())
