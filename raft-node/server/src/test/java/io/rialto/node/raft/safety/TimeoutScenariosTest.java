@@ -14,7 +14,10 @@ class TimeoutScenariosTest extends Scenario {
     return Duration.ofMillis(200);
   }
 
-  /** Otherwise the slower write of its own vote replaces the later term on disk. */
+  /**
+   * Otherwise the candidate's own vote can replace the later one, in memory or on disk. The term in
+   * memory shows whether the request waits; on disk, the file's own lock would hide that here.
+   */
   @Test
   void aVoteForAnotherWaitsUntilTheCandidatesOwnIsWritten() {
     node.disk.stallOnce("move");
@@ -27,8 +30,10 @@ class TimeoutScenariosTest extends Scenario {
 
     CompletableFuture<Boolean> vote = peers.requestVote("n2", 7, leader.at(0));
 
-    assertThat(trace.awaitAtMost(TOO_EARLY, () -> node.durable().term() == 7)).isFalse();
+    assertThat(trace.awaitAtMost(TOO_EARLY, () -> node.server().getInfo().getCurrentTerm() == 7))
+        .isFalse();
     assertWaitsForTheDisk(vote);
+    assertThat(node.durable().term()).isGreaterThanOrEqualTo(7);
   }
 
   @Test
