@@ -40,6 +40,11 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>browser</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Runs clusters of broken nodes. -->
     <dependency>
       <groupId>io.rialto</groupId>

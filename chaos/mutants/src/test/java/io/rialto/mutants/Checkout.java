@@ -106,8 +106,18 @@ final class Checkout {
     return root.resolve(module).resolve("target/classes");
   }
 
+  /** Finds and loads tests as {@link #run} does, but executes none. */
+  TestReport load(List<String> tests) throws IOException, InterruptedException {
+    return run("loaded", null, tests, true);
+  }
+
   /** Runs tests in a process of its own, with a mutant's classes, or (null) with the built ones. */
   TestReport run(String name, Path broken, List<String> tests)
+      throws IOException, InterruptedException {
+    return run(name, broken, tests, false);
+  }
+
+  private TestReport run(String name, Path broken, List<String> tests, boolean isDryRun)
       throws IOException, InterruptedException {
     Path directory = Files.createDirectories(work.resolve(name));
     Path report = directory.resolve("report.txt");
@@ -117,6 +127,7 @@ final class Checkout {
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx512m",
+                "-Djunit.platform.execution.dryRun.enabled=" + isDryRun,
                 "-Dsimulation.seeds=" + SIMULATION_SEEDS,
                 "-XX:TieredStopAtLevel=1",
                 "-cp",

@@ -3,11 +3,13 @@ package io.rialto.mutants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +19,20 @@ class PatchesTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent().getParent();
 
   @TempDir Path work;
+
+  @Test
+  void everyNamedTestExistsAndLoads() throws Exception {
+    List<String> tests =
+        Mutant.chosen(Path.of("patches")).stream()
+            .flatMap(mutant -> mutant.tests().stream())
+            .distinct()
+            .toList();
+
+    TestReport report = new Checkout(ROOT, work).load(tests);
+
+    assertThat(report.trouble()).as(Files.readString(work.resolve("loaded/output.txt"))).isEmpty();
+    assertThat(report.failed()).isEmpty();
+  }
 
   @TestFactory
   Stream<DynamicTest> everyPatchFits() throws IOException {
