@@ -34,6 +34,14 @@ class PatchesTest {
     assertThat(report.failed()).isEmpty();
   }
 
+  @Test
+  void aTestClassThatDoesNotExistIsReported() throws Exception {
+    TestReport report = new Checkout(ROOT, work).load(List.of("io.rialto.NoSuchTest"));
+
+    assertThat(report.trouble()).isNotEmpty();
+    assertThat(work.resolve("loaded/output.txt")).content().contains("there is no test class");
+  }
+
   @TestFactory
   Stream<DynamicTest> everyPatchFits() throws IOException {
     List<Mutant> mutants = Mutant.chosen(Path.of("patches"));

@@ -37,21 +37,27 @@ public final class TestProcess {
 
   private static DiscoverySelector selector(String test) {
     int hash = test.indexOf('#');
-    return hash < 0 ? selectClass(test) : method(test.substring(0, hash), test.substring(hash + 1));
+    return hash < 0
+        ? selectClass(load(test))
+        : method(load(test.substring(0, hash)), test.substring(hash + 1));
   }
 
-  /** By name alone, whatever parameters it takes. */
-  private static DiscoverySelector method(String type, String name) {
+  /** JUnit's dry run would pass over a class that does not exist. */
+  private static Class<?> load(String type) {
     try {
-      Class<?> testClass = Class.forName(type);
-      return Stream.of(testClass.getDeclaredMethods())
-          .filter(method -> method.getName().equals(name))
-          .findFirst()
-          .map(method -> selectMethod(testClass, method))
-          .orElseThrow(() -> new IllegalArgumentException(type + " has no test " + name));
+      return Class.forName(type);
     } catch (ClassNotFoundException e) {
       throw new IllegalArgumentException("there is no test class " + type, e);
     }
+  }
+
+  /** By name alone, whatever parameters it takes. */
+  private static DiscoverySelector method(Class<?> type, String name) {
+    return Stream.of(type.getDeclaredMethods())
+        .filter(method -> method.getName().equals(name))
+        .findFirst()
+        .map(method -> selectMethod(type, method))
+        .orElseThrow(() -> new IllegalArgumentException(type.getName() + " has no test " + name));
   }
 
   private void run(List<DiscoverySelector> selectors) {
