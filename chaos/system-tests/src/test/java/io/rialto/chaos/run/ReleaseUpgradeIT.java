@@ -39,12 +39,27 @@ class ReleaseUpgradeIT {
   private static final Quota QUOTA = new Quota(300, 1, 1);
 
   @Test
+  void tradingSurvivesUpgradeRollbackAndUpgradeFrom16ac20f() throws Exception {
+    requirePass(release("16ac20f"), Optional.empty());
+  }
+
+  @Tag("extended")
+  @Tag("share-3")
+  @Test
+  void theBookstoreSurvivesUpgradeRollbackAndUpgradeFrom16ac20f() throws Exception {
+    Programs release = release("16ac20f");
+    requirePass(release, Optional.of(release.machine("bookstore")));
+  }
+
+  @Tag("extended")
+  @Tag("share-20")
+  @Test
   void tradingSurvivesUpgradeRollbackAndUpgradeFrom7d54067() throws Exception {
     requirePass(release("7d54067"), Optional.empty());
   }
 
   @Tag("extended")
-  @Tag("share-3")
+  @Tag("share-21")
   @Test
   void theBookstoreSurvivesUpgradeRollbackAndUpgradeFrom7d54067() throws Exception {
     Programs release = release("7d54067");

@@ -32,8 +32,8 @@ import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 
 /**
- * Upgrades three nodes under load, rolls them back, and upgrades them again. A release ignores what
- * this build records beside the log, so during the rollback it outdates those records in three
+ * Upgrades three nodes under load, rolls them back, and upgrades them again. A release may ignore
+ * what this build records beside the log, so during the rollback it outdates those records in three
  * ways: n1 truncates its log, n2 replaces its log with a snapshot, and n3 appends to its log and
  * purges it.
  */
@@ -60,12 +60,13 @@ final class UpgradeCycle implements Fault, FaultSource, AutoCloseable {
   private final ShortRun screen;
   private final NodeStatuses statuses;
   private final NodeOrders orders;
+  private final boolean releaseRecordsLogEnd;
   private volatile int storageFormat;
   private volatile boolean isSlow;
 
   /** The cluster runs the release, and the administrator is logged in. */
   UpgradeCycle(ProcessCluster cluster, Programs release, Programs current, ShortRun screen)
-      throws ClusterException {
+      throws IOException {
     this.cluster = cluster;
     this.release = release;
     this.current = current;
@@ -73,6 +74,7 @@ final class UpgradeCycle implements Fault, FaultSource, AutoCloseable {
     this.orders = new NodeOrders(cluster.file());
     this.statuses = new NodeStatuses(cluster.file());
     this.storageFormat = status("n1").getRowForm();
+    this.releaseRecordsLogEnd = hasRecordOfLogEnd("n1");
   }
 
   /** Only Ratis' own log shows a truncation. */
@@ -235,7 +237,9 @@ final class UpgradeCycle implements Fault, FaultSource, AutoCloseable {
     assertThat(process.info().commandLine().orElseThrow())
         .contains(build.installation().jar("raft-node").toString());
     requireNoDamageReport();
-    assertThat(hasRecordOfLogEnd(node)).as("%s has log-end", node).isEqualTo(build.equals(current));
+    assertThat(hasRecordOfLogEnd(node))
+        .as("%s has log-end", node)
+        .isEqualTo(releaseRecordsLogEnd || build.equals(current));
     awaitAnswers(ANSWERS_PER_STEP);
     long index = status(node).getAppliedLogIndex();
     patiently("equal hashes after entry " + index)
@@ -247,7 +251,7 @@ final class UpgradeCycle implements Fault, FaultSource, AutoCloseable {
                     && all.agrees());
   }
 
-  /** A release must delete the record: it may truncate the log to below it. */
+  /** A release before 0.2.0 must delete the record: it may truncate the log to below it. */
   private boolean hasRecordOfLogEnd(String node) throws IOException {
     try (Stream<Path> groups = Files.list(cluster.dataDirectory(node).resolve("raft"))) {
       return groups.anyMatch(group -> Files.exists(group.resolve("tmp/log-end")));
