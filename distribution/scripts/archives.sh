@@ -26,7 +26,7 @@ archives_are_current() {
   kept_sizes "$RIALTO_ARCHIVES" jsa | cmp -s - "$made" || return 1
   [ -z "$installed" ] || return 0
   # The flags are part of an archive.
-  for file in rialto $common_flags "$programs"/*.jar "$programs"/lib/*.jar; do
+  for file in rialto $common_flags "$files/jvm/by-version.sh" "$programs"/*.jar "$programs"/lib/*.jar; do
     # Every sh in use has -nt.
     # shellcheck disable=SC3013
     if [ "$file" -nt "$made" ]; then

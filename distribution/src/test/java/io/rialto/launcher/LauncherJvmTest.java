@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rialto.admin.cluster.JavaRuntime;
 import io.rialto.launcher.LauncherCheckout.Ended;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,6 +13,7 @@ import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
@@ -84,6 +86,57 @@ class LauncherJvmTest {
     assertThat(checkout.run(checkout.launcher("node")).output())
         .contains("raft-node.jar")
         .doesNotContain("SerialGC");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "17, false, false",
+    "17.0.2, false, false",
+    "17.0.11, false, false",
+    "17.0.13, false, true",
+    "17.0.20.1, false, true",
+    "21.0.2-internal, false, false",
+    "21.0.3, false, true",
+    "21.0.10, false, true",
+    "22, false, false",
+    "22.0.1, false, true",
+    "24.0.2, false, true",
+    "25, true, true",
+    "30-ea, true, true"
+  })
+  void aNodeGetsAFlagOnlyWhereItIsAProductOption(String jdk, boolean isCompact, boolean trims)
+      throws Exception {
+    LauncherCheckout other = LauncherCheckout.built(folder.resolve(jdk));
+    other.write("jdk/release", "JAVA_VERSION=\"" + jdk + "\"\n");
+    // Without this folder the launcher makes no archives.
+    other.write(".rialto/archives", "");
+
+    String ofLauncher = other.run(other.launcher("node")).output();
+    String ofCluster = JavaRuntime.versionFlags(Runtime.Version.parse(jdk)).toString();
+
+    for (String flags : List.of(ofLauncher, ofCluster)) {
+      assertThat(flags.contains("-XX:+UseCompactObjectHeaders")).as(flags).isEqualTo(isCompact);
+      assertThat(flags.contains("-XX:TrimNativeHeapInterval=30000")).as(flags).isEqualTo(trims);
+    }
+  }
+
+  /** Before adding one, start the first release of 17, of 21 and of each later JDK with it. */
+  @Test
+  void theFlagsForEveryJdkAreExperimentalInNone() throws IOException {
+    Path jvm = LauncherCheckout.ROOT.resolve("distribution/jvm");
+    List<String> lines = new ArrayList<>(Files.readAllLines(jvm.resolve("common.flags")));
+    lines.addAll(Files.readAllLines(jvm.resolve("server.flags")));
+
+    assertThat(lines)
+        .filteredOn(line -> line.startsWith("-XX:"))
+        .map(flag -> flag.replaceAll("-XX:[+-]?|=.*", ""))
+        .isSubsetOf(
+            "IgnoreUnrecognizedVMOptions",
+            "InlineSmallCode",
+            "ExitOnOutOfMemoryError",
+            "UsePerfData",
+            "MaxGCPauseMillis",
+            "G1PeriodicGCInterval");
   }
 
   @Test
