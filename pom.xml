@@ -1025,7 +1025,7 @@
       <id>microbench</id>
       <activation>
         <property>
-          <name>env.CI</name>
+          <name>env.RIALTO_CI</name>
         </property>
       </activation>
       <modules>

@@ -87,6 +87,6 @@ public final class BuiltPrograms {
 
   /** Whether {@code .ci/run} has installed what faults need: then none may be missing. */
   public static boolean everythingIsInstalled() {
-    return "true".equals(System.getenv("CI"));
+    return "true".equals(System.getenv("RIALTO_CI"));
   }
 }

@@ -19,7 +19,7 @@ final class DocumentedNginx implements AutoCloseable {
 
   /** {@code folder} has the certificate, and gets nginx's own files. */
   DocumentedNginx(Path folder, int port, int consolePort) throws IOException {
-    assumeTrue(Files.exists(PROGRAM) || "true".equals(System.getenv("CI")), "needs nginx");
+    assumeTrue(Files.exists(PROGRAM) || "true".equals(System.getenv("RIALTO_CI")), "needs nginx");
     String site =
         Files.readString(Path.of("../../docs/operating/console.md"))
             .replaceFirst("(?s).*```nginx\n(.*?)```.*", "$1")

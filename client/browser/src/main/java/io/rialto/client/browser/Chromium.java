@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * The system's Chromium, driven by what {@code npm install} brings here. Where one is missing the
- * tests are skipped with a line; in CI they fail.
+ * tests are skipped with a line; under {@code .ci/run} they fail.
  */
 public final class Chromium implements AutoCloseable {
 
@@ -70,7 +70,7 @@ public final class Chromium implements AutoCloseable {
         node.isPresent()
             && program.isPresent()
             && Files.exists(console().resolve(DRIVER).resolve("cli.js"));
-    if (!isThere && "true".equals(System.getenv("CI"))) {
+    if (!isThere && "true".equals(System.getenv("RIALTO_CI"))) {
       throw new AssertionError("CI installs Chromium, Node, and what package.json names");
     }
     assumeTrue(isThere, "needs Chromium, Node, and npm install in client/console");
