@@ -157,7 +157,7 @@ public final class RaftNode implements AutoCloseable {
             membership,
             upkeep,
             failStop,
-            DirectoryMark.diverged(directory)::set,
+            directory,
             DirectoryMark.removed(directory)::set,
             received,
             this::leadershipChanged);

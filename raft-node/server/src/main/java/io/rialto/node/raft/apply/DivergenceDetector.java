@@ -3,12 +3,13 @@ package io.rialto.node.raft.apply;
 import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Standing;
+import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Membership;
 import io.rialto.proto.log.HashReport;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Halts a replica whose state differs from the others', before it applies or answers anything else.
@@ -18,25 +19,25 @@ final class DivergenceDetector {
   private final HashJury jury;
   private final HostedMachine blueprint;
   private final AppliedEntries applied;
-  private final Consumer<String> diverged;
+  private final DirectoryMark diverged;
   private final Runnable flush;
   private final FailStop failStop;
 
   /**
-   * @param diverged keeps the node out for good, with the reason
+   * @param directory the node's data directory
    * @param flush writes the rows to disk
    */
   DivergenceDetector(
       Membership membership,
       HostedMachine blueprint,
       AppliedEntries applied,
-      Consumer<String> diverged,
+      Path directory,
       Runnable flush,
       FailStop failStop) {
     this.jury = new HashJury(membership.nodeId(), membership::ids);
     this.blueprint = blueprint;
     this.applied = applied;
-    this.diverged = diverged;
+    this.diverged = DirectoryMark.diverged(directory);
     this.flush = flush;
     this.failStop = failStop;
   }
@@ -56,7 +57,7 @@ final class DivergenceDetector {
   void haltIf(String verdict, Standing standing) {
     if (verdict != null) {
       String reason = verdict + blueprint.code().map(jar -> likelyCause(jar, standing)).orElse("");
-      diverged.accept(reason);
+      diverged.set(reason);
       // No replay gives these rows again, and inspection and recovery need them.
       flush.run();
       failStop.halt(ExitCode.DIVERGED, reason, null);

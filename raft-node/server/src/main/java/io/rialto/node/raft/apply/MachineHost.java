@@ -40,6 +40,7 @@ import io.rialto.proto.log.LogEntry;
 import io.rialto.ratis.PatchContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -112,7 +113,7 @@ public final class MachineHost extends BaseStateMachine
   private volatile boolean hasGap;
 
   /**
-   * @param diverged keeps the node out for good, with the reason
+   * @param directory the node's data directory
    * @param received what the machine gets of an entry: the same, but in tests that corrupt a
    *     replica
    */
@@ -126,7 +127,7 @@ public final class MachineHost extends BaseStateMachine
       Membership membership,
       Upkeep upkeep,
       FailStop failStop,
-      Consumer<String> diverged,
+      Path directory,
       Consumer<String> removed,
       UnaryOperator<Entry> received,
       Runnable leadershipChanged) {
@@ -139,7 +140,7 @@ public final class MachineHost extends BaseStateMachine
     this.gate = gate;
     this.membership = membership;
     this.divergence =
-        new DivergenceDetector(membership, blueprint, applied, diverged, this::flush, failStop);
+        new DivergenceDetector(membership, blueprint, applied, directory, this::flush, failStop);
     this.shutdown = new RatisShutdown(this::division, membership, removed, failStop);
     this.upkeep = upkeep;
     this.failStop = failStop;
