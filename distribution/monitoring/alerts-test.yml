@@ -249,6 +249,22 @@ tests:
       - alertname: RialtoNodeSick
         eval_time: 3m
 
+  - name: a dispute is reported at once, and by one alert only
+    interval: 1m
+    input_series:
+      - series: rialto_problem{job="rialto", instance="n1", cause="disputed"}
+        values: 0 1 1 1
+    alert_rule_test:
+      - alertname: RialtoHashesDiffer
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: rialto, instance: n1, cause: disputed}
+            exp_annotations:
+              summary: n1 refuses commands because the voters' state hashes differ
+              runbook: docs/operating/metrics.md#alerts
+      - alertname: RialtoNodeSick
+        eval_time: 3m
+
   - name: a halt by a move is reported at once, unchecked orders after five minutes
     interval: 1m
     input_series:

@@ -41,8 +41,16 @@ groups:
           summary: "{{ $labels.instance }} has damaged files"
           runbook: docs/operating/metrics.md#alerts
 
+      - alert: RialtoHashesDiffer
+        expr: rialto_problem{cause="disputed"} == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} refuses commands because the voters' state hashes differ"
+          runbook: docs/operating/metrics.md#alerts
+
       - alert: RialtoNodeSick
-        expr: rialto_problem{cause!="damaged"} == 1
+        expr: rialto_problem{cause!~"damaged|disputed"} == 1
         for: 1m
         labels:
           severity: warning

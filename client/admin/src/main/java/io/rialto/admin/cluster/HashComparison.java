@@ -23,6 +23,11 @@ public record HashComparison(long logIndex, Map<String, ByteString> hashes) {
         && hashes.values().stream().noneMatch(ByteString::isEmpty);
   }
 
+  /** Whether two nodes gave different hashes, which proves a divergence. */
+  public boolean differs() {
+    return hashes.values().stream().filter(hash -> !hash.isEmpty()).distinct().count() > 1;
+  }
+
   /** A node's hash in hexadecimal digits, empty if it gave none. */
   public String hex(String node) {
     return HexFormat.of().formatHex(hashes.getOrDefault(node, ByteString.EMPTY).toByteArray());

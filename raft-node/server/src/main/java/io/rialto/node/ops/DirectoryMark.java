@@ -35,6 +35,11 @@ public final class DirectoryMark {
     return new DirectoryMark(dataDirectory.resolve("LOG_INCOMPLETE"));
   }
 
+  /** Of a node whose state is an unconfirmed snapshot. It starts, but reports no state hash. */
+  public static DirectoryMark copied(Path dataDirectory) {
+    return new DirectoryMark(dataDirectory.resolve("STATE_COPIED"));
+  }
+
   public void clear() throws IOException {
     DurableFiles.delete(file);
   }

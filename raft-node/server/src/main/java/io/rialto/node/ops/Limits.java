@@ -271,6 +271,18 @@ public final class Limits {
   /** Reports in one log entry; each is about 60 bytes. */
   public static final int ENTRY_HASH_REPORTS_MAX = 32;
 
+  /** Log indexes whose reports a node keeps; a disputed one is never dropped. */
+  public static final int HASH_INDEXES_MAX = 64;
+
+  /**
+   * Steady time without a dispute after which an installed snapshot counts as confirmed. Several
+   * rounds of reports, so that a divergence in the snapshot has become a dispute by then.
+   */
+  public static final long COPY_UNCONFIRMED_MILLIS = 30_000;
+
+  /** When to send again while the voters' hashes are in dispute. */
+  public static final int RETRY_DISPUTE_MILLIS = 1_000;
+
   // Quotes.
 
   /** A quote counts for this long, inclusive (trading rules, "Sixty seconds"). */

@@ -17,7 +17,8 @@ public record Problem(Cause cause, String detail) {
     SLOW_CPU,
     CLOCK_SKEW,
     LOG_TIME_AHEAD,
-    ARCHIVE;
+    ARCHIVE,
+    DISPUTED;
 
     /** For example {@code slow-disk}. */
     public String label() {

@@ -15,6 +15,7 @@ import io.rialto.node.raft.ratis.EntryMessage;
 import io.rialto.node.raft.ratis.Submissions;
 import io.rialto.proto.cluster.ClockReading;
 import io.rialto.proto.cluster.Fitness;
+import io.rialto.proto.log.HashReport;
 import io.rialto.proto.log.LogEntry;
 import java.io.IOException;
 import java.util.List;
@@ -166,6 +167,16 @@ final class RatisMachine implements ReplicatedMachine {
   @Override
   public Standing standing() {
     return host.standing();
+  }
+
+  @Override
+  public Optional<HashDispute> dispute() {
+    return host.divergence().dispute();
+  }
+
+  @Override
+  public List<HashReport> reportsWith(HashReport due) {
+    return host.divergence().reportsWith(due);
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.rialto.node.ops.Member;
 import io.rialto.node.raft.jars.TakeoverGate;
 import io.rialto.proto.cluster.ClockReading;
 import io.rialto.proto.cluster.Fitness;
+import io.rialto.proto.log.HashReport;
 import io.rialto.proto.log.LogEntry;
 import java.util.List;
 import java.util.Optional;
@@ -83,6 +84,16 @@ public interface ReplicatedMachine {
   /** Where the state machine stands. On a real node it never waits for a rule to return. */
   default Standing standing() {
     return withMachine(Chassis::standing);
+  }
+
+  /** As of the entries that this node has applied. Never blocks. */
+  default Optional<HashDispute> dispute() {
+    return Optional.empty();
+  }
+
+  /** What this node reports when a report is due: possibly more, or nothing. The apply thread. */
+  default List<HashReport> reportsWith(HashReport due) {
+    return List.of(due);
   }
 
   /** Empty unless the state machine is a jar. */

@@ -136,6 +136,11 @@ public final class EntryBuilder {
     entry.addHashReports(report);
   }
 
+  /** Puts reports from earlier entries in front of the new ones, which may replace them. */
+  void repeat(List<HashReport> reports) {
+    reports.forEach(report -> entry.addHashReports(0, report));
+  }
+
   /** The operations, in the order of their results. */
   List<Waiting> operations() {
     List<Waiting> operations = new ArrayList<>(count);

@@ -1,6 +1,7 @@
 package io.rialto.node.sequencer;
 
 import io.rialto.node.ops.Limits;
+import io.rialto.node.raft.HashDispute;
 import io.rialto.proto.shape.Throttling;
 import io.rialto.proto.trading.Leader;
 import io.rialto.proto.trading.ResultCode;
@@ -67,6 +68,10 @@ public record Refusal(
 
   static Refusal diskLow(String message) {
     return new Refusal(ResultCode.UNAVAILABLE, message, Limits.RETRY_DISK_MILLIS, null);
+  }
+
+  public static Refusal disputed(HashDispute dispute) {
+    return new Refusal(ResultCode.UNAVAILABLE, dispute.reason(), Limits.RETRY_DISPUTE_MILLIS, null);
   }
 
   /** For what stood behind a command of the same user that was sent back. */

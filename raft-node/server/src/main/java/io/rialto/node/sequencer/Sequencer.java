@@ -288,9 +288,13 @@ public final class Sequencer implements AutoCloseable {
   }
 
   private void enqueue(List<Waiting> operations) {
-    String closed = gate.get();
-    if (takesCommands() && closed != null) {
-      Refusal refusal = Refusal.diskLow(closed);
+    Optional<Refusal> closed =
+        machine
+            .dispute()
+            .map(Refusal::disputed)
+            .or(() -> Optional.ofNullable(gate.get()).map(Refusal::diskLow));
+    if (takesCommands() && closed.isPresent()) {
+      Refusal refusal = closed.get();
       Map<Boolean, List<Waiting>> byNeed =
           operations.stream().collect(Collectors.partitioningBy(Waiting::isNeededToOperate));
       answers.sendBack(byNeed.get(false), refusal, refusal);
@@ -422,6 +426,11 @@ public final class Sequencer implements AutoCloseable {
   }
 
   private void submit(EntryBuilder built) {
+    // A node that has skipped the reports learns of the dispute from any entry, before it can lead.
+    // An entry in flight may end the dispute, and then it must not be repeated.
+    if (inFlight.isEmpty()) {
+      machine.dispute().ifPresent(dispute -> built.repeat(dispute.reports()));
+    }
     EntryInFlight entry =
         EntryInFlight.of(
             ++entriesSubmitted, term, built, built.carriesJar() ? List.of() : takeBarriers());

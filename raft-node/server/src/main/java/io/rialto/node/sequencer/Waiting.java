@@ -86,7 +86,10 @@ public record Waiting(
     return operation.getSessionCommand().getSession();
   }
 
-  /** Whether it goes on when the disk is low: without it nobody could read, back up or revoke. */
+  /**
+   * Whether it goes on when the disk is low or hashes are in dispute: without it nobody could read,
+   * back up or revoke.
+   */
   boolean isNeededToOperate() {
     return switch (operation.getOperationCase()) {
       case LOG_IN, LOG_OUT, SET_PASSWORD, PUT_USER, SET_CODE, SET_ACCESS, CLOSE, RECOVER_ACCESS ->

@@ -20,6 +20,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -49,6 +50,8 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
   private volatile boolean away;
   private volatile boolean replaying;
   private volatile boolean logShowsOpen;
+  private volatile Optional<HashDispute> dispute = Optional.empty();
+  private volatile boolean isReadReplica;
   private long index;
 
   private record Submitted(long term, LogEntry entry, CompletableFuture<EntryResult> result) {}
@@ -145,6 +148,24 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
 
   public void setLogShowsOpen(boolean showsOpen) {
     logShowsOpen = showsOpen;
+  }
+
+  public void setDispute(Optional<HashDispute> open) {
+    dispute = open;
+  }
+
+  @Override
+  public Optional<HashDispute> dispute() {
+    return dispute;
+  }
+
+  public void becomeReadReplica() {
+    isReadReplica = true;
+  }
+
+  @Override
+  public boolean isReadReplica() {
+    return isReadReplica;
   }
 
   private void requireOpen() {

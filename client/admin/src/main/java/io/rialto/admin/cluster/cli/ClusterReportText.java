@@ -229,7 +229,10 @@ final class ClusterReportText {
                 + report.hashes().hashes().size()
                 + " that answer hold identical state at log index "
                 + at
-            : "the nodes' state hashes could not be shown to match at log index " + at;
+            : "the nodes' state hashes "
+                + (report.hashes().differs() ? "differ" : "could not be shown to match")
+                + " at log index "
+                + at;
     String sick =
         report.nodes().stream()
             .filter(node -> !node.problems().isEmpty())

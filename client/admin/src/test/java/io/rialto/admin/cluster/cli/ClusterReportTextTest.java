@@ -78,16 +78,27 @@ class ClusterReportTextTest {
         .isEqualTo("[{\"cause\":\"a-later-cause\",\"detail\":\"100% broken\"}]");
   }
 
+  @Test
+  void twoHashesForOneIndexAreSaidToDifferButAForgottenOneIsNot() {
+    ByteString hash = ByteString.copyFrom(new byte[32]);
+    HashComparison two = new HashComparison(7, Map.of("n1", hash, "n2", hash.substring(1)));
+    HashComparison one = new HashComparison(7, Map.of("n1", hash, "n2", ByteString.EMPTY));
+
+    assertThat(ClusterReportText.table(report(Optional.of("n1"), two)))
+        .contains("hashes differ at log index 7");
+    assertThat(report(Optional.of("n1"), two).isHealthy()).isFalse();
+    assertThat(ClusterReportText.table(report(Optional.of("n1"), one)))
+        .contains("could not be shown to match");
+  }
+
   private static ClusterReport report(Optional<String> leader, ClusterReport.Node... nodes) {
-    return new ClusterReport(
-        "c1",
-        leader,
-        0,
-        new HashComparison(1, Map.of("n1", ByteString.copyFrom(new byte[32]))),
-        List.of(nodes),
-        null,
-        null,
-        Optional.empty());
+    return report(
+        leader, new HashComparison(1, Map.of("n1", ByteString.copyFrom(new byte[32]))), nodes);
+  }
+
+  private static ClusterReport report(
+      Optional<String> leader, HashComparison hashes, ClusterReport.Node... nodes) {
+    return new ClusterReport("c1", leader, 0, hashes, List.of(nodes), null, null, Optional.empty());
   }
 
   private static ClusterReport.Node node(String id, NodeStatus status) {

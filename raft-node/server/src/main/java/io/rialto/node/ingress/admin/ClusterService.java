@@ -55,6 +55,7 @@ import io.rialto.proto.cluster.UpgradeRowsRequest;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
@@ -97,6 +98,11 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
     ingress = serving;
     node.monitor().problems().add(serving.clockProblems()::current);
     node.monitor().problems().add(serving.archive()::problem);
+    node.monitor().problems().add(this::dispute);
+  }
+
+  private Optional<Problem> dispute() {
+    return node.machine().dispute().map(open -> new Problem(Problem.Cause.DISPUTED, open.reason()));
   }
 
   @Override

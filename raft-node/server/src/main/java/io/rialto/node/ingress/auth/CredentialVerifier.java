@@ -95,7 +95,7 @@ public final class CredentialVerifier {
 
   private CompletableFuture<User> whenCurrent(Supplier<CompletableFuture<User>> look) {
     return reads
-        .whenCurrent()
+        .afterBarrier()
         .thenComposeAsync(current -> look.get(), Context.current().fixedContextExecutor(threads));
   }
 

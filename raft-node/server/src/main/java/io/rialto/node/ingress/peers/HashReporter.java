@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.ops.Limits;
+import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.sequencer.Leaders;
 import io.rialto.node.sequencer.Sequencer;
 import io.rialto.proto.cluster.HashReportReply;
@@ -26,13 +27,19 @@ import org.slf4j.LoggerFactory;
 public final class HashReporter {
   private static final Logger LOG = LoggerFactory.getLogger(HashReporter.class);
 
+  private final ReplicatedMachine machine;
   private final Sequencer sequencer;
   private final Leaders leaders;
   private final NodeConnections connections;
   private long indexBefore = -1;
   private long logTimeBefore;
 
-  public HashReporter(Sequencer sequencer, Leaders leaders, NodeConnections connections) {
+  public HashReporter(
+      ReplicatedMachine machine,
+      Sequencer sequencer,
+      Leaders leaders,
+      NodeConnections connections) {
+    this.machine = machine;
     this.sequencer = sequencer;
     this.leaders = leaders;
     this.connections = connections;
@@ -48,7 +55,13 @@ public final class HashReporter {
     logTimeBefore = result.logTimeMillis();
     // Only voters' reports count. Every node compares its own hash with them.
     if (due && !leaders.isReadReplica()) {
-      report(result.index(), result.hash());
+      HashReport own =
+          HashReport.newBuilder()
+              .setNodeId(leaders.nodeId())
+              .setLogIndex(result.index())
+              .setHash(ByteString.copyFrom(result.hash()))
+              .build();
+      machine.reportsWith(own).forEach(this::report);
     }
   }
 
@@ -56,25 +69,19 @@ public final class HashReporter {
     return before / step != now / step;
   }
 
-  private void report(long index, byte[] hash) {
-    ByteString bytes = ByteString.copyFrom(hash);
+  private void report(HashReport report) {
     Optional<Leader> elsewhere = leaders.elsewhere();
     if (elsewhere.isEmpty()) {
-      sequencer.report(
-          HashReport.newBuilder()
-              .setNodeId(leaders.nodeId())
-              .setLogIndex(index)
-              .setHash(bytes)
-              .build());
+      sequencer.report(report);
       return;
     }
     PeersGrpc.newStub(connections.peer(elsewhere.get().getNodeId()))
         .withDeadlineAfter(Limits.HASH_REPORT_MILLIS, TimeUnit.MILLISECONDS)
         .reportHash(
             HashReportRequest.newBuilder()
-                .setNodeId(leaders.nodeId())
-                .setLogIndex(index)
-                .setHash(bytes)
+                .setNodeId(report.getNodeId())
+                .setLogIndex(report.getLogIndex())
+                .setHash(report.getHash())
                 .build(),
             new Unanswered());
   }

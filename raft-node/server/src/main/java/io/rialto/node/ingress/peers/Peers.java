@@ -23,7 +23,7 @@ public record Peers(
 
   /** From now on they hear of this node's hashes, of a lost leader and of jar takeovers. */
   public void keepInformed(Sequencer sequencer) {
-    machine.onApplied(new HashReporter(sequencer, leaders, connections)::applied);
+    machine.onApplied(new HashReporter(machine, sequencer, leaders, connections)::applied);
     machine.onLeaderLost(new LossTeller(leaders, connections)::tell);
     machine
         .takeoverGate()

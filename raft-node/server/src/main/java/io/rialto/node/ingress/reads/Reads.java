@@ -213,16 +213,34 @@ public final class Reads {
 
   /**
    * Completes when the state here holds everything that was acknowledged before this call. Fails
-   * with {@link RefusedException} unless this node leads.
+   * with {@link RefusedException} unless this node leads, and while hashes are in dispute.
    */
   public CompletableFuture<Void> whenCurrent() {
+    return unlessDisputed(this::afterBarrier);
+  }
+
+  /** The same, also during a dispute: operators must be able to log in to end it. */
+  public CompletableFuture<Void> afterBarrier() {
     return bounded(sequencer::barrier);
+  }
+
+  /** The first check saves a log entry; the second sees a dispute that the barrier has brought. */
+  private CompletableFuture<Void> unlessDisputed(Supplier<CompletableFuture<Void>> barrier) {
+    return undisputed().thenCompose(none -> barrier.get()).thenCompose(reached -> undisputed());
+  }
+
+  private CompletableFuture<Void> undisputed() {
+    return machine
+        .dispute()
+        .map(dispute -> refused(Refusal.disputed(dispute)))
+        .orElseGet(() -> CompletableFuture.completedFuture(null));
   }
 
   /** Completes when the state here is what the consistency asks for. */
   private CompletableFuture<Void> reach(Consistency consistency, long minLogIndex) {
     return switch (consistency) {
-      case STRICT -> machine.isReadReplica() ? whenBehindBarrier() : whenCurrent();
+      case STRICT ->
+          machine.isReadReplica() ? unlessDisputed(this::whenBehindBarrier) : whenCurrent();
       case SESSION -> whenSeen(minLogIndex);
       case STALE -> CompletableFuture.completedFuture(null);
       case UNRECOGNIZED -> refused(Refusal.invalid("the consistency is not known"));
@@ -268,7 +286,7 @@ public final class Reads {
   public CompletableFuture<Boolean> isInLog(long index) {
     return !sequencer.leading() || index <= appliedIndex()
         ? whenApplied(index).thenApply(applied -> true)
-        : whenCurrent().thenApply(applied -> index <= appliedIndex());
+        : afterBarrier().thenApply(applied -> index <= appliedIndex());
   }
 
   private long appliedIndex() {

@@ -7,21 +7,39 @@ import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.raft.HashDispute;
 import io.rialto.proto.log.HashReport;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Halts a replica whose state differs from the others', before it applies or answers anything else.
- * Runs on the apply thread.
+ * While no majority says which replica that is, it keeps the {@link HashDispute}. Thread-safe.
  */
-final class DivergenceDetector {
+public final class DivergenceDetector {
+  private static final Logger LOG = LoggerFactory.getLogger(DivergenceDetector.class);
+
+  private final DisputeFile stored;
+  private final CopiedState copy;
   private final HashJury jury;
   private final HostedMachine blueprint;
   private final AppliedEntries applied;
   private final DirectoryMark diverged;
   private final Runnable flush;
   private final FailStop failStop;
+
+  /**
+   * The lowest index for which another hash than this replica's was heard since its last report.
+   */
+  private long contradictedIndex = Long.MAX_VALUE;
 
   /**
    * @param directory the node's data directory
@@ -35,6 +53,8 @@ final class DivergenceDetector {
       Runnable flush,
       FailStop failStop) {
     this.jury = new HashJury(membership.nodeId(), membership::ids);
+    this.stored = new DisputeFile(directory);
+    this.copy = new CopiedState(directory);
     this.blueprint = blueprint;
     this.applied = applied;
     this.diverged = DirectoryMark.diverged(directory);
@@ -42,15 +62,97 @@ final class DivergenceDetector {
     this.failStop = failStop;
   }
 
+  /** The state has been opened, at a start or after an install. */
+  synchronized void loaded(Standing standing) throws IOException {
+    copy.loaded(standing);
+    stored.read();
+    stored.dispute().ifPresent(jury::resume);
+    stored.dispute().ifPresent(open -> LOG.error("{}", open.reason()));
+  }
+
+  /**
+   * The leader's snapshot is about to replace the state. If a dispute is still open, the leader's
+   * next entry says so.
+   */
+  synchronized void installing() {
+    try {
+      copy.installing();
+      stored.delete();
+      jury.forget();
+    } catch (IOException | UncheckedIOException e) {
+      failStop.halt(ExitCode.STORE, "the install of a snapshot cannot be recorded", e);
+    }
+  }
+
   /** Compares the hashes that an entry reports with this replica's. */
-  void compare(List<HashReport> reports, Standing standing) {
+  synchronized void compare(List<HashReport> reports, Standing standing) {
+    if (reports.isEmpty() && !copy.isUnconfirmed()) {
+      return;
+    }
     for (HashReport report : reports) {
       long index = report.getLogIndex();
-      haltIf(
-          jury.hear(
-              report.getNodeId(), index, report.getHash().toByteArray(), applied.hashAt(index)),
-          standing);
+      byte[] hash = report.getHash().toByteArray();
+      byte[] own = ownHashAt(index);
+      haltIf(jury.hear(report.getNodeId(), index, hash, own), standing);
+      if (own != null && !Arrays.equals(own, hash)) {
+        contradictedIndex = Math.min(contradictedIndex, index);
+      }
     }
+    try {
+      store(jury.dispute());
+      copy.confirmIfDue(jury.agreedIndex(), dispute().isPresent(), standing);
+    } catch (IOException e) {
+      failStop.halt(ExitCode.STORE, "a comparison of state hashes cannot be recorded", e);
+    }
+  }
+
+  private void store(Optional<HashDispute> now) throws IOException {
+    Optional<HashDispute> before = stored.dispute();
+    if (now.equals(before)) {
+      return;
+    }
+    if (now.isEmpty()) {
+      stored.delete();
+      LOG.info("the dispute about log index {} has ended", before.orElseThrow().logIndex());
+      return;
+    }
+    stored.write(now.get(), ownHashAt(now.get().logIndex()));
+    if (before.isEmpty()) {
+      LOG.error("{}", now.get().reason());
+    }
+  }
+
+  /** Null unless this replica has computed it, and still knows it. */
+  private byte[] ownHashAt(long index) {
+    byte[] recent = copy.covers(index) ? null : applied.hashAt(index);
+    return recent == null ? stored.ownHashAt(index) : recent;
+  }
+
+  /** Never blocks. */
+  public Optional<HashDispute> dispute() {
+    return stored.dispute();
+  }
+
+  /**
+   * What this node reports when {@code due} is due. A dispute waits for reports of its own index,
+   * which may have been lost, or heard by another node before its restart. So this node repeats its
+   * hash wherever it is contradicted, with the majority that it knows for it.
+   */
+  public synchronized List<HashReport> reportsWith(HashReport due) {
+    if (copy.isUnconfirmed()) {
+      return List.of();
+    }
+    Set<HashReport> reports = new LinkedHashSet<>();
+    for (long index : List.of(dispute().map(HashDispute::logIndex).orElse(0L), contradictedIndex)) {
+      byte[] own = ownHashAt(index);
+      if (own != null) {
+        reports.add(HashJury.report(due.getNodeId(), index, own));
+        reports.addAll(jury.majorityAt(index));
+      }
+    }
+    contradictedIndex = Long.MAX_VALUE;
+    reports.add(due);
+    return List.copyOf(reports);
   }
 
   /** Does nothing if the verdict is null. */

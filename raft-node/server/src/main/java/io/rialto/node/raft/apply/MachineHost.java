@@ -232,6 +232,7 @@ public final class MachineHost extends BaseStateMachine
     lock.lock();
     try {
       pausedNanos = System.nanoTime();
+      divergence.installing();
       getLifeCycle().transition(LifeCycle.State.PAUSING);
       getLifeCycle().transition(LifeCycle.State.PAUSED);
     } finally {
@@ -300,6 +301,7 @@ public final class MachineHost extends BaseStateMachine
       snapshots.publish(newest);
     }
     standing = opened.machine().standing();
+    divergence.loaded(standing);
     hasGap = false;
     state = opened;
     if (newest != null) {
@@ -598,6 +600,10 @@ public final class MachineHost extends BaseStateMachine
 
   public AppliedEntries applied() {
     return applied;
+  }
+
+  public DivergenceDetector divergence() {
+    return divergence;
   }
 
   public SuccessionWatch succession() {

@@ -26,7 +26,8 @@ public final class FitnessMonitor implements AutoCloseable {
       Set.of(Cause.DAMAGED, Cause.SLOW_DISK, Cause.SLOW_CPU);
 
   /** These concern the whole cluster, and say nothing against a successor. */
-  private static final Set<Cause> SHARED = Set.of(Cause.ARCHIVE, Cause.LOG_TIME_AHEAD);
+  private static final Set<Cause> SHARED =
+      Set.of(Cause.ARCHIVE, Cause.LOG_TIME_AHEAD, Cause.DISPUTED);
 
   private final Problems problems;
   private final Peers peers;
