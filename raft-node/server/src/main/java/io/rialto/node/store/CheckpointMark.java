@@ -45,6 +45,7 @@ public final class CheckpointMark {
 
   private static <T> T open(Path directory, BiFunction<RocksDB, StateReader, T> reader)
       throws IOException {
+    ManifestRecords.requireKnownTypes(directory);
     try {
       return look(directory, reader);
     } catch (RocksDBException e) {

@@ -149,10 +149,8 @@ public final class CheckpointVerifier {
 
   /** Direct I/O tests the disk instead of the page cache, but not every file system has it. */
   private static Optional<String> read(Path table, boolean direct) {
-    try (Options options = new Options().setUseDirectReads(direct);
-        SstFileReader reader = new SstFileReader(options)) {
-      reader.open(table.toString());
-      reader.verifyChecksum();
+    try {
+      requireIntact(table, direct);
       return Optional.empty();
     } catch (RocksDBException e) {
       if (Corruption.caused(e)) {
@@ -162,6 +160,16 @@ public final class CheckpointVerifier {
         return read(table, false);
       }
       throw new StoreException("cannot read " + table, e);
+    }
+  }
+
+  /** Checks every block of an SST, also those of its filter. */
+  static void requireIntact(Path table, boolean direct) throws RocksDBException {
+    try (NativeResources resources = new NativeResources()) {
+      Options options = RocksOptions.forVerifying(resources).setUseDirectReads(direct);
+      SstFileReader reader = resources.add(new SstFileReader(options));
+      reader.open(table.toString());
+      reader.verifyChecksum();
     }
   }
 }

@@ -10,6 +10,7 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
+import org.rocksdb.Options;
 import org.rocksdb.WriteBufferManager;
 
 /**
@@ -57,6 +58,9 @@ final class RocksOptions {
   /** Of a memtable, for a filter that spares most looks into it for keys that it does not have. */
   private static final double MEMTABLE_FILTER_SHARE = 0.05;
 
+  /** A cache of 1 MB: a verifier reads no block twice. */
+  private static final StoreOptions VERIFYING = new StoreOptions(1L << 20, 1L << 20, 1, 1);
+
   private final StoreOptions options;
   private final NativeResources resources;
   private final LRUCache blockCache;
@@ -65,6 +69,17 @@ final class RocksOptions {
     this.options = options;
     this.resources = resources;
     blockCache = resources.add(new LRUCache(options.blockCacheBytes(), CACHE_SHARD_BITS));
+  }
+
+  /**
+   * For reading one table. RocksDB checks the partitions of a filter only while it opens a table
+   * with the filter's policy, and only those that are not cached, so the cache is a new one.
+   */
+  static Options forVerifying(NativeResources resources) {
+    // The first object loads RocksDB's native code, which a cache would not do.
+    DBOptions database = resources.add(new DBOptions());
+    RocksOptions own = new RocksOptions(VERIFYING, resources);
+    return resources.add(new Options(database, own.family()));
   }
 
   DBOptions database() {

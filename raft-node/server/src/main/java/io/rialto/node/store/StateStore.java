@@ -17,6 +17,7 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -122,6 +123,7 @@ public final class StateStore implements AutoCloseable {
       Path directory, StoreOptions options, Consumer<StoreException> failed) {
     // Does nothing where NativeLibrary has chosen the place.
     RocksDB.loadLibrary();
+    ManifestRecords.requireKnownTypes(directory);
     try {
       return new StateStore(directory, options, failed);
     } catch (RocksDBException e) {
@@ -413,7 +415,15 @@ public final class StateStore implements AutoCloseable {
   /** Reads every block of every file, and throws if the checksum of one is wrong. */
   public void verify() {
     try {
-      database.verifyChecksum();
+      // RocksDB's own verifyChecksum skips filters. No compaction may delete a listed file.
+      database.disableFileDeletions();
+      try {
+        for (LiveFileMetaData table : database.getLiveFilesMetaData()) {
+          CheckpointVerifier.requireIntact(Path.of(table.path(), table.fileName()), false);
+        }
+      } finally {
+        database.enableFileDeletions();
+      }
     } catch (RocksDBException e) {
       throw new StoreException("the state's files are damaged", e);
     }

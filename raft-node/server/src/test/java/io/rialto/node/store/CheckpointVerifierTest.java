@@ -2,8 +2,11 @@ package io.rialto.node.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.primitives.Ints;
+import io.rialto.node.BitFlips;
 import io.rialto.node.FileFault;
 import io.rialto.node.machine.rows.Table;
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
@@ -13,6 +16,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -20,11 +25,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Damage in real RocksDB files is found, and told apart from other failures. */
 @Tag("P7")
 class CheckpointVerifierTest {
   private static final byte[] KEY = {1};
+  private static final int FLIPS = Integer.getInteger("rialto.flips", 200);
+  private static final int LOADS = FLIPS / 8;
+  private static final int FOOTER_BYTES = 53;
 
   @TempDir Path directory;
   private final List<Long> read = new ArrayList<>();
@@ -86,6 +95,98 @@ class CheckpointVerifierTest {
         .asString()
         .contains(snapshot.directory().toString(), file(".sst").getFileName().toString())
         .doesNotContain("scratch");
+  }
+
+  /** Compacted, because RocksDB reads the filters of flushed files whenever it opens them. */
+  private Path largeTable() throws IOException {
+    try (StateStore store = open(true)) {
+      for (int row = 0; row < 8_000; row++) {
+        byte[] key = Ints.toByteArray(row);
+        store.write(rows -> rows.write(Table.ACCOUNTS, key, key));
+      }
+      store.flush();
+      store.compact(new RowRange(Table.ACCOUNTS, new byte[0], new byte[] {2}));
+      snapshot = snapshots.create(1, 3, store::checkpoint);
+    }
+    return Collections.max(snapshot.files(), Comparator.comparing(file -> file.toFile().length()));
+  }
+
+  private boolean isReported() throws IOException {
+    return !verifier().faults(snapshot).isEmpty();
+  }
+
+  @Test
+  void aFlippedBitAnywhereInALargeTableIsReported() throws IOException {
+    Path table = largeTable();
+    long size = Files.size(table);
+
+    assertThat(BitFlips.failing(table, 0, size, FLIPS, this::isReported)).isEmpty();
+    assertThat(
+            BitFlips.failing(table, size - FOOTER_BYTES, size, Integer.MAX_VALUE, this::isReported))
+        .isEmpty();
+    assertThat(isReported()).isFalse();
+  }
+
+  /** As a node does with a snapshot that it has received, and the offline tools with a backup. */
+  @Test
+  void aStoreThatVerifiesItselfFindsAFlippedBitAnywhereInALargeTable() throws IOException {
+    Path table = largeTable();
+    BitFlips.Check isRefused =
+        () -> catchThrowable(this::loadAndVerify) instanceof Exception e && Corruption.caused(e);
+
+    assertThat(BitFlips.failing(table, 0, Files.size(table), LOADS, isRefused)).isEmpty();
+    loadAndVerify();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"MANIFEST", "CURRENT", "OPTIONS"})
+  void aFlippedBitInAnotherFileIsReportedOrChangesNothing(String name) throws IOException {
+    Path file = file(name);
+    BitFlips.Check isHarmless = () -> isReported() || loadAndVerify() != null;
+
+    assertThat(BitFlips.failing(file, 0, Files.size(file), LOADS, isHarmless)).isEmpty();
+  }
+
+  @Test
+  void aDamagedRecordTypeInAManifestIsReportedAndHangsNoOpening() throws IOException {
+    byte[] manifest = Files.readAllBytes(file("MANIFEST"));
+    // A header has 7 bytes, and ends with the record's length (2 bytes) and type.
+    int secondType = 7 + manifest[4] + 6;
+    BitFlips.Check isRefused =
+        () ->
+            isReported()
+                && Corruption.caused(
+                    catchThrowable(
+                        () -> StateStore.open(snapshot.directory(), StoreOptions.standard())));
+
+    assertThat(BitFlips.failing(file("MANIFEST"), secondType, secondType + 1, 8, isRefused))
+        .isEmpty();
+  }
+
+  @Test
+  void aManifestWhoseRecordsSpanBlocksIsIntact() throws IOException {
+    try (StateStore store = open(false)) {
+      for (int bytes = 9_000; bytes < 50_000; bytes += 10_000) {
+        // A table's record holds its first and last key.
+        byte[] key = new byte[bytes];
+        Arrays.fill(key, (byte) 7);
+        store.write(rows -> rows.write(Table.ACCOUNTS, key, KEY));
+        store.flush();
+      }
+      snapshot = snapshots.create(1, 3, store::checkpoint);
+    }
+
+    assertThat(Files.size(file("MANIFEST"))).isGreaterThan(200_000);
+    assertThat(isReported()).isFalse();
+  }
+
+  /** Returns the row of {@link #KEY}. */
+  private byte[] loadAndVerify() throws IOException {
+    Path live = new LiveDirectory(directory.resolve("live")).createFrom(snapshot);
+    try (StateStore store = StateStore.open(live, StoreOptions.standard())) {
+      store.verify();
+      return store.reader().get(Table.ACCOUNTS, KEY);
+    }
   }
 
   @Test
