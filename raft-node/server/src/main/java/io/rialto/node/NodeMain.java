@@ -43,6 +43,7 @@ import io.rialto.node.raft.LogDamagedException;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.RaftSettings;
 import io.rialto.node.raft.jars.TakeoverGate;
+import io.rialto.node.raft.ratis.VoteFloor;
 import io.rialto.node.repair.ProcessRestart;
 import io.rialto.node.repair.RepairOptions;
 import io.rialto.node.repair.RestartRepair;
@@ -188,7 +189,7 @@ public final class NodeMain implements Callable<Integer> {
       return;
     }
     Optional<HealthServer> probes =
-        serveHealth(() -> new Health(List.of(), List.of("repairing damaged files")), new Metrics());
+        serveHealth(() -> new Health(List.of(), List.of(repair.progress())), new Metrics());
     try (ServerSocket port = new ServerSocket()) {
       port.bind(new InetSocketAddress(self.raft().host(), self.raft().port()));
       repair.beforeStart();
@@ -267,8 +268,12 @@ public final class NodeMain implements Callable<Integer> {
             blueprint,
             this::halt,
             UnaryOperator.identity());
+    VoteFloor floor = node.storage().voteFloor();
+    if (repair.floor().isPresent()) {
+      floor.set(repair.floor().get());
+    }
     if (isFirstStart()) {
-      node.storage().voteFloor().riskDataLossWithout(options.riskDataLossWithout());
+      floor.riskDataLossWithout(options.riskDataLossWithout());
     }
     Bootstrap bootstrap = new Bootstrap(membership, options.without(), transport);
     JoinRequester joining =
@@ -292,7 +297,11 @@ public final class NodeMain implements Callable<Integer> {
             node.machine()
                 .takeoverGate()
                 .map(TakeoverGate::waits)
-                .or(() -> node.storage().voteFloor().waits(membership.nodeId()))
+                .or(
+                    () ->
+                        floor
+                            .waits(membership.nodeId())
+                            .map(text -> after(notAdmitted.get(), text)))
                 .orElseGet(
                     () -> bootstrap.reason() == null ? notAdmitted.get() : bootstrap.reason());
     ClusterService status =
@@ -332,7 +341,7 @@ public final class NodeMain implements Callable<Integer> {
     if (isNew) {
       serve(ingress, membership.self());
     }
-    if (!isNew || isRebuilding || joined.isPresent() || bootstrap.await()) {
+    if (!isNew || isRebuilding || bootstrap.await(floor::set)) {
       node.start();
       guard.start();
       scrubber.start();
@@ -351,11 +360,16 @@ public final class NodeMain implements Callable<Integer> {
         replicating.start();
       } else if (joined.isPresent()) {
         joining.start();
-      } else if (!isRebuilding) {
+      } else {
         node.haltLaterIfRemoved();
       }
     }
     stopped.await();
+  }
+
+  /** The first sentence may be null. */
+  private static String after(String first, String second) {
+    return first == null ? second : first + ". " + second;
   }
 
   /** Options that are meant for one start do not apply again when the node restarts itself. */
@@ -365,7 +379,7 @@ public final class NodeMain implements Callable<Integer> {
 
   /** What this node was told of the cluster that it joins; empty if it does not join one. */
   private Optional<JoinRecord> joined(Path directory, Transport transport)
-      throws IOException, AddressException {
+      throws IOException, AddressException, ForeignDirectoryException {
     Optional<JoinRecord> before = JoinRecord.in(directory);
     boolean wasReadReplica = before.filter(JoinRecord::isReadReplica).isPresent();
     if (wasReadReplica && !options.isReadReplica()) {
@@ -387,6 +401,7 @@ public final class NodeMain implements Callable<Integer> {
     if (before.isEmpty()) {
       JoinRecord told =
           JoinRecord.ask(options.join(), options.nodeId(), options.address(), transport);
+      StartChecks.refuseIfAtAMembersAddress(directory, told);
       return Optional.of(options.isReadReplica() ? told.asReadReplica() : told);
     }
     before.get().requireAddress(options.address());

@@ -1,11 +1,16 @@
 package io.rialto.node;
 
+import io.rialto.node.bootstrap.JoinRecord;
 import io.rialto.node.ops.Advice;
 import io.rialto.node.ops.DirectoryMark;
+import io.rialto.node.ops.Identity;
+import io.rialto.node.ops.Identity.ForeignDirectoryException;
+import io.rialto.node.ops.Member;
 import io.rialto.node.store.NativeLibrary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** What keeps a node from starting on a data directory. */
 final class StartChecks {
@@ -27,6 +32,18 @@ final class StartChecks {
               + reason
               + ". It can --join again on another, empty directory. Keep this one until"
               + " `rialto cluster status` shows a leader");
+    }
+  }
+
+  /** The likely cause is a member that starts without its volume. */
+  static void refuseIfAtAMembersAddress(Path directory, JoinRecord told)
+      throws IOException, ForeignDirectoryException {
+    Optional<Member> member = told.memberAtOwnAddress();
+    if (member.isPresent() && Identity.in(directory).isEmpty()) {
+      String id = member.get().id();
+      throw new ForeignDirectoryException(
+          "%s holds no node, but %s is the Raft address of the member %s. If this is %s, check --data and that its disk is mounted. If its data is lost, rebuild it (docs/operating/exit-codes.md), or join with another --address"
+              .formatted(directory, told.self().raft(), id, id));
     }
   }
 

@@ -87,6 +87,24 @@ class EmptyDirectoriesIT {
     nodes.awaitAdded("n3", "all-of-them");
   }
 
+  @Tag("P1")
+  @Tag("full")
+  @Test
+  void oneOfTwoVotersIsRebuiltByHandWhileThereIsNoLeader() throws Exception {
+    nodes.setMembers("n1", "n2");
+    nodes.start("n1");
+    nodes.start("n2");
+    nodes.awaitAdded("n1", "before");
+    kill("n2");
+    awaitReason("n1", "no leader is known");
+    Files.move(directory.resolve("n2"), directory.resolve("lost"));
+
+    nodes.start("n2");
+
+    nodes.awaitAdded("n2", "after");
+    assertThat(nodes.awaitCashCents("n2")).isEqualTo(200);
+  }
+
   private void kill(String node) {
     nodes.process(node).destroyForcibly().onExit().join();
   }

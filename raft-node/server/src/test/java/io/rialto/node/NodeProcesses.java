@@ -109,6 +109,11 @@ final class NodeProcesses implements AutoCloseable {
     start(node, further);
   }
 
+  /** Applies to the nodes that are started from now on. */
+  void setMembers(String... ids) {
+    memberIds = List.of(ids);
+  }
+
   /** Starts a node of the first release, with today's libraries. */
   void startReleased(String node) throws IOException {
     startFrom(NodeClasses.released(), node);

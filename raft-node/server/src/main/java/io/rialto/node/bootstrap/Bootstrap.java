@@ -1,11 +1,17 @@
 package io.rialto.node.bootstrap;
 
 import io.rialto.node.bootstrap.MemberSurvey.Disk;
+import io.rialto.node.ops.Floor;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Transport;
+import io.rialto.proto.cluster.NodeStatus;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -15,17 +21,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a node on an empty directory from taking part until that can cost nothing that was
- * acknowledged: when all members are empty, or when a strict read shows that a majority without
- * this node has everything. And lets a node that has data say so when it is left alone with it.
+ * Keeps a node without a log from taking part until that can cost nothing that was acknowledged:
+ * when all members are empty, or when it has a {@link Floor}. And lets a node that has data say so
+ * when it is left alone with it.
  *
- * <p>The strict read makes the votes harmless, too, that this node may have forgotten: it puts an
- * entry on a majority's disks, and nobody who lacks that entry can be elected any more.
+ * <p>A node that joins gets a floor too. It may be a voter that has lost its log, or have the id
+ * and address of a former one.
  */
 public final class Bootstrap implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Bootstrap.class);
+  private static final String JOINING = "joining: no leader answers";
 
   private final String nodeId;
+  private final boolean isNewcomer;
   private final Set<String> neverHeldData;
   private final PeerStatusClient peers;
   private final ScheduledExecutorService looks =
@@ -40,24 +48,31 @@ public final class Bootstrap implements AutoCloseable {
   private volatile String reason;
   private String logged;
 
+  /** Stores a floor durably. */
+  public interface FloorStore {
+    void set(Floor floor) throws IOException;
+  }
+
   /**
    * @param neverHeldData members that need not answer, on the operator's word
    */
   public Bootstrap(Membership membership, Set<String> neverHeldData, Transport transport) {
     this.nodeId = membership.nodeId();
+    this.isNewcomer = membership.isNewcomer();
     this.neverHeldData = neverHeldData;
     peers = new PeerStatusClient(membership, transport);
   }
 
   /**
-   * Blocks a node on an empty directory until it may start its engine.
+   * Blocks a node on an empty directory until it may start its engine, and sets its floor unless
+   * the cluster is new.
    *
    * @return false if it is stopped before
    */
-  public boolean await() throws InterruptedException {
+  public boolean await(FloorStore floors) throws InterruptedException, IOException {
     blank = true;
     long start = System.nanoTime();
-    while (!closed && !mayStart()) {
+    while (!closed && !mayStart(floors)) {
       long waitedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
       boolean isPatient = waitedMillis >= Limits.ROLL_CALL_PATIENCE_MILLIS;
       if (isPatient) {
@@ -70,19 +85,37 @@ public final class Bootstrap implements AutoCloseable {
     return !closed;
   }
 
-  private boolean mayStart() throws InterruptedException {
-    MemberSurvey survey = survey(Disk.BLANK);
-    reason = survey.advice();
-    if (survey.isNewCluster()) {
+  private boolean mayStart(FloorStore floors) throws InterruptedException, IOException {
+    Map<String, Optional<NodeStatus>> statuses = peers.statuses();
+    MemberSurvey survey = survey(statuses, Disk.BLANK);
+    if (survey.isNewCluster() && !isNewcomer) {
       LOG.info("no member holds data: a new cluster begins");
       return true;
     }
-    List<String> holders = survey.members(Disk.HOLDS_DATA);
-    if (survey.isReturnToTheOnlyOther() || peers.answerStrictRead(holders)) {
-      LOG.info("{} hold all that was acknowledged: this node joins them", holders);
-      return true;
+    List<String> holders = new ArrayList<>(survey.members(Disk.HOLDS_DATA));
+    Optional<OtherVoter> only = OtherVoter.among(of(holders, statuses), nodeId);
+    reason =
+        only.flatMap(OtherVoter::objection)
+            .orElse(isNewcomer && holders.isEmpty() ? JOINING : survey.advice());
+    if (isNewcomer) {
+      holders.addAll(survey.members(Disk.OTHERS_ONLY));
     }
-    return false;
+    Optional<Floor> floor =
+        only.flatMap(OtherVoter::floor)
+            .or(() -> peers.commitBarrier(of(holders, statuses)).map(Barrier::floor));
+    if (floor.isPresent()) {
+      floors.set(floor.get());
+      LOG.info(
+          "{} hold all that was acknowledged: this node joins them, and needs entry {} of term {}",
+          holders,
+          floor.get().logIndex(),
+          floor.get().term());
+    }
+    return floor.isPresent();
+  }
+
+  private static List<NodeStatus> of(List<String> ids, Map<String, Optional<NodeStatus>> statuses) {
+    return ids.stream().map(id -> statuses.get(id).orElseThrow()).toList();
   }
 
   /**
@@ -102,7 +135,8 @@ public final class Bootstrap implements AutoCloseable {
 
   private void look(BooleanSupplier hasDataAndNoLeader) {
     try {
-      MemberSurvey survey = hasDataAndNoLeader.getAsBoolean() ? survey(Disk.HOLDS_DATA) : null;
+      MemberSurvey survey =
+          hasDataAndNoLeader.getAsBoolean() ? survey(peers.statuses(), Disk.HOLDS_DATA) : null;
       boolean isMissingOthers =
           survey != null && !survey.members(Disk.BLANK).isEmpty() && !survey.canElectALeader();
       reason = isMissingOthers ? survey.advice() : null;
@@ -115,8 +149,11 @@ public final class Bootstrap implements AutoCloseable {
     }
   }
 
-  private MemberSurvey survey(Disk own) throws InterruptedException {
-    Map<String, Disk> disks = peers.disks();
+  private MemberSurvey survey(Map<String, Optional<NodeStatus>> statuses, Disk own) {
+    Map<String, Disk> disks = new HashMap<>();
+    statuses.forEach(
+        (id, status) ->
+            disks.put(id, status.map(told -> peers.disk(id, told)).orElse(Disk.SILENT)));
     disks.put(nodeId, own);
     return MemberSurvey.of(disks, neverHeldData);
   }

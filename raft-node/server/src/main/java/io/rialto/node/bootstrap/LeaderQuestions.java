@@ -60,7 +60,8 @@ final class LeaderQuestions {
     return Optional.of(why);
   }
 
-  private static Optional<String> leader(NodeStatus status) {
+  /** The client address of the leader that a node knows of. */
+  static Optional<String> leader(NodeStatus status) {
     return status.getMembersList().stream()
         .filter(member -> member.getNodeId().equals(status.getLeaderId()))
         .map(io.rialto.proto.cluster.Member::getEndpoint)

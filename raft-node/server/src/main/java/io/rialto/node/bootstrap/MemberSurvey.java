@@ -12,8 +12,8 @@ import java.util.TreeMap;
  * What each member holds, as one of them knows it at a moment, and what follows from that.
  *
  * <p>What was acknowledged lies on a majority's disks. As long as fewer have forgotten, those that
- * have not elect a leader that knows all of it, and that leader shows it by answering a strict
- * read. A survey decides where there is nobody to lead.
+ * have not elect a leader that knows all of it, and that leader shows it by committing a {@link
+ * Barrier}. A survey decides where there is nobody to lead.
  *
  * @param disks of all members, by id, the asking one included
  * @param neverHeldData members of which the operator says so; it counts for those that are silent
@@ -52,7 +52,7 @@ record MemberSurvey(SortedMap<String, Disk> disks, Set<String> neverHeldData) {
                         && neverHeldData.contains(member.getKey())));
   }
 
-  /** Of two members both had to acknowledge everything: the one that holds data holds all of it. */
+  /** Of two members, the one that holds data can be elected with the other's vote. */
   boolean isReturnToTheOnlyOther() {
     return disks.size() == 2 && !members(Disk.HOLDS_DATA).isEmpty();
   }

@@ -2,21 +2,19 @@ package io.rialto.node.bootstrap;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import io.grpc.ManagedChannel;
-import io.grpc.StatusRuntimeException;
 import io.rialto.node.bootstrap.MemberSurvey.Disk;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
-import io.rialto.node.ops.QuorumProbe;
 import io.rialto.node.ops.Transport;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.StatusRequest;
-import io.rialto.proto.trading.SummaryReply;
-import io.rialto.proto.trading.TradingGrpc;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -30,17 +28,19 @@ final class PeerStatusClient implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerStatusClient.class);
 
   private final Membership membership;
+  private final Transport transport;
   private final Map<String, ManagedChannel> channels = new HashMap<>();
 
   PeerStatusClient(Membership membership, Transport transport) {
     this.membership = membership;
+    this.transport = transport;
     for (Member other : membership.others()) {
       channels.put(other.id(), transport.to(other.service().toString()).directExecutor().build());
     }
   }
 
-  /** What each of them says of its disk. */
-  Map<String, Disk> disks() throws InterruptedException {
+  /** By id; empty for those that do not answer. */
+  Map<String, Optional<NodeStatus>> statuses() throws InterruptedException {
     Map<String, ListenableFuture<NodeStatus>> asked = new HashMap<>();
     channels.forEach(
         (id, channel) -> {
@@ -52,23 +52,25 @@ final class PeerStatusClient implements AutoCloseable {
                   .withDeadlineAfter(Limits.ROLL_CALL_ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS)
                   .status(StatusRequest.getDefaultInstance()));
         });
-    Map<String, Disk> disks = new HashMap<>();
+    Map<String, Optional<NodeStatus>> statuses = new HashMap<>();
     for (Map.Entry<String, ListenableFuture<NodeStatus>> member : asked.entrySet()) {
-      disks.put(member.getKey(), disk(member.getKey(), member.getValue()));
+      statuses.put(member.getKey(), answer(member.getKey(), member.getValue()));
     }
-    return disks;
+    return statuses;
   }
 
-  private Disk disk(String id, ListenableFuture<NodeStatus> asked) throws InterruptedException {
+  private static Optional<NodeStatus> answer(String id, ListenableFuture<NodeStatus> asked)
+      throws InterruptedException {
     try {
-      return disk(id, asked.get());
+      return Optional.of(asked.get());
     } catch (ExecutionException noAnswer) {
       LOG.debug("{} does not say what it holds", id, noAnswer);
-      return Disk.SILENT;
+      return Optional.empty();
     }
   }
 
-  private Disk disk(String id, NodeStatus status) {
+  /** What a member says of its disk. */
+  Disk disk(String id, NodeStatus status) {
     if (!status.getClusterId().equals(membership.clusterId()) || !status.getNodeId().equals(id)) {
       return Disk.STRANGE;
     }
@@ -81,25 +83,29 @@ final class PeerStatusClient implements AutoCloseable {
     return status.getBlank() || status.getTerm() == 0 ? Disk.BLANK : Disk.HOLDS_DATA;
   }
 
-  /**
-   * Whether one of these members, or the leader that it passes the read on to, answers a strict
-   * read.
-   */
-  boolean answerStrictRead(List<String> members) {
-    return members.stream().anyMatch(this::answersStrictRead);
+  /** Asks the latest leader that these nodes know of, which need not be among the members. */
+  Optional<Barrier> commitBarrier(List<NodeStatus> statuses) {
+    return statuses.stream()
+        .filter(status -> !status.getLeaderId().isEmpty())
+        .max(Comparator.comparingLong(NodeStatus::getTerm))
+        .flatMap(this::commitBarrier);
   }
 
-  private boolean answersStrictRead(String id) {
-    try {
-      SummaryReply reply =
-          TradingGrpc.newBlockingStub(channels.get(id))
-              .withDeadlineAfter(Limits.ROLL_CALL_ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS)
-              .summary(QuorumProbe.REQUEST);
-      return QuorumProbe.provesQuorum(reply.getCode());
-    } catch (StatusRuntimeException noAnswer) {
-      LOG.debug("{} did not answer a linearizable read", id, noAnswer);
-      return false;
+  private Optional<Barrier> commitBarrier(NodeStatus follower) {
+    ManagedChannel known = channels.get(follower.getLeaderId());
+    if (known != null) {
+      return Barrier.commit(known, membership.clusterId());
     }
+    return LeaderQuestions.leader(follower)
+        .flatMap(
+            endpoint -> {
+              ManagedChannel channel = transport.to(endpoint).directExecutor().build();
+              try {
+                return Barrier.commit(channel, membership.clusterId());
+              } finally {
+                channel.shutdownNow();
+              }
+            });
   }
 
   @Override

@@ -26,7 +26,7 @@ public record Identity(String clusterId, String nodeId, UUID incarnation, long l
   public static final class ForeignDirectoryException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    ForeignDirectoryException(String message) {
+    public ForeignDirectoryException(String message) {
       super(message);
     }
   }

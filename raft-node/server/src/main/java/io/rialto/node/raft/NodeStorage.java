@@ -63,11 +63,6 @@ public final class NodeStorage {
     host.verifySnapshotsWith(check);
   }
 
-  /** See {@link RaftSafety#standNoEarlierThan}; before the start. */
-  public void standNoEarlierThan(long index) {
-    safety.standNoEarlierThan(index);
-  }
-
   /** What restricts this node's votes while its log may be incomplete. */
   public VoteFloor voteFloor() {
     return safety.votes();

@@ -152,17 +152,20 @@ public final class RaftMonitor {
         info.getLifeCycleState().toString(),
         division.get().getRaftLog().getStartIndex(),
         division.get().getRaftLog().getLastCommittedIndex(),
-        host.snapshotIndex());
+        host.snapshotIndex(),
+        safety.tail(division.get()));
   }
 
   /**
    * Whether this node knows neither an entry nor a state. Its term and its vote do not count: it
-   * can have them before anything was ever written. Any thread.
+   * can have them before anything was ever written. A floor counts, since it shows that something
+   * was. Any thread.
    *
    * @throws IllegalStateException if the node is starting or stopping
    */
   public boolean isBlank() throws IOException {
     return division.get().getRaftLog().getLastEntryTermIndex() == null
+        && !safety.votes().isRefilling()
         && host.snapshotIndex() == 0
         && host.standing().applied().index() == 0;
   }

@@ -165,7 +165,7 @@ public final class RaftNode implements AutoCloseable {
         new EarlyElection(
             self, groupId, membership::ids, events, host.succession(), this::announceLeadership);
     Parameters parameters = settings.parameters();
-    port.configure(parameters, safety, earlyElection.lines(), this::isFollower);
+    port.configure(parameters, self, safety, earlyElection.lines(), this::isFollower);
     server =
         RaftServer.newBuilder()
             .setServerId(self)
@@ -176,6 +176,7 @@ public final class RaftNode implements AutoCloseable {
             // Forming a directory anew is decided by the node's identity, not by the engine.
             .setOption(RaftStorage.StartupOption.RECOVER)
             .build();
+    PeerAddresses.checkReplies(server);
     orders = new EngineOrders(server, self, groupId);
     members = new MemberChanges(server, groupId, orders, membership);
     replicas = new ReplicaChanges(server, groupId, orders, membership);
@@ -220,7 +221,7 @@ public final class RaftNode implements AutoCloseable {
     Configuration.read(division().getRaftConf(), membership);
     PeerAddresses.refresh(division(), group);
     PeerAddresses.reserveIds(division(), membership);
-    new LearnerMode(division(), membership, events).start();
+    new LearnerMode(division(), membership, events).start(safety.votes().isRefilling());
     safety.start(division());
     monitor.started();
     earlyElection.start(server);
@@ -236,7 +237,9 @@ public final class RaftNode implements AutoCloseable {
   public void haltLaterIfRemoved() {
     Runnable check =
         () -> {
-          if (!monitor.isClosing() && leader.leadership().leaderId() == null) {
+          if (!monitor.isClosing()
+              && leader.leadership().leaderId() == null
+              && !safety.votes().isRefilling()) {
             host.ratisShutdown().haltIfRemoved();
           }
         };

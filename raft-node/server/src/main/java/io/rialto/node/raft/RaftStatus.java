@@ -1,5 +1,7 @@
 package io.rialto.node.raft;
 
+import io.rialto.proto.cluster.LogTail;
+
 /**
  * What the Raft engine of a node says about itself.
  *
@@ -13,4 +15,5 @@ public record RaftStatus(
     String lifeCycle,
     long logStartIndex,
     long commitIndex,
-    long snapshotIndex) {}
+    long snapshotIndex,
+    LogTail tail) {}

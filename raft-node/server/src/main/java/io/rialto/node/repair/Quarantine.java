@@ -1,6 +1,7 @@
 package io.rialto.node.repair;
 
 import io.rialto.files.DurableFiles;
+import io.rialto.node.bootstrap.Barrier;
 import io.rialto.node.ops.Advice;
 import io.rialto.node.ops.Member;
 import io.rialto.node.store.Directories;
@@ -22,6 +23,8 @@ import java.util.stream.IntStream;
  * the next start finishes the move and goes on.
  */
 final class Quarantine {
+  static final String FOLDER = "before-repair";
+
   /** The log and the vote come last: a directory with state but without them is refused. */
   private static final List<String> REPLICA =
       List.of(
@@ -34,6 +37,7 @@ final class Quarantine {
           "raft");
 
   private static final String IDENTITY = "identity.properties";
+  private static final String KEPT = "KEPT";
   private static final String MOVING_TO = "moving-to";
 
   private final Path directory;
@@ -42,7 +46,7 @@ final class Quarantine {
 
   Quarantine(Path dataDirectory) {
     directory = dataDirectory;
-    root = directory.resolve("before-repair");
+    root = directory.resolve(FOLDER);
     mark = directory.resolve("REBUILDING");
   }
 
@@ -70,9 +74,21 @@ final class Quarantine {
   }
 
   /** Empties the data directory of log, vote and state. */
-  void beginRebuild(RebuildGate.Barrier barrier) throws IOException {
-    Properties record = new Properties();
+  void beginRebuild(Barrier barrier) throws IOException {
+    Properties record = record(barrier);
     record.setProperty(MOVING_TO, Integer.toString(nextNumber()));
+    write(record);
+    resumeRebuild();
+  }
+
+  /** For a rebuild whose move is complete. */
+  void replaceBarrier(Barrier barrier) throws IOException {
+    write(record(barrier));
+  }
+
+  private static Properties record(Barrier barrier) {
+    Properties record = new Properties();
+    record.setProperty("term", Long.toString(barrier.term()));
     record.setProperty("log-index", Long.toString(barrier.logIndex()));
     record.setProperty("incarnation", Long.toString(barrier.incarnation()));
     record.setProperty(
@@ -80,22 +96,22 @@ final class Quarantine {
         barrier.voters().stream()
             .map(voter -> voter.id() + "=" + voter.raft() + "/" + voter.service())
             .collect(Collectors.joining(",")));
-    write(record);
-    resumeRebuild();
+    return record;
   }
 
   /**
    * Finishes an interrupted move. Returns the barrier of the rebuild in progress, if there is one.
    */
-  Optional<RebuildGate.Barrier> resumeRebuild() throws IOException {
+  Optional<Barrier> resumeRebuild() throws IOException {
     if (!isRebuilding()) {
       return Optional.empty();
     }
     Properties record = new Properties();
     try {
       record.load(new ByteArrayInputStream(Files.readAllBytes(mark)));
-      RebuildGate.Barrier barrier =
-          new RebuildGate.Barrier(
+      Barrier barrier =
+          new Barrier(
+              Long.parseLong(record.getProperty("term", "0")),
               Long.parseLong(record.getProperty("log-index")),
               Long.parseLong(record.getProperty("incarnation")),
               Member.parseAll(record.getProperty("voters", "")));
@@ -111,6 +127,23 @@ final class Quarantine {
     } catch (IllegalArgumentException e) {
       throw new IOException(mark + " cannot be read. " + Advice.REBUILD_OR_RECOVER, e);
     }
+  }
+
+  /** The old data directories that a rebuild in progress has set aside, oldest first. */
+  List<Path> replicas() {
+    return IntStream.range(1, isRebuilding() ? nextNumber() : 1)
+        .mapToObj(this::folder)
+        .filter(folder -> Files.exists(folder.resolve(IDENTITY)))
+        .toList();
+  }
+
+  /** Leaves the old files to the operator, whatever a later scrub finds. */
+  void keep(String reason) throws IOException {
+    DurableFiles.write(root.resolve(KEPT), reason + "\n");
+  }
+
+  boolean isKept() {
+    return Files.exists(root.resolve(KEPT));
   }
 
   /** The repaired node has been verified. */

@@ -3,16 +3,14 @@ package io.rialto.node.repair;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.rialto.node.bootstrap.Barrier;
 import io.rialto.node.bootstrap.JoinRecord;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Transport;
-import io.rialto.proto.cluster.BarrierReply;
-import io.rialto.proto.cluster.BarrierRequest;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.NodeStatus;
-import io.rialto.proto.cluster.PeersGrpc;
 import io.rialto.proto.cluster.ReserveRepairReply;
 import io.rialto.proto.cluster.ReserveRepairRequest;
 import io.rialto.proto.cluster.StatusRequest;
@@ -45,9 +43,6 @@ final class RebuildGate {
    * @param isPassing whether the others are at work on something after which it opens
    */
   record Objection(String reason, boolean isPassing) {}
-
-  /** An entry that these voters have committed without this node. */
-  record Barrier(long logIndex, long incarnation, List<Member> voters) {}
 
   RebuildGate(Membership membership, Transport transport) {
     this.membership = membership;
@@ -116,28 +111,21 @@ final class RebuildGate {
             new Objection("waiting for the scrub of " + String.join(" and ", unverified), true));
   }
 
-  /**
-   * Has the leader commit an entry; only while this node's Ratis is not running. A quorum without
-   * this node then holds all that it ever acknowledged, and no vote that it forgets can elect
-   * anybody.
-   */
+  /** Has the leader commit an entry, if the gate is open; only while Ratis is not running. */
   Optional<Barrier> commitBarrier() {
     RebuildRule rule = survey();
-    try {
-      return rule.leader()
-          .filter(any -> rule.objection().isEmpty())
-          .map(
-              leader -> {
-                BarrierReply reply =
-                    PeersGrpc.newBlockingStub(channel(leader.getNodeId()))
-                        .withDeadlineAfter(Limits.REPAIR_CALL_MILLIS_MAX, TimeUnit.MILLISECONDS)
-                        .barrier(BarrierRequest.getDefaultInstance());
-                return new Barrier(reply.getLogIndex(), reply.getClusterLife(), voters(leader));
-              });
-    } catch (StatusRuntimeException e) {
-      LOG.warn("the leader committed no barrier: {}", e.getMessage());
-      return Optional.empty();
-    }
+    return rule.objection().isEmpty() ? commitBarrier(rule) : Optional.empty();
+  }
+
+  /** The same for a node that has passed the gate before. */
+  Optional<Barrier> commitAnotherBarrier() {
+    meet(membership.others());
+    return commitBarrier(survey());
+  }
+
+  private Optional<Barrier> commitBarrier(RebuildRule rule) {
+    return rule.leader()
+        .flatMap(leader -> Barrier.commit(channel(leader.getNodeId()), membership.clusterId()));
   }
 
   /** Lets the next node begin, and closes the connections. */

@@ -1,11 +1,13 @@
 package io.rialto.node.repair;
 
 import com.google.common.base.Throwables;
+import io.rialto.node.bootstrap.Barrier;
 import io.rialto.node.ops.Advice;
 import io.rialto.node.ops.DamageRecord;
 import io.rialto.node.ops.DiskGuard;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.Finding;
+import io.rialto.node.ops.Floor;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Reasons;
@@ -46,7 +48,8 @@ public final class RestartRepair {
   private final RepairBudget budget;
   private final Quarantine quarantine;
   private final RebuildGate gate;
-  private Optional<RebuildGate.Barrier> rebuild = Optional.empty();
+  private Optional<Barrier> rebuild = Optional.empty();
+  private volatile String progress = "repairing damaged files";
   private volatile boolean mayReopen;
   private boolean startsDamaged;
 
@@ -91,6 +94,22 @@ public final class RestartRepair {
     return new Quarantine(directory).isRebuilding();
   }
 
+  /** The old data directories that a rebuild in progress has set aside in this one. */
+  public static List<Path> setAside(Path directory) {
+    return new Quarantine(directory).replicas();
+  }
+
+  /** Whether this is such an old data directory. */
+  public static boolean isSetAside(Path directory) {
+    Path parent = directory.toAbsolutePath().normalize().getParent();
+    return parent != null && parent.endsWith(Quarantine.FOLDER);
+  }
+
+  /** What {@link #beforeStart} is doing. Any thread. */
+  public String progress() {
+    return progress;
+  }
+
   /** Whether {@link #beforeStart} has anything to do. */
   public boolean isDue() throws IOException {
     return quarantine.isRebuilding() || !new DamageRecord(directory).isEmpty();
@@ -118,8 +137,28 @@ public final class RestartRepair {
         throw new UnrepairedException(halt.get(), damage.summary().orElseThrow(), objection.get());
       }
     }
+    if (quarantine.resumeRebuild().filter(barrier -> barrier.term() == 0).isPresent()) {
+      quarantine.replaceBarrier(awaitAnotherBarrier());
+    }
     rebuild = quarantine.resumeRebuild();
     startsDamaged = new DamageRecord(directory).has(Finding.Part.STATE);
+  }
+
+  /** Version 0.2.0 did not record its barrier's term, without which there is no floor. */
+  private Barrier awaitAnotherBarrier() throws InterruptedException {
+    Optional<Barrier> barrier = gate.commitAnotherBarrier();
+    if (barrier.isEmpty()) {
+      progress =
+          "version 0.2.0 began this node's rebuild, which goes on once the other voters have a leader."
+              + " Start those that are down. If they cannot elect one without this node, finish the"
+              + " rebuild with 0.2.0, while no voter runs that has missed a membership change";
+      LOG.warn("{}", progress);
+    }
+    while (barrier.isEmpty()) {
+      TimeUnit.MILLISECONDS.sleep(Limits.REPAIR_LOOK_MILLIS);
+      barrier = gate.commitAnotherBarrier();
+    }
+    return barrier.get();
   }
 
   private boolean repairLocally(DamageRecord damage) throws IOException {
@@ -152,8 +191,7 @@ public final class RestartRepair {
     String reason = "";
     do {
       Optional<RebuildGate.Objection> objection = objection();
-      Optional<RebuildGate.Barrier> barrier =
-          objection.isEmpty() ? gate.commitBarrier() : Optional.empty();
+      Optional<Barrier> barrier = objection.isEmpty() ? gate.commitBarrier() : Optional.empty();
       if (barrier.isPresent()) {
         LOG.warn("rebuilding this node from the others; its data moves to {}", quarantine.root());
         budget.spend();
@@ -268,8 +306,13 @@ public final class RestartRepair {
   }
 
   /** The barrier of the rebuild with which this process started. */
-  Optional<RebuildGate.Barrier> barrier() {
+  Optional<Barrier> barrier() {
     return rebuild;
+  }
+
+  /** The floor of that rebuild, which must be set before Ratis starts. */
+  public Optional<Floor> floor() {
+    return rebuild.map(Barrier::floor);
   }
 
   /** The repaired node has caught up, and a scrub found no damage. */

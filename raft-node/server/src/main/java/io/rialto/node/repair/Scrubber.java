@@ -1,6 +1,8 @@
 package io.rialto.node.repair;
 
 import io.rialto.files.DurableFiles;
+import io.rialto.node.bootstrap.Barrier;
+import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Finding;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Problem;
@@ -43,6 +45,7 @@ public final class Scrubber implements AutoCloseable {
   private final Path directory;
   private final RepairOptions options;
   private final RestartRepair restart;
+  private final Quarantine quarantine;
   private final SpaceReclaim space;
   private final Path stamp;
   private final List<KnownFile> fixedFiles = new ArrayList<>();
@@ -81,8 +84,8 @@ public final class Scrubber implements AutoCloseable {
     this.restart = restart;
     space = new SpaceReclaim(node, directory, shortage);
     stamp = directory.resolve("last-scrub");
-    isUnverified = !new Quarantine(directory).isEmpty();
-    restart.barrier().ifPresent(barrier -> node.storage().standNoEarlierThan(barrier.logIndex()));
+    quarantine = new Quarantine(directory);
+    isUnverified = !quarantine.isEmpty();
     node.storage()
         .verifySnapshotsWith(
             snapshot -> CompletableFuture.supplyAsync(() -> isIntact(snapshot), transfers));
@@ -135,12 +138,17 @@ public final class Scrubber implements AutoCloseable {
             .map(summary -> new Problem(Problem.Cause.DAMAGED, summary + prospect));
     return damaged.isPresent() || !isUnverified
         ? damaged
-        : Optional.of(
-            new Problem(
-                Problem.Cause.REBUILDING,
-                "this node found damage and is catching up after a repair. The old files stay in "
-                    + new Quarantine(directory).root()
-                    + " until the new ones are verified"));
+        : Optional.of(new Problem(Problem.Cause.REBUILDING, rebuilding()));
+  }
+
+  private String rebuilding() {
+    return quarantine.isKept()
+        ? "this node was rebuilt, but its new log lacks an entry that the cluster had committed. The old files in "
+            + quarantine.root()
+            + " may hold lost commands, and are kept: see docs/operating/repair.md"
+        : "this node found damage and is catching up after a repair. The old files stay in "
+            + quarantine.root()
+            + " until the new ones are verified";
   }
 
   private void look() {
@@ -189,24 +197,37 @@ public final class Scrubber implements AutoCloseable {
    * The wall clock counts, so that restarts do not put it off. A clock that jumps causes an early
    * scrub.
    */
-  private boolean isScrubDue() {
+  private boolean isScrubDue() throws IOException {
     long intervalMillis = TimeUnit.SECONDS.toMillis(options.scrubIntervalSeconds);
     return node.storage().damage().takeSuspicion()
         || hasFailed
         || (awaitsQuorum && node.monitor().ready())
-        || (isUnverified && node.storage().damage().isEmpty() && hasCaughtUp())
+        || (isUnverified && hasCaughtUp() && node.storage().damage().isEmpty())
         || (intervalMillis > 0
             && Math.abs(System.currentTimeMillis() - scrubbedMillis) >= intervalMillis);
   }
 
-  private boolean hasCaughtUp() {
-    return node.monitor().ready()
-        && restart.barrier().stream()
-            .allMatch(
-                barrier ->
-                    node.machine().standing().applied().index() >= barrier.logIndex()
-                        && (barrier.incarnation() == 0
-                            || barrier.incarnation() == node.machine().standing().clusterLife()));
+  /** Whether the node is ready, and holds the history in which its barrier was committed. */
+  private boolean hasCaughtUp() throws IOException {
+    if (!node.monitor().ready() || quarantine.isKept()) {
+      return false;
+    }
+    if (restart.barrier().isEmpty()) {
+      return true;
+    }
+    Barrier barrier = restart.barrier().get();
+    Standing standing = node.machine().standing();
+    if (standing.applied().index() < barrier.logIndex()) {
+      return false;
+    }
+    if (node.storage().log().contradicts(barrier.term(), barrier.logIndex())) {
+      // Recorded, because a purge of the log would take the evidence.
+      quarantine.keep(
+          "the new log lacks entry " + barrier.logIndex() + " of term " + barrier.term());
+      LOG.error("{}", rebuilding());
+      return false;
+    }
+    return barrier.incarnation() == 0 || barrier.incarnation() == standing.clusterLife();
   }
 
   private ScrubReply scrub() throws IOException {

@@ -7,11 +7,17 @@ import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
+import io.rialto.node.ops.Floor;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Transport;
+import io.rialto.proto.cluster.BarrierReply;
+import io.rialto.proto.cluster.BarrierRequest;
 import io.rialto.proto.cluster.ClusterGrpc;
+import io.rialto.proto.cluster.LogTail;
 import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.PeersGrpc;
+import io.rialto.proto.cluster.Role;
 import io.rialto.proto.cluster.StatusRequest;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.ResultCode;
@@ -26,15 +32,32 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** One node on an empty directory, among members that say what a test lets them say. */
 class BootstrapTest {
   private static final NodeStatus BLANK = NodeStatus.newBuilder().setBlank(true).build();
   private static final NodeStatus WITH_DATA = NodeStatus.newBuilder().setTerm(2).build();
 
+  private static final NodeStatus LEADING =
+      WITH_DATA.toBuilder().setRole(Role.LEADER).setLeaderId("n2").setCommitLogIndex(7).build();
+  private static final LogTail TAIL =
+      LogTail.newBuilder()
+          .setTerm(1)
+          .setLogIndex(9)
+          .addAllVoters(List.of("n1", "n2"))
+          .setComplete(true)
+          .build();
+
+  private final List<Floor> floors = new CopyOnWriteArrayList<>();
+  private boolean isNewcomer;
   private final List<Other> others = new ArrayList<>();
   private Bootstrap bootstrap;
 
@@ -48,6 +71,7 @@ class BootstrapTest {
   void aSingleMemberWaitsForNobody() throws Exception {
     assertThat(start().get(10, TimeUnit.SECONDS)).isTrue();
     assertThat(bootstrap.reason()).isNull();
+    assertThat(floors).isEmpty();
   }
 
   @Test
@@ -86,21 +110,97 @@ class BootstrapTest {
     assertThat(started).isNotDone();
   }
 
-  @Test
-  void aNodeThatLostItsDataStartsOnceAStrictReadIsAnswered() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aNodeThatLostItsDataStartsWithTheFloorOfABarrier(boolean hasBarrierCall) throws Exception {
     Other second = new Other("n2", WITH_DATA);
+    second.hasBarrierCall = hasBarrierCall;
     CompletableFuture<Boolean> started = start(second, new Other("n3", WITH_DATA));
     awaitReason("Waiting until a leader among n2 and n3 answers");
+    second.status = LEADING;
+    await().atMost(Duration.ofMinutes(1)).until(() -> second.barriers.get() > 1);
     assertThat(started).isNotDone();
 
-    second.answersStrictReads = true;
+    second.afterCommit = status -> status.toBuilder().setCommitLogIndex(8).build();
 
     assertThat(started.get(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(floors).containsExactly(Floor.at(2, 8));
   }
 
   @Test
-  void ofTwoMembersTheOthersAnswerIsEnough() throws Exception {
-    assertThat(start(new Other("n2", WITH_DATA)).get(10, TimeUnit.SECONDS)).isTrue();
+  void aBarrierDuringWhichTheTermChangesIsNoFloor() throws Exception {
+    Other second = new Other("n2", LEADING);
+    second.afterCommit =
+        status ->
+            status.toBuilder().setTerm(3).setCommitLogIndex(status.getCommitLogIndex() + 1).build();
+
+    assertThat(start(second, new Other("n3", WITH_DATA)).get(10, TimeUnit.SECONDS)).isTrue();
+
+    assertThat(floors).containsExactly(Floor.at(3, 9));
+  }
+
+  @Test
+  void theLeaderNeedNotBeAmongTheMembersOfTheCommandLine() throws Exception {
+    Other fourth = new Other("n4", LEADING);
+    fourth.afterCommit = status -> status;
+    NodeStatus.Builder following = WITH_DATA.toBuilder().setLeaderId("n4");
+    following.addMembersBuilder().setNodeId("n4").setEndpoint(fourth.endpoint());
+
+    CompletableFuture<Boolean> started =
+        start(new Other("n2", following.build()), new Other("n3", null));
+    others.add(fourth);
+
+    assertThat(started.get(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(floors).containsExactly(Floor.at(2, 7));
+  }
+
+  @Test
+  void aNodeThatJoinsBeginsNoClusterAndGetsAFloorToo() throws Exception {
+    isNewcomer = true;
+    Other second = new Other("n2", BLANK);
+    CompletableFuture<Boolean> started = start(second);
+    awaitReason("joining: no leader answers");
+    assertThat(started).isNotDone();
+
+    second.members = List.of("n2");
+    second.afterCommit = status -> status;
+    second.status = LEADING;
+
+    assertThat(started.get(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(floors).containsExactly(Floor.at(2, 7));
+  }
+
+  @Test
+  void ofTwoVotersTheOthersLastEntryIsTheFloorIfItHasEverything() throws Exception {
+    Other second = new Other("n2", WITH_DATA);
+    second.members = List.of("n1", "n2");
+    CompletableFuture<Boolean> started = start(second);
+    awaitReason("Restart n2 with this node's version");
+
+    second.endsWith(TAIL.toBuilder().addVoters("n3").addAllOldVoters(List.of("n1", "n2")));
+    awaitReason("has a change to the voters n1, n2, n3");
+    second.endsWith(TAIL.toBuilder().addAllOldVoters(List.of("n1", "n2", "n3")));
+    awaitReason("has a change to the voters n1, n2, who");
+    second.endsWith(TAIL.toBuilder().setComplete(false));
+    awaitReason("waiting until the log of n2 is complete");
+    assertThat(started).isNotDone();
+
+    second.endsWith(TAIL.toBuilder());
+
+    assertThat(started.get(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(floors).containsExactly(new Floor(1, 9, 2));
+  }
+
+  @Test
+  void twoMembersOnTheCommandLineAreNoProofOfTwoVoters() {
+    Other second = new Other("n2", WITH_DATA);
+    second.members = List.of("n1", "n2", "n3");
+    second.endsWith(TAIL.toBuilder().addVoters("n3"));
+
+    CompletableFuture<Boolean> started = start(second);
+
+    awaitReason("Waiting until a leader among n2 answers");
+    assertThat(started).isNotDone();
   }
 
   @Test
@@ -115,9 +215,9 @@ class BootstrapTest {
 
   @Test
   void aNodeThatAClusterDoesNotHaveIsToldThatItCannotJoinYet() {
-    Other second = new Other("n2", WITH_DATA);
+    Other second = new Other("n2", LEADING);
     second.members = List.of("n2", "n3");
-    second.answersStrictReads = true;
+    second.afterCommit = status -> status;
     CompletableFuture<Boolean> started = start(second, new Other("n3", null));
 
     awaitReason("this node is not among the --members of n2");
@@ -175,8 +275,8 @@ class BootstrapTest {
         new Thread(
             () -> {
               try {
-                started.complete(bootstrap.await());
-              } catch (InterruptedException | RuntimeException e) {
+                started.complete(bootstrap.await(floors::add));
+              } catch (InterruptedException | IOException | RuntimeException e) {
                 started.completeExceptionally(e);
               }
             });
@@ -192,9 +292,12 @@ class BootstrapTest {
             .map(
                 other -> "," + other.id + "=" + other.id + ":1/127.0.0.1:" + other.server.getPort())
             .reduce("n1=h:1/h:2", String::concat);
-    bootstrap =
-        new Bootstrap(
-            new Membership("c1", "n1", Member.parseAll(list)), Set.of(), Transport.plainText());
+    List<Member> all = Member.parseAll(list);
+    Membership membership =
+        isNewcomer
+            ? Membership.ofNewcomer("c1", all.get(0), all.subList(1, all.size()))
+            : new Membership("c1", "n1", all);
+    bootstrap = new Bootstrap(membership, Set.of(), Transport.plainText());
   }
 
   /** Another member: silent while it has no status. */
@@ -204,7 +307,11 @@ class BootstrapTest {
     private volatile String clusterId = "c1";
     private volatile List<String> members = List.of("n1");
     private volatile NodeStatus status;
-    private volatile boolean answersStrictReads;
+    private final AtomicInteger barriers = new AtomicInteger();
+    private volatile boolean hasBarrierCall = true;
+
+    /** What a barrier makes of the status; null while it commits none. */
+    private volatile UnaryOperator<NodeStatus> afterCommit;
 
     Other(String id, NodeStatus status) {
       this.id = id;
@@ -214,11 +321,29 @@ class BootstrapTest {
             NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
                 .addService(this)
                 .addService(new Reads())
+                .addService(new Barriers())
                 .build()
                 .start();
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
+    }
+
+    String endpoint() {
+      return "127.0.0.1:" + server.getPort();
+    }
+
+    void endsWith(LogTail.Builder tail) {
+      status = WITH_DATA.toBuilder().setLogTail(tail).build();
+    }
+
+    private boolean commits() {
+      barriers.incrementAndGet();
+      UnaryOperator<NodeStatus> change = afterCommit;
+      if (change != null) {
+        status = change.apply(status);
+      }
+      return change != null;
     }
 
     @Override
@@ -229,15 +354,35 @@ class BootstrapTest {
         return;
       }
       NodeStatus.Builder answer = now.toBuilder().setClusterId(clusterId).setNodeId(id);
-      members.forEach(member -> answer.addMembersBuilder().setNodeId(member));
+      members.forEach(
+          member ->
+              answer
+                  .addMembersBuilder()
+                  .setNodeId(member)
+                  .setRaftEndpoint("h:1")
+                  .setEndpoint("h:2"));
       replies.onNext(answer.build());
       replies.onCompleted();
+    }
+
+    private final class Barriers extends PeersGrpc.PeersImplBase {
+      @Override
+      public void barrier(BarrierRequest request, StreamObserver<BarrierReply> replies) {
+        if (!hasBarrierCall) {
+          super.barrier(request, replies);
+        } else if (commits()) {
+          replies.onNext(BarrierReply.getDefaultInstance());
+          replies.onCompleted();
+        } else {
+          replies.onError(Status.UNAVAILABLE.asException());
+        }
+      }
     }
 
     private final class Reads extends TradingGrpc.TradingImplBase {
       @Override
       public void summary(SummaryRequest request, StreamObserver<SummaryReply> replies) {
-        boolean answered = answersStrictReads && request.getConsistency() == Consistency.STRICT;
+        boolean answered = request.getConsistency() == Consistency.STRICT && commits();
         replies.onNext(
             SummaryReply.newBuilder()
                 .setCode(answered ? ResultCode.UNKNOWN_USER : ResultCode.NOT_LEADER)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rialto.files.DurableFiles;
+import io.rialto.node.bootstrap.Barrier;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.ops.Member;
 import io.rialto.node.store.Directories;
@@ -18,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class QuarantineTest {
-  private static final RebuildGate.Barrier BARRIER =
-      new RebuildGate.Barrier(70, -5, Member.parseAll("n2=127.0.0.1:1/127.0.0.1:2"));
+  private static final Barrier BARRIER =
+      new Barrier(3, 70, -5, Member.parseAll("n2=127.0.0.1:1/127.0.0.1:2"));
   private static final String VOTE = "raft/g/current/raft-meta";
   private static final List<String> FILES = List.of("live/g/LIVE", "takeovers/a.jar", VOTE);
 
@@ -39,7 +40,7 @@ class QuarantineTest {
     Path folder = directory.resolve("before-repair/1");
     Files.writeString(
         directory.resolve("REBUILDING"),
-        "moving-to=1\nlog-index=70\nincarnation=-5\nvoters=n2=127.0.0.1:1/127.0.0.1:2");
+        "moving-to=1\nterm=3\nlog-index=70\nincarnation=-5\nvoters=n2=127.0.0.1:1/127.0.0.1:2");
     Files.createDirectories(folder.resolve(step).resolve("obstacle"));
     assertThatThrownBy(new Quarantine(directory)::resumeRebuild).isInstanceOf(IOException.class);
     Directories.deleteFully(folder.resolve(step));
@@ -61,6 +62,20 @@ class QuarantineTest {
 
     assertThat(new Quarantine(directory).resumeRebuild()).contains(BARRIER);
     assertThat(directory.resolve(VOTE)).hasContent("term=2");
+  }
+
+  @Test
+  void theMarkOfTheReleaseHasNoTermUntilItsBarrierIsReplaced() throws IOException {
+    Files.writeString(
+        directory.resolve("REBUILDING"),
+        "log-index=60\nincarnation=-5\nvoters=n2\\=127.0.0.1\\:1/127.0.0.1\\:2");
+    Quarantine quarantine = new Quarantine(directory);
+    assertThat(quarantine.resumeRebuild()).contains(new Barrier(0, 60, -5, BARRIER.voters()));
+
+    quarantine.replaceBarrier(BARRIER);
+
+    assertThat(quarantine.resumeRebuild()).contains(BARRIER);
+    assertThat(directory.resolve(VOTE)).exists();
   }
 
   @Test

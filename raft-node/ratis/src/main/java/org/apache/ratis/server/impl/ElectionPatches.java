@@ -5,6 +5,7 @@ import io.rialto.ratis.Replaces;
 import io.rialto.ratis.Replaces.CallerField;
 import java.io.IOException;
 import java.util.Optional;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -74,8 +75,9 @@ final class ElectionPatches {
   }
 
   /**
-   * A candidate discards a vote that reports an empty log, in case the voter has lost it. The floor
-   * makes such a vote safe, so it reports no last entry at all, which candidates accept.
+   * A candidate discards a vote that reports an empty log, in case the voter has lost it. Under a
+   * floor, only a log with all that was lost gets the vote. So it reports no last entry at all,
+   * which candidates accept.
    */
   @Replaces(call = "getLastEntry", in = "RaftServerImpl.requestVote")
   static TermIndex reportedLastEntry(ServerState state, RaftServerImpl server) {
@@ -87,6 +89,29 @@ final class ElectionPatches {
   @Replaces(call = "checkConf", in = "VoteContext.recognizeCandidate")
   static RaftPeer anyCandidate(VoteContext vote, @CallerField("candidateId") RaftPeerId id) {
     return id.equals(PatchContext.PROBE) ? null : RaftPeer.newBuilder().setId(id).build();
+  }
+
+  /**
+   * In Ratis only a leader tells a removed node to stop, but that node may not know the leader. The
+   * probe still hears it from leaders alone, because it recognizes them by that.
+   */
+  @Replaces(call = "shouldSendShutdown", in = "RaftServerImpl.requestVote")
+  static boolean isRemoved(RaftServerImpl server, RaftPeerId candidate, TermIndex candidateLast) {
+    RaftConfigurationImpl latest = server.getRaftConf();
+    if (!latest.isStable()
+        || !server.getState().isConfCommitted()
+        || latest.containsInConf(candidate)
+        || candidateLast.getIndex() >= latest.getLogEntryIndex()) {
+      return false;
+    }
+    return server.getInfo().isLeader()
+        ? server
+            .getRole()
+            .getLeaderState()
+            .filter(own -> !own.isBootStrappingPeer(candidate))
+            .isPresent()
+        : !candidate.equals(PatchContext.PROBE)
+            && !latest.containsInConf(candidate, RaftPeerRole.LISTENER);
   }
 
   private static Optional<TermIndex> voteFloor(RaftServerImpl server) {

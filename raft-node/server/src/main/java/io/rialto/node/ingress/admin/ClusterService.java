@@ -357,6 +357,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
             .setHash(ByteString.copyFrom(applied.hash()))
             .setCommitLogIndex(Math.max(0, raft.commitIndex()))
             .setSnapshotLogIndex(raft.snapshotIndex())
+            .setLogTail(raft.tail())
             .setRowForm(standing.rowForm())
             .setNewestRowForm(Chassis.NEWEST_FORM)
             .setClusterLife(standing.clusterLife())

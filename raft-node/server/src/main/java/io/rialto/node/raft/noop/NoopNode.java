@@ -2,6 +2,7 @@ package io.rialto.node.raft.noop;
 
 import io.rialto.node.ops.Member;
 import io.rialto.node.raft.RaftSettings;
+import io.rialto.node.raft.ratis.PeerAddresses;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,13 +27,15 @@ public final class NoopNode {
     List<Member> members = Member.parseAll(arguments[2]);
     Member self =
         members.stream().filter(member -> member.id().equals(arguments[0])).findAny().orElseThrow();
-    RaftServer.newBuilder()
-        .setServerId(RaftPeerId.valueOf(self.id()))
-        .setGroup(NoopGroup.of(members))
-        .setStateMachine(new NoopMachine())
-        .setProperties(RaftSettings.standard().properties(Path.of(arguments[1]), self))
-        .setOption(RaftStorage.StartupOption.FORMAT)
-        .build()
-        .start();
+    RaftServer server =
+        RaftServer.newBuilder()
+            .setServerId(RaftPeerId.valueOf(self.id()))
+            .setGroup(NoopGroup.of(members))
+            .setStateMachine(new NoopMachine())
+            .setProperties(RaftSettings.standard().properties(Path.of(arguments[1]), self))
+            .setOption(RaftStorage.StartupOption.FORMAT)
+            .build();
+    PeerAddresses.checkReplies(server);
+    server.start();
   }
 }

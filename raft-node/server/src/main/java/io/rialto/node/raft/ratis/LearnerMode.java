@@ -37,9 +37,14 @@ public final class LearnerMode {
     this.thread = thread;
   }
 
-  /** To be called when any node's engine has started; ends by itself when the node is a member. */
-  public void start() {
-    if (!membership.has(membership.nodeId()) && (membership.isNewcomer() || hasVote())) {
+  /**
+   * To be called when any node's engine has started; ends by itself when the node is a member.
+   *
+   * @param isRefilling whether its log may end before the entry that made it a member
+   */
+  public void start(boolean isRefilling) {
+    if (!membership.has(membership.nodeId())
+        && (membership.isNewcomer() || isRefilling || hasVote())) {
       look();
       RatisInternals.follow(engine);
       RatisInternals.run(engine);

@@ -20,9 +20,14 @@ public final class PeerAddresses {
 
   private PeerAddresses() {}
 
+  /** Has a server ignore replies that another node has sent. Comes before its start. */
+  public static void checkReplies(RaftServer server) {
+    RatisInternals.interceptReplies(proxies(server));
+  }
+
   /** Keeps joining nodes from taking the IDs that Ratis found in the log. */
   public static void reserveIds(RaftServer.Division division, Membership membership) {
-    for (RaftPeer peer : RatisInternals.cachedPeers(proxies(division))) {
+    for (RaftPeer peer : RatisInternals.cachedPeers(proxies(division.getRaftServer()))) {
       membership.reserve(peer.getId().toString(), peer.getAddress());
     }
   }
@@ -34,7 +39,7 @@ public final class PeerAddresses {
    * @param initial the members on the command line, whose addresses override the log's
    */
   public static void refresh(RaftServer.Division division, RaftGroup initial) {
-    PeerProxyMap<?> proxies = proxies(division);
+    PeerProxyMap<?> proxies = proxies(division.getRaftServer());
     for (RaftPeer cached : RatisInternals.cachedPeers(proxies)) {
       RaftPeer latest =
           division
@@ -49,7 +54,7 @@ public final class PeerAddresses {
     }
   }
 
-  private static PeerProxyMap<?> proxies(RaftServer.Division division) {
-    return ((RaftServerRpcWithProxy<?, ?>) division.getRaftServer().getServerRpc()).getProxies();
+  private static PeerProxyMap<?> proxies(RaftServer server) {
+    return ((RaftServerRpcWithProxy<?, ?>) server.getServerRpc()).getProxies();
   }
 }

@@ -4,6 +4,7 @@ import java.util.function.BooleanSupplier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.protocol.RaftPeerId;
 
 /**
  * The interceptors of a node's Raft port.
@@ -14,12 +15,21 @@ public record RaftPort(GrpcServices.Customizer network) {
   public static final RaftPort PLAIN = new RaftPort(GrpcServices.Customizer.getDefaultInstance());
 
   public void configure(
-      Parameters parameters, RaftSafety safety, LeaderLines lines, BooleanSupplier isFollower) {
+      Parameters parameters,
+      RaftPeerId self,
+      RaftSafety safety,
+      LeaderLines lines,
+      BooleanSupplier isFollower) {
     GrpcServices.Customizer inner =
         new PeerServiceOnly(new EntriesAtOnce(new CommitIndexGuard(lines), isFollower));
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
         (builder, types) ->
-            network.customize(inner.customize(builder, types).intercept(safety.replies()), types));
+            network.customize(
+                inner
+                    .customize(builder, types)
+                    .intercept(safety.replies())
+                    .intercept(new AddresseeCheck(self)),
+                types));
   }
 }

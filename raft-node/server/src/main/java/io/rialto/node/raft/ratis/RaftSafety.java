@@ -4,6 +4,7 @@ import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.raft.LogDamagedException;
 import io.rialto.node.store.DamagedFileException;
+import io.rialto.proto.cluster.LogTail;
 import io.rialto.ratis.Patch;
 import io.rialto.ratis.PatchContext;
 import io.rialto.ratis.PatchListener;
@@ -11,11 +12,15 @@ import io.rialto.ratis.StoredConfiguration;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
@@ -34,7 +39,6 @@ public final class RaftSafety implements PatchListener, Closeable {
   private final ReplyCheck replies;
   private final FailStop failStop;
   private volatile LogRecovery recovery;
-  private volatile long electableFromIndex = -1;
 
   /**
    * Checks that Ratis is patched, and reads the log.
@@ -104,8 +108,19 @@ public final class RaftSafety implements PatchListener, Closeable {
         .equals(Optional.of(List.of(nodeId)))) {
       recovery.requireAtMostTorn(snapshot);
     }
-    votes.open(recovery.loss(snapshot), storage.getMetadataFile().getMetadata().getTerm());
+    long stored = storage.getMetadataFile().getMetadata().getTerm();
+    long term = votes.open(recovery.loss(snapshot), stored);
+    if (term > stored) {
+      enterTerm(term, storage);
+    }
     end.open(recovery.repair(snapshot));
+  }
+
+  /** Ratis starts from its own copy of the term, but writes the file without a durable rename. */
+  private void enterTerm(long term, RaftStorage storage) throws IOException {
+    RaftStorageMetadata unvoted = RaftStorageMetadata.valueOf(term, null);
+    storage.getMetadataFile().persist(unvoted);
+    context.vote().store(term, unvoted.getVotedFor().toString());
   }
 
   /** The index of the first entry that the log had at startup; -1 if it had none. */
@@ -113,12 +128,23 @@ public final class RaftSafety implements PatchListener, Closeable {
     return recovery.firstIndex();
   }
 
-  /**
-   * Keeps a node that is being rebuilt from standing for election before its log reaches an index.
-   * On the way it passes old configurations, in one of which it may have been the only voter.
-   */
-  public void standNoEarlierThan(long index) {
-    electableFromIndex = index;
+  /** Where the log ends. It does not take the server's lock, which a hung disk can hold. */
+  public LogTail tail(RaftServer.Division server) {
+    TermIndex last = RatisInternals.lastEntry(server);
+    // The configuration is read last, so it is no older than any acknowledged entry up to here.
+    boolean isComplete = last != null && end.index() >= last.getIndex() && votes.floor().isEmpty();
+    RaftConfiguration latest = server.getRaftConf();
+    return LogTail.newBuilder()
+        .setTerm(last == null ? 0 : last.getTerm())
+        .setLogIndex(last == null ? 0 : last.getIndex())
+        .addAllVoters(ids(latest.getCurrentPeers()))
+        .addAllOldVoters(ids(latest.getPreviousPeers()))
+        .setComplete(isComplete)
+        .build();
+  }
+
+  private static List<String> ids(Collection<RaftPeer> peers) {
+    return peers.stream().map(peer -> peer.getId().toString()).sorted().toList();
   }
 
   public void keepLogEnd() throws IOException {
@@ -153,13 +179,7 @@ public final class RaftSafety implements PatchListener, Closeable {
 
   @Override
   public Optional<TermIndex> voteFloor() {
-    return votes
-        .floor()
-        .or(
-            () ->
-                end.index() < electableFromIndex
-                    ? Optional.of(TermIndex.INITIAL_VALUE)
-                    : Optional.empty());
+    return votes.floor();
   }
 
   @Override

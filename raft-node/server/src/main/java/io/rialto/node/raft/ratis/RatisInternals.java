@@ -1,5 +1,6 @@
 package io.rialto.node.raft.ratis;
 
+import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -15,17 +16,19 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LogAppenderBase;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogCache;
-import org.apache.ratis.thirdparty.io.grpc.CallOptions;
+import org.apache.ratis.thirdparty.io.grpc.ClientInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.stub.AbstractStub;
 import org.apache.ratis.util.AwaitForSignal;
 import org.apache.ratis.util.DataQueue;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.PeerProxyMap;
 import org.apache.ratis.util.TimeoutExecutor;
+import org.apache.ratis.util.function.CheckedFunction;
 
 /**
  * The fields and methods of Ratis 3.3.0 that its interfaces do not offer. With a version that lacks
@@ -47,8 +50,14 @@ final class RatisInternals {
   private static final Field APPLY_SIGNAL = field("StateMachineUpdater", "awaitForSignal");
   private static final Field LOG_LOCK = field(RaftLogBase.class, "lock");
   private static final Field TIMEOUTS = field(GrpcLogAppender.class, "scheduler");
-  private static final Field STUB =
-      field(load("org.apache.ratis.grpc.server.GrpcServerProtocolClient"), "asyncStub");
+  private static final Method LAST_ENTRY = method("ServerState", "getLastEntry");
+
+  private static final Class<?> CONNECTION =
+      load("org.apache.ratis.grpc.server.GrpcServerProtocolClient");
+  private static final Field STUB = field(CONNECTION, "asyncStub");
+  private static final Field HEARTBEAT_STUB = field(CONNECTION, "hbAsyncStub");
+  private static final Field VOTE_STUB = field(CONNECTION, "blockingStub");
+  private static final Field CONNECT = field(PeerProxyMap.class, "createProxy");
 
   private static final Field PEERS = field(PeerProxyMap.class, "peers");
   private static final Field PEERS_LOCK = field(PeerProxyMap.class, "resetLock");
@@ -61,10 +70,6 @@ final class RatisInternals {
   private static final Field OPEN_SEGMENT = field(SegmentedRaftLogCache.class, "openSegment");
   private static final Field SEGMENT_START = field(OPEN_SEGMENT.getType(), "startIndex");
   private static final Field SEGMENT_BYTES = field(OPEN_SEGMENT.getType(), "totalFileSize");
-
-  /** Marks a stub that has {@link InlineReplies}. */
-  private static final CallOptions.Key<Boolean> INTERCEPTED =
-      CallOptions.Key.createWithDefault("rialto-inline-replies", false);
 
   private RatisInternals() {}
 
@@ -112,15 +117,30 @@ final class RatisInternals {
     set(TIMEOUTS, sender, timeouts);
   }
 
-  /** Adds {@link InlineReplies} to the connection to a follower, unless it has them. */
-  static void interceptReplies(Object connection) {
-    AbstractStub<?> stub = (AbstractStub<?>) get(STUB, connection);
-    if (!stub.getCallOptions().getOption(INTERCEPTED)) {
-      set(
-          STUB,
-          connection,
-          stub.withOption(INTERCEPTED, true).withInterceptors(new InlineReplies()));
-    }
+  /** Of log and snapshot, as a vote request would name it; null if there is none. */
+  static TermIndex lastEntry(RaftServer.Division server) {
+    return (TermIndex) call(LAST_ENTRY, call(STATE, server));
+  }
+
+  /** Gives each connection that is opened from now on the interceptors of its replies. */
+  @SuppressWarnings("unchecked")
+  static void interceptReplies(PeerProxyMap<?> proxies) {
+    var connect = (CheckedFunction<RaftPeer, Object, IOException>) get(CONNECT, proxies);
+    CheckedFunction<RaftPeer, Object, IOException> intercepted =
+        peer -> {
+          Object connection = connect.apply(peer);
+          AddresseeCheck check = new AddresseeCheck(peer.getId());
+          intercept(STUB, connection, check, new InlineReplies());
+          intercept(HEARTBEAT_STUB, connection, check);
+          intercept(VOTE_STUB, connection, check);
+          return connection;
+        };
+    set(CONNECT, proxies, intercepted);
+  }
+
+  /** The first interceptor is the first to see a reply. */
+  private static void intercept(Field stub, Object connection, ClientInterceptor... interceptors) {
+    set(stub, connection, ((AbstractStub<?>) get(stub, connection)).withInterceptors(interceptors));
   }
 
   static List<RaftPeer> cachedPeers(PeerProxyMap<?> proxies) {

@@ -16,7 +16,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import java.util.function.LongConsumer;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.statemachine.SnapshotInfo;
 
 /** Verifies and purges the segments of a log that Ratis is writing. Any thread; the calls block. */
 public final class RunningLog {
@@ -33,6 +35,19 @@ public final class RunningLog {
     this.server = server;
     log = server.getRaftLog();
     directory = server.getRaftStorage().getStorageDir().getCurrentDir().toPath();
+  }
+
+  /**
+   * Whether the log, or the snapshot that has replaced it, shows that another history has taken the
+   * place of this entry. A snapshot tells only by its own term.
+   */
+  public boolean contradicts(long term, long index) {
+    TermIndex own = log.getTermIndex(index);
+    if (own != null) {
+      return own.getTerm() != term;
+    }
+    SnapshotInfo snapshot = server.getStateMachine().getLatestSnapshot();
+    return snapshot != null && snapshot.getIndex() >= index && snapshot.getTerm() < term;
   }
 
   /** A stretch of the log that ends at an index, and what is wrong with its file. */

@@ -1,6 +1,5 @@
 package io.rialto.node.raft.ratis;
 
-import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -139,7 +138,6 @@ final class Sender extends GrpcLogAppender {
     if (request == null) {
       return null;
     }
-    takeRepliesInline();
     if (request.getEntriesCount() > 0 && nowNanos - announceAtNanos < 0) {
       long commit = Math.min(announcedCommit, request.getLeaderCommit());
       return request.toBuilder().setLeaderCommit(commit).clearCommitInfos().build();
@@ -171,15 +169,6 @@ final class Sender extends GrpcLogAppender {
 
   private long lastSentIndex() {
     return getFollower().getNextIndex() - 1;
-  }
-
-  /** Ratis opens its streams after it has built a request, on whichever connection is current. */
-  private void takeRepliesInline() {
-    try {
-      RatisInternals.interceptReplies(getServerRpc().getProxies().getProxy(getFollowerId()));
-    } catch (IOException e) {
-      LOGGER.debug("the connection to {} is being replaced", getFollowerId(), e);
-    }
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.rialto.node.raft.ratis;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
+import io.rialto.node.ops.Floor;
 import io.rialto.node.ops.Schedulers;
 import io.rialto.ratis.PatchContext;
 import java.io.IOException;
@@ -11,10 +12,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftPeer;
@@ -28,32 +31,34 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a node that may have lost acknowledged entries from electing a leader that lacks them. The
- * idea is that of Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage" (FAST
- * 2018): a torn write and a corrupted entry look alike locally, so the other nodes decide.
+ * Keeps a node that may have lost acknowledged entries from helping a leader that lacks them. It
+ * has a floor, which bounds everything that it may have acknowledged. Until its own durable log
+ * reaches the floor, the node does not stand, votes for no log below it, and follows no leader of
+ * an earlier term. docs/concepts/vote-floor.md says why that is safe. Thread-safe.
  *
- * <p>The node follows leaders as usual, but votes as if its log ended at a floor, which bounds
- * everything that it may have acknowledged. The floor starts above all entries of the node's term.
- * It drops to the last entry of a current leader, or, if all voters answer, of the most complete
- * log: what none of them holds cannot be recovered. The restriction ends when the node's own
- * durable log reaches the floor. Thread-safe.
+ * <p>A node that starts empty is given its floor, which never drops. That of a lost tail starts
+ * above all entries of the node's term. It drops to the last entry of a current leader, or, if all
+ * voters answer, of the most complete log: what none of them holds cannot be recovered. The idea is
+ * that of Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage" (FAST 2018): a
+ * torn write and a corrupted entry look alike locally, so the other nodes decide.
  */
 public final class VoteFloor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(VoteFloor.class);
   private static final long PROBE_INTERVAL_MILLIS = 100;
   private static final TermIndex EMPTY = TermIndex.INITIAL_VALUE;
 
-  private final DirectoryMark mark;
+  private final Path directory;
   private final FailStop failStop;
   private final ScheduledExecutorService thread = Schedulers.daemon("raft-vote-floor");
   private volatile Set<String> abandoned = Set.of();
   private volatile List<String> silent = List.of();
-  private volatile TermIndex floor;
+  private volatile TermIndex emptyFloor;
+  private volatile TermIndex tailFloor;
   private volatile long damagedInTerm;
   private volatile String reason;
 
   VoteFloor(Path dataDirectory, FailStop failStop) {
-    this.mark = DirectoryMark.logIncomplete(dataDirectory);
+    this.directory = dataDirectory;
     this.failStop = failStop;
   }
 
@@ -62,13 +67,30 @@ public final class VoteFloor implements AutoCloseable {
     abandoned = Set.copyOf(voters);
   }
 
-  /** Records a new loss durably, and restricts votes if this or an earlier start found one. */
-  void open(Optional<String> loss, long term) throws IOException {
-    loss.ifPresent(mark::set);
-    reason = mark.reason();
+  /** Records the floor of a node that has started empty, durably. Comes before Ratis starts. */
+  public void set(Floor floor) throws IOException {
+    FloorMark mark = FloorMark.read(directory);
+    if (!mark.floor().equals(Optional.of(floor))) {
+      new FloorMark(mark.lostTail(), Optional.of(floor)).write(directory);
+    }
+  }
+
+  /**
+   * Records a new loss durably, and restricts votes if this or an earlier start set a floor.
+   *
+   * @return the term in which the node must start
+   */
+  long open(Optional<String> loss, long storedTerm) throws IOException {
+    if (loss.isPresent()) {
+      new FloorMark(loss, FloorMark.read(directory).floor()).write(directory);
+    }
+    FloorMark mark = FloorMark.read(directory);
+    long term = Math.max(storedTerm, mark.floor().map(Floor::currentTerm).orElse(0L));
+    emptyFloor = mark.floor().map(at -> TermIndex.valueOf(at.term(), at.logIndex())).orElse(null);
+    reason = mark.lostTail().orElse(null);
     if (reason != null) {
       damagedInTerm = term;
-      floor = TermIndex.valueOf(term, Long.MAX_VALUE);
+      tailFloor = TermIndex.valueOf(term, Long.MAX_VALUE);
       LOG.warn(
           "this node may have lost entries that it acknowledged (found at {}). Until it has them again, it"
               + " helps elect no node that might lack them",
@@ -79,21 +101,34 @@ public final class VoteFloor implements AutoCloseable {
           "--risk-data-loss-without can lose acknowledged commands whenever this node's log is"
               + " damaged. Remove it before the next start");
     }
+    return term;
   }
 
   void start(RaftServer.Division server) {
-    if (floor != null) {
+    if (floor().isPresent()) {
       thread.scheduleWithFixedDelay(
           () -> look(server), 0, PROBE_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
   Optional<TermIndex> floor() {
-    return Optional.ofNullable(floor);
+    return Stream.of(emptyFloor, tailFloor).filter(Objects::nonNull).max(TermIndex::compareTo);
+  }
+
+  /** Whether the node started empty and is below its floor, so that its members may be outdated. */
+  public boolean isRefilling() {
+    return emptyFloor != null;
   }
 
   /** Whom this node waits for, and what to do; empty if its log is complete. */
   public Optional<String> waits(String nodeId) {
+    if (tailFloor == null) {
+      return Optional.ofNullable(emptyFloor)
+          .map(
+              floor ->
+                  "%s started empty, and is waiting for a leader to send it the log up to entry %d. It votes only for a node that has that entry"
+                      .formatted(nodeId, floor.getIndex()));
+    }
     List<String> missing = silent;
     String remedy =
         missing.isEmpty()
@@ -105,18 +140,18 @@ public final class VoteFloor implements AutoCloseable {
                 + " with --risk-data-loss-without "
                 + String.join(",", missing)
                 + ", which can lose acknowledged commands";
-    return floor()
-        .map(any -> nodeId + " may have lost entries at the end of its log, and " + remedy);
+    return Optional.of(nodeId + " may have lost entries at the end of its log, and " + remedy);
   }
 
   private void look(RaftServer.Division server) {
     try {
-      if (!isReached(server)) {
+      if (tailFloor != null && !isReached(server)) {
         survey(server);
       }
       if (isReached(server)) {
-        mark.clear();
-        floor = null;
+        DirectoryMark.logIncomplete(directory).clear();
+        emptyFloor = null;
+        tailFloor = null;
         LOG.info("this node has caught up with the other voters' logs, and votes normally again");
         thread.shutdown();
       }
@@ -128,7 +163,7 @@ public final class VoteFloor implements AutoCloseable {
   }
 
   private boolean isReached(RaftServer.Division server) {
-    return durableEnd(server).compareTo(floor) >= 0;
+    return durableEnd(server).compareTo(floor().orElseThrow()) >= 0;
   }
 
   private static TermIndex durableEnd(RaftServer.Division server) {
@@ -157,7 +192,7 @@ public final class VoteFloor implements AutoCloseable {
     // A node that joined and has lost its whole log knows no voter.
     if (!voters.isEmpty() && abandoned.containsAll(unanswered)) {
       TermIndex best = Collections.max(ends);
-      if (floor.getIndex() == Long.MAX_VALUE && best.compareTo(floor) < 0) {
+      if (tailFloor.getIndex() == Long.MAX_VALUE && best.compareTo(tailFloor) < 0) {
         LOG.warn(
             "the most complete log{} ends at entry {}, and this node recovers everything up to there. If it had later entries, they are lost (found at {})",
             unanswered.isEmpty() ? "" : " without " + silent,
@@ -185,9 +220,6 @@ public final class VoteFloor implements AutoCloseable {
     try {
       RequestVoteReplyProto reply =
           server.getRaftServer().getServerRpc().requestVote(request.build());
-      if (!reply.getServerReply().getReplyId().equals(voter.getId().toByteString())) {
-        throw new IOException("another node answers at " + voter.getAddress());
-      }
       TermIndex end =
           reply.getLastEntry().getTerm() == 0 ? EMPTY : TermIndex.valueOf(reply.getLastEntry());
       if (reply.getShouldShutdown() && reply.getTerm() >= damagedInTerm) {
@@ -201,7 +233,7 @@ public final class VoteFloor implements AutoCloseable {
   }
 
   private void lowerTo(TermIndex end) {
-    floor = Collections.min(List.of(floor, end));
+    tailFloor = Collections.min(List.of(tailFloor, end));
   }
 
   @Override

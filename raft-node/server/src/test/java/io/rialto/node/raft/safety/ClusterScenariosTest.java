@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rialto.files.DurableFiles;
 import io.rialto.node.offline.NodeDisk;
 import io.rialto.node.ops.ExitCode;
+import io.rialto.node.ops.Floor;
 import io.rialto.node.raft.ratis.LogSegment;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -167,6 +169,22 @@ class ClusterScenariosTest {
   }
 
   @Test
+  void theOnlyOtherVoterIsElectedWithTheVoteOfAnEmptyLog() throws IOException {
+    cluster = new TestCluster(2, 0);
+    leader = cluster.awaitLeader();
+    follower = another();
+    follower.wipe();
+    leader.kill();
+    leader.start();
+    TermIndex last = leader.durable().last();
+
+    follower.setFloor(new Floor(last.getTerm(), last.getIndex(), leader.durable().term()));
+    follower.start();
+
+    cluster.checkDeposits();
+  }
+
+  @Test
   void aWipedNodeAndANewcomerGetASnapshotWithACommittedConfiguration() throws IOException {
     commitOnTwoOfThree();
     lagging.wipe();
@@ -179,6 +197,7 @@ class ClusterScenariosTest {
           return cluster.running().stream()
               .allMatch(node -> node.server().getRaftLog().getStartIndex() > 0);
         });
+    lagging.setFloor(cluster.commitBarrier());
     lagging.start();
     TestNode newcomer = cluster.startNewcomer();
 

@@ -1,6 +1,7 @@
 package io.rialto.node.raft.safety;
 
 import io.rialto.node.ops.ExitCode;
+import io.rialto.node.ops.Floor;
 import io.rialto.node.raft.membership.MemberChanges;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +34,7 @@ final class ClusterSearch {
   private TestNode leaving;
   private TestNode damaged;
   private TestNode wiped;
-  private CompletableFuture<?> barrier;
+  private CompletableFuture<Floor> barrier;
 
   ClusterSearch(TestCluster cluster, long seed) {
     this.cluster = cluster;
@@ -74,7 +75,7 @@ final class ClusterSearch {
             .collect(Collectors.toSet());
     cluster.running().forEach(node -> node.raft().storage().voteFloor().riskDataLossWithout(gone));
     if (wiped != null) {
-      cluster.commit();
+      wiped.setFloor(cluster.commitBarrier());
       wiped.start();
     }
     cluster.checkDeposits();
@@ -82,7 +83,7 @@ final class ClusterSearch {
 
   private void work(TestNode leader) {
     cluster.deposit(leader);
-    barrier = cluster.deposit(leader);
+    barrier = cluster.barrier(leader);
     if (newcomer != null && newcomer.isUp() && leaving == null) {
       cluster.admit(newcomer, leader);
     }
@@ -175,6 +176,7 @@ final class ClusterSearch {
     }
     // As in Bootstrap, an empty node waits until the others have committed an entry without it.
     if (wiped != null && JavaUtils.isCompletedNormally(barrier)) {
+      wiped.setFloor(barrier.join());
       wiped.start();
       wiped = null;
     }

@@ -251,6 +251,10 @@ final class Invariants {
                 + durable(id));
   }
 
+  synchronized long committedTerm(long index) {
+    return committedTerms.get(index);
+  }
+
   /** A leader has said so, or a node has applied the entry. */
   synchronized void committed(TermIndex entry) {
     Long before = committedTerms.putIfAbsent(entry.getIndex(), entry.getTerm());

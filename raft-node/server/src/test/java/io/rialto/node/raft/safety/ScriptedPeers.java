@@ -21,8 +21,11 @@ import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -57,6 +60,8 @@ final class ScriptedPeers implements AutoCloseable {
   private final List<Member> members = new ArrayList<>(List.of(InProcessCluster.member("n1")));
   private final Queue<Runnable> grants = new ConcurrentLinkedQueue<>();
   private final Server peers;
+  private final AtomicInteger acknowledgements = new AtomicInteger();
+  private volatile UnaryOperator<String> signer;
   private ManagedChannel channel;
 
   ScriptedPeers(Duration electionTimeout) throws IOException {
@@ -129,17 +134,39 @@ final class ScriptedPeers implements AutoCloseable {
     return reply.success;
   }
 
-  CompletableFuture<Boolean> requestVote(String candidate, long term, TermIndex last) {
+  CompletableFuture<Boolean> send(RequestVoteRequestProto vote) {
     Replies<RequestVoteReplyProto> reply = new Replies<>(1);
-    stub()
-        .requestVote(
-            RequestVoteRequestProto.newBuilder()
-                .setServerRequest(ScriptedLeader.header(candidate))
-                .setCandidateTerm(term)
-                .setCandidateLastEntry(last.toProto())
-                .build(),
-            reply);
+    stub().requestVote(vote, reply);
     return reply.success;
+  }
+
+  static RequestVoteRequestProto voteRequest(String candidate, long term, TermIndex last) {
+    return RequestVoteRequestProto.newBuilder()
+        .setServerRequest(ScriptedLeader.header(candidate))
+        .setCandidateTerm(term)
+        .setCandidateLastEntry(last.toProto())
+        .build();
+  }
+
+  CompletableFuture<Boolean> requestVote(String candidate, long term, TermIndex last) {
+    return send(voteRequest(candidate, term, last));
+  }
+
+  /** Whether n1 answers a pre-vote request with the order to shut down. */
+  boolean tellsToStop(String candidate, TermIndex last) {
+    return RaftServerProtocolServiceGrpc.newBlockingStub(channel)
+        .requestVote(voteRequest(candidate, 1, last).toBuilder().setPreVote(true).build())
+        .getShouldShutdown();
+  }
+
+  /** From now on the peers acknowledge the entries of n1, under the id that this gives them. */
+  void acknowledgeAs(UnaryOperator<String> id) {
+    signer = id;
+  }
+
+  /** Of entries. */
+  int acknowledgements() {
+    return acknowledgements.get();
   }
 
   boolean succeeds(CompletableFuture<Boolean> reply) {
@@ -213,6 +240,47 @@ final class ScriptedPeers implements AutoCloseable {
   }
 
   private final class Voters extends RaftServerProtocolServiceImplBase {
+    @Override
+    public StreamObserver<AppendEntriesRequestProto> appendEntries(
+        StreamObserver<AppendEntriesReplyProto> replies) {
+      return signer == null
+          ? super.appendEntries(replies)
+          : new StreamObserver<>() {
+            @Override
+            public void onNext(AppendEntriesRequestProto append) {
+              replies.onNext(acknowledgement(append));
+            }
+
+            @Override
+            public void onError(Throwable failure) {}
+
+            @Override
+            public void onCompleted() {
+              replies.onCompleted();
+            }
+          };
+    }
+
+    private AppendEntriesReplyProto acknowledgement(AppendEntriesRequestProto append) {
+      boolean isHeartbeat = append.getEntriesCount() == 0;
+      long last =
+          isHeartbeat ? append.getPreviousLog().getIndex() : Messages.lastEntry(append).getIndex();
+      AppendEntriesReplyProto.Builder reply =
+          AppendEntriesReplyProto.newBuilder()
+              .setTerm(append.getLeaderTerm())
+              .setIsHearbeat(isHeartbeat)
+              .setMatchIndex(isHeartbeat ? -1 : last)
+              .setNextIndex(last + 1);
+      String addressee = append.getServerRequest().getReplyId().toStringUtf8();
+      reply
+          .getServerReplyBuilder()
+          .setSuccess(true)
+          .setCallId(append.getServerRequest().getCallId())
+          .setReplyId(ByteString.copyFromUtf8(isHeartbeat ? addressee : signer.apply(addressee)));
+      acknowledgements.addAndGet(isHeartbeat ? 0 : 1);
+      return reply.build();
+    }
+
     @Override
     public void requestVote(
         RequestVoteRequestProto request, StreamObserver<RequestVoteReplyProto> replies) {

@@ -2,6 +2,7 @@ package io.rialto.node.raft.safety;
 
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.trading.AccountReader;
+import io.rialto.node.ops.Floor;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.raft.InProcessCluster;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -96,6 +98,20 @@ final class TestCluster implements AutoCloseable {
                   node.id + " acknowledges the deposit of " + user + " at index " + result.index());
               return result;
             });
+  }
+
+  /** A deposit, as the floor of a node that is down meanwhile. */
+  CompletableFuture<Floor> barrier(TestNode node) {
+    return deposit(node)
+        .thenApply(
+            result -> Floor.at(testbed.invariants.committedTerm(result.index()), result.index()));
+  }
+
+  Floor commitBarrier() {
+    AtomicReference<Floor> floor = new AtomicReference<>();
+    trace.await(
+        "the cluster commits", () -> succeeds(node -> barrier(node).thenAccept(floor::set)));
+    return floor.get();
   }
 
   /** Whether an operation of the current leader succeeds within a second. */

@@ -5,6 +5,7 @@ import io.rialto.node.FreePorts;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.ops.ExitCode;
+import io.rialto.node.ops.Floor;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Transport;
@@ -53,6 +54,7 @@ final class TestNode {
   private volatile RaftNode raft;
   private volatile RaftServer.Division server;
   private volatile Set<ExitCode> expectedHalts = Set.of();
+  private volatile Floor floor;
 
   enum Damage {
     FLIPPED_BIT,
@@ -112,6 +114,11 @@ final class TestNode {
     return !isAlive.get();
   }
 
+  /** For the next start, as a bootstrap or a rebuild gives it. */
+  void setFloor(Floor given) {
+    floor = given;
+  }
+
   /** Only an injected failure may keep it from starting. */
   void start() {
     trace.await(id + " has released its port", () -> FreePorts.isFree(member.raft().port()));
@@ -140,6 +147,10 @@ final class TestNode {
                       .map(TestNode::raft)
                       .filter(Objects::nonNull)
                       .forEach(other -> other.machine().leaderLostBy(loss)));
+      if (floor != null) {
+        raft.storage().voteFloor().set(floor);
+        floor = null;
+      }
       raft.start();
       server = InProcessCluster.division(raft);
       if (hasIncompleteLog()) {

@@ -2,6 +2,7 @@ package io.rialto.node.raft.safety;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.ratis.PatchContext;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.Test;
@@ -104,16 +105,17 @@ class VoteScenariosTest extends Scenario {
   }
 
   @Test
-  void aRebuiltNodeIsNoCandidateUntilItsLogReachesTheBarrier() {
-    node.raft().storage().standNoEarlierThan(5);
-    replicate(leader, 0, 3);
+  void aFollowerTellsARemovedNodeToStopOnceTheRemovalIsCommitted() {
+    ScriptedLeader successor = leader.successor(2, 5).configure(2);
+    replicate(successor, 0, 7);
+    assertThat(peers.tellsToStop("n3", leader.at(5))).isFalse();
 
-    peers.succeeds(peers.send(leader.transferLeadership(3)));
-    assertThat(node.server().getInfo().isFollower()).isTrue();
+    peers.bringUpToDate(successor);
 
-    replicate(leader, 4, 5);
-    assertThat(peers.succeeds(peers.send(leader.transferLeadership(5)))).isTrue();
-    peers.awaitVoteRequests();
+    assertThat(peers.tellsToStop("n3", leader.at(5))).isTrue();
+    assertThat(peers.tellsToStop("n2", leader.at(5))).as("a voter").isFalse();
+    assertThat(peers.tellsToStop("n4", successor.at(8))).as("a later member").isFalse();
+    assertThat(peers.tellsToStop(PatchContext.PROBE.toString(), leader.at(0))).isFalse();
   }
 
   private void standForElection() {

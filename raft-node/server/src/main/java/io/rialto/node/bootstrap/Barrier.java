@@ -1,0 +1,92 @@
+package io.rialto.node.bootstrap;
+
+import io.grpc.Channel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.rialto.node.ops.Floor;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Member;
+import io.rialto.node.ops.QuorumProbe;
+import io.rialto.proto.cluster.BarrierRequest;
+import io.rialto.proto.cluster.ClusterGrpc;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.PeersGrpc;
+import io.rialto.proto.cluster.Role;
+import io.rialto.proto.cluster.StatusRequest;
+import io.rialto.proto.trading.TradingGrpc;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * An entry that these voters have committed while this node's Ratis was not running. Every log that
+ * reaches it holds all that this node ever acknowledged.
+ *
+ * @param term 0 in what version 0.2.0 has stored
+ */
+public record Barrier(long term, long logIndex, long incarnation, List<Member> voters) {
+  private static final Logger LOG = LoggerFactory.getLogger(Barrier.class);
+
+  public Floor floor() {
+    return Floor.at(term, logIndex);
+  }
+
+  /**
+   * Has a leader commit one, by calls that every release answers. None of them names an entry's
+   * term, but a node that leads the same term before and after has written the entry in that term.
+   * Blocks.
+   *
+   * @return empty if that node does not lead this cluster, or commits nothing
+   */
+  public static Optional<Barrier> commit(Channel leader, String clusterId) {
+    try {
+      NodeStatus before = status(leader);
+      if (!leads(before, clusterId) || !commitsEntry(leader)) {
+        return Optional.empty();
+      }
+      NodeStatus after = status(leader);
+      return leads(after, clusterId) && after.getTerm() == before.getTerm()
+          ? Optional.of(
+              new Barrier(
+                  after.getTerm(),
+                  after.getCommitLogIndex(),
+                  after.getClusterLife(),
+                  after.getMembersList().stream().map(JoinRecord::member).toList()))
+          : Optional.empty();
+    } catch (StatusRuntimeException e) {
+      LOG.debug("the leader committed no barrier", e);
+      return Optional.empty();
+    }
+  }
+
+  private static boolean leads(NodeStatus status, String clusterId) {
+    return status.getClusterId().equals(clusterId) && status.getRole() == Role.LEADER;
+  }
+
+  private static NodeStatus status(Channel node) {
+    return ClusterGrpc.newBlockingStub(node)
+        .withDeadlineAfter(Limits.REPAIR_CALL_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        .status(StatusRequest.getDefaultInstance());
+  }
+
+  /** Releases without the call for a barrier commit one for each linearizable read. */
+  private static boolean commitsEntry(Channel leader) {
+    try {
+      PeersGrpc.newBlockingStub(leader)
+          .withDeadlineAfter(Limits.REPAIR_CALL_MILLIS_MAX, TimeUnit.MILLISECONDS)
+          .barrier(BarrierRequest.getDefaultInstance());
+      return true;
+    } catch (StatusRuntimeException e) {
+      if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+        throw e;
+      }
+      return QuorumProbe.provesQuorum(
+          TradingGrpc.newBlockingStub(leader)
+              .withDeadlineAfter(Limits.REPAIR_CALL_MILLIS_MAX, TimeUnit.MILLISECONDS)
+              .summary(QuorumProbe.REQUEST)
+              .getCode());
+    }
+  }
+}
