@@ -9,6 +9,7 @@ import io.rialto.node.ops.Identity.ForeignDirectoryException;
 import io.rialto.node.ops.Reasons;
 import io.rialto.node.raft.ratis.StoredLog;
 import io.rialto.node.raft.ratis.StoredReplica;
+import io.rialto.node.repair.RestartRepair;
 import io.rialto.node.store.CheckpointMark;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.LiveDirectory;
@@ -96,6 +97,11 @@ public record NodeDisk(
     }
     Optional.ofNullable(DirectoryMark.logIncomplete(directory).reason())
         .ifPresent(reason -> damage.add("not recovered since " + reason));
+    if (RestartRepair.isRebuilding(directory)) {
+      damage.add(
+          "a rebuild is in progress, so the log may be partial. The old files are in "
+              + RestartRepair.setAside(directory));
+    }
     new DamageRecord(directory)
         .summary()
         .ifPresent(known -> damage.add("the node has recorded damage: " + known));
@@ -114,9 +120,12 @@ public record NodeDisk(
             history));
   }
 
-  /** The node's id, or its directory if that is unknown. */
+  /** The node's id, or the directory if that is unknown or a rebuild has set these files aside. */
   public String name() {
-    return identity.map(Identity::nodeId).orElse(directory.toString());
+    return identity
+        .filter(any -> !RestartRepair.isSetAside(directory))
+        .map(Identity::nodeId)
+        .orElse(directory.toString());
   }
 
   private static Optional<Identity> identity(Path directory) throws IOException {

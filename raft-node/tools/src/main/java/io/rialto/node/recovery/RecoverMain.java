@@ -8,6 +8,7 @@ import io.rialto.node.offline.Scratch;
 import io.rialto.node.ops.NodeFiles;
 import io.rialto.node.ops.Reasons;
 import io.rialto.node.raft.ratis.StoredLog;
+import io.rialto.node.repair.RestartRepair;
 import io.rialto.node.store.PrivateFiles;
 import io.rialto.node.store.StoreException;
 import io.rialto.node.worker.Worker;
@@ -128,7 +129,8 @@ public final class RecoverMain implements Callable<Integer> {
   /** Says what each directory holds, and returns those that hold something. */
   private List<NodeDisk> read(Path work) throws IOException {
     List<NodeDisk> disks = new ArrayList<>();
-    for (Path directory : sources()) {
+    for (Path directory :
+        sources().stream().flatMap(RecoverMain::withSetAside).distinct().toList()) {
       try {
         Optional<NodeDisk> disk = NodeDisk.read(directory, work);
         if (disk.isPresent()) {
@@ -144,6 +146,11 @@ public final class RecoverMain implements Callable<Integer> {
       }
     }
     return disks;
+  }
+
+  /** A node in a rebuild has only part of the log, and its old files may have more. */
+  private static Stream<Path> withSetAside(Path directory) {
+    return Stream.concat(Stream.of(directory), RestartRepair.setAside(directory).stream());
   }
 
   private void describe(NodeDisk disk, Path work) throws IOException {

@@ -121,6 +121,41 @@ class RecoverTest {
     }
   }
 
+  /** Its new log ends at entry 2, and the old one at entry 7. */
+  private Path inARebuild(String id) throws IOException {
+    Path former = Files.move(sixAdds(id).directory, work.resolve("former"));
+    try (TestDisk disk = new TestDisk(old, id)) {
+      disk.apply(disk.add("alice", 1));
+    }
+    Path directory = old.resolve(id);
+    Files.move(former, Files.createDirectory(directory.resolve("before-repair")).resolve("1"));
+    Files.writeString(directory.resolve("REBUILDING"), "log-index=9\nincarnation=0\n");
+    return directory;
+  }
+
+  @Test
+  void ofANodeInARebuildTheOldFilesCountIfTheirLogIsLater() throws IOException {
+    Path directory = inARebuild("n1");
+
+    assertThat(recovered("--from", directory))
+        .contains(
+            "n1: log index 2",
+            "a rebuild is in progress",
+            "all nodes go on from " + directory.resolve("before-repair/1"));
+
+    assertCash(63);
+  }
+
+  @Test
+  void aNodeInARebuildMakesNoMajority() throws IOException {
+    Path directory = inARebuild("n1");
+    sixAdds("n2");
+
+    recovered("--from", directory, "--from", old.resolve("n2"));
+
+    assertCash(63);
+  }
+
   @Test
   void theTargetIsPrivateToItsOwner() throws IOException {
     sixAdds("n1");
