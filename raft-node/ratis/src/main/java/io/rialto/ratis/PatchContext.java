@@ -1,7 +1,10 @@
 package io.rialto.ratis;
 
 import java.io.IOException;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.StateMachine;
@@ -17,6 +20,7 @@ public final class PatchContext {
   private final PatchListener listener;
   private final StoredVote vote = new StoredVote();
   private final StoredConfiguration configuration = new StoredConfiguration();
+  private final Queue<LogEntryProto> queuedChanges = new ConcurrentLinkedQueue<>();
   private volatile CompletableFuture<Long> lastWrite = CompletableFuture.completedFuture(-1L);
   private volatile String snapshotTransfer;
   private volatile Flushes flushes = new Flushes(0, 0);
@@ -77,6 +81,20 @@ public final class PatchContext {
   /** Completes when every entry that the log has accepted so far is durable. */
   public CompletableFuture<Long> lastWrite() {
     return lastWrite;
+  }
+
+  /** Comes before the entry is queued for the log writer. */
+  public void queuing(LogEntryProto entry) {
+    if (entry.getConfigurationEntry().getOldPeersCount() > 0) {
+      queuedChanges.add(entry);
+    }
+  }
+
+  /** The log writer calls this before each task, so that no lock is held during the fsync. */
+  public void announceChanges() throws IOException {
+    while (!queuedChanges.isEmpty()) {
+      listener.changingMembers(queuedChanges.remove());
+    }
   }
 
   public void queued(CompletableFuture<Long> write) {

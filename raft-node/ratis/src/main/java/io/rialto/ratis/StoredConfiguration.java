@@ -58,7 +58,8 @@ public final class StoredConfiguration {
     return LogEntryProto.parseFrom(body);
   }
 
-  private static byte[] withChecksum(byte[] body) {
+  /** What {@link #parse} reads, for the bytes of an entry. */
+  public static byte[] withChecksum(byte[] body) {
     CRC32C checksum = new CRC32C();
     checksum.update(body);
     return ByteBuffer.allocate(HEADER_BYTES + body.length)

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
@@ -35,6 +36,7 @@ public final class RaftSafety implements PatchListener, Closeable {
   private final PatchContext context = new PatchContext(this);
   private final LogEnd end;
   private final Path group;
+  private final ChangeRecords changes;
   private final VoteFloor votes;
   private final ReplyCheck replies;
   private final FailStop failStop;
@@ -53,7 +55,8 @@ public final class RaftSafety implements PatchListener, Closeable {
     this.group = group;
     end = new LogEnd(group, () -> context.configuration().entry().isPresent());
     recovery = new LogRecovery(group, end.read());
-    votes = new VoteFloor(dataDirectory, failStop);
+    changes = new ChangeRecords(group, context.configuration());
+    votes = new VoteFloor(dataDirectory, changes, failStop);
     replies = new ReplyCheck(end::index, failStop);
   }
 
@@ -108,6 +111,7 @@ public final class RaftSafety implements PatchListener, Closeable {
         .equals(Optional.of(List.of(nodeId)))) {
       recovery.requireAtMostTorn(snapshot);
     }
+    changes.open();
     long stored = storage.getMetadataFile().getMetadata().getTerm();
     long term = votes.open(recovery.loss(snapshot), stored);
     if (term > stored) {
@@ -164,6 +168,11 @@ public final class RaftSafety implements PatchListener, Closeable {
   @Override
   public void synced(long index) throws IOException {
     end.write(index);
+  }
+
+  @Override
+  public void changingMembers(LogEntryProto joint) throws IOException {
+    changes.add(joint);
   }
 
   @Override

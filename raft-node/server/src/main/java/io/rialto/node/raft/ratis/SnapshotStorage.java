@@ -1,5 +1,6 @@
 package io.rialto.node.raft.ratis;
 
+import io.rialto.files.DurableFiles;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.SnapshotDirectory;
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
@@ -76,10 +77,16 @@ public final class SnapshotStorage implements StateMachineStorage {
     }
   }
 
+  private static boolean isRecordOfTheLog(Path path) {
+    return path.endsWith(LogEnd.FILE)
+        || (path.getFileName().toString().startsWith(ChangeRecords.PREFIX)
+            && !DurableFiles.isTemporary(path));
+  }
+
   private static void deleteContents(Path directory) throws IOException {
     if (Files.isDirectory(directory)) {
       try (Stream<Path> entries = Files.list(directory)) {
-        for (Path entry : entries.filter(path -> !path.endsWith(LogEnd.FILE)).toList()) {
+        for (Path entry : entries.filter(path -> !isRecordOfTheLog(path)).toList()) {
           Directories.deleteFully(entry);
         }
       }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -48,6 +49,7 @@ public final class VoteFloor implements AutoCloseable {
   private static final TermIndex EMPTY = TermIndex.INITIAL_VALUE;
 
   private final Path directory;
+  private final ChangeRecords changes;
   private final FailStop failStop;
   private final ScheduledExecutorService thread = Schedulers.daemon("raft-vote-floor");
   private volatile Set<String> abandoned = Set.of();
@@ -57,8 +59,9 @@ public final class VoteFloor implements AutoCloseable {
   private volatile long damagedInTerm;
   private volatile String reason;
 
-  VoteFloor(Path dataDirectory, FailStop failStop) {
+  VoteFloor(Path dataDirectory, ChangeRecords changes, FailStop failStop) {
     this.directory = dataDirectory;
+    this.changes = changes;
     this.failStop = failStop;
   }
 
@@ -179,9 +182,10 @@ public final class VoteFloor implements AutoCloseable {
   }
 
   private void survey(RaftServer.Division server) {
-    Collection<RaftPeer> voters = server.getRaftConf().getCurrentPeers();
+    TermIndex own = durableEnd(server);
+    Collection<RaftPeer> voters = voters(server, own);
     List<String> unanswered = new ArrayList<>();
-    List<TermIndex> ends = new ArrayList<>(List.of(durableEnd(server)));
+    List<TermIndex> ends = new ArrayList<>(List.of(own));
     for (RaftPeer voter : voters) {
       if (!voter.getId().equals(server.getId())) {
         probe(server, voter)
@@ -201,6 +205,14 @@ public final class VoteFloor implements AutoCloseable {
       }
       lowerTo(best);
     }
+  }
+
+  /** Those of the log, and those of the membership changes that it has lost. */
+  private Collection<RaftPeer> voters(RaftServer.Division server, TermIndex own) {
+    Set<RaftPeer> voters = new LinkedHashSet<>(server.getRaftConf().getCurrentPeers());
+    voters.addAll(changes.votersAfter(own));
+    server.getRaftServer().getServerRpc().addRaftPeers(voters);
+    return voters;
   }
 
   /**

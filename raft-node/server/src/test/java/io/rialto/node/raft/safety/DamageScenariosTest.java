@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.files.DurableFiles;
 import io.rialto.node.ops.ExitCode;
+import io.rialto.node.raft.ratis.LogSegment;
 import io.rialto.node.store.Directories;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,34 @@ class DamageScenariosTest extends Scenario {
     trace.await("its log is complete", () -> !node.hasIncompleteLog());
     assertThat(node.disk.directory().resolve("LOG_INCOMPLETE")).doesNotExist();
     assertReached(RareState.START_WITH_INCOMPLETE_LOG);
+  }
+
+  @Test
+  void itAlsoWaitsForTheVotersOfAMembershipChangeThatItHasLost() {
+    ScriptedLeader successor = leader.successor(2, 5).configure(3, 4).writeUpTo(8);
+    replicate(successor, 0, 8);
+    node.cutPower();
+    node.damage(
+        "the loss of the last segments",
+        () -> {
+          for (LogSegment segment : LogSegment.in(node.group().resolve("current"))) {
+            if (segment.open() || segment.end() >= 7) {
+              DurableFiles.delete(segment.file());
+            }
+          }
+        });
+
+    peers.start();
+
+    assertThat(voters()).isEqualTo(3);
+    trace.await(
+        "it waits for n4 too",
+        () -> node.raft().storage().voteFloor().waits("n1").orElseThrow().contains("n3 and n4"));
+
+    peers.bringUpToDate(successor.successor(3, 8).configure(4));
+    node.kill();
+    peers.start();
+    assertThat(node.group().resolve("tmp")).isDirectoryNotContaining("glob:**/change-*");
   }
 
   @Test

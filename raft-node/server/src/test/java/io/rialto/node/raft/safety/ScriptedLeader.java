@@ -14,6 +14,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
@@ -83,12 +84,25 @@ final class ScriptedLeader {
   }
 
   ScriptedLeader configure(int voters) {
-    RaftConfigurationProto.Builder configuration = RaftConfigurationProto.newBuilder();
-    members
-        .subList(0, voters)
-        .forEach(member -> configuration.addPeers(Configuration.peer(member).getRaftPeerProto()));
-    log.add(next().setConfigurationEntry(configuration).build());
+    return configure(0, voters);
+  }
+
+  /** A joint configuration, unless there are no old voters. */
+  ScriptedLeader configure(int oldVoters, int voters) {
+    log.add(
+        next()
+            .setConfigurationEntry(
+                RaftConfigurationProto.newBuilder()
+                    .addAllOldPeers(peers(oldVoters))
+                    .addAllPeers(peers(voters)))
+            .build());
     return this;
+  }
+
+  private List<RaftPeerProto> peers(int count) {
+    return members.subList(0, count).stream()
+        .map(member -> Configuration.peer(member).getRaftPeerProto())
+        .toList();
   }
 
   private LogEntryProto.Builder next() {

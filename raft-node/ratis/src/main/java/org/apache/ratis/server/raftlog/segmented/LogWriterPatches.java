@@ -31,6 +31,7 @@ final class LogWriterPatches {
       LogEntryProto entry,
       TransactionContext transaction,
       @CallerField("stateMachine") StateMachine stateMachine) {
+    PatchContext.of(stateMachine).queuing(entry);
     Task write = writer.writeLogEntry(entry, transaction);
     PatchContext.of(stateMachine).queued(write.getFuture());
     return write;
@@ -44,6 +45,7 @@ final class LogWriterPatches {
       @CallerField("writeTasks") SegmentedRaftLogWorker.WriteLogTasks writes,
       @CallerField("stateMachine") StateMachine stateMachine)
       throws IOException {
+    PatchContext.reportingFailure(stateMachine, PatchContext.of(stateMachine)::announceChanges);
     // Ratis ignores the failure of a truncation or a purge.
     PatchContext.reportingFailure(stateMachine, task::execute);
     if (task.getClass().getSimpleName().equals("StartLogSegment")) {
