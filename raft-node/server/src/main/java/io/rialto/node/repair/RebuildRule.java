@@ -49,6 +49,9 @@ record RebuildRule(String nodeId, List<NodeStatus> others) {
       return Optional.of(
           "the leader " + leader.getNodeId() + " does not list this node as a member");
     }
+    if (others.stream().anyMatch(other -> has(other, Problem.Cause.DISPUTED))) {
+      return Optional.of("the state hashes are disputed, and this node's data may decide that");
+    }
     int quorum = voters().size() / 2 + 1;
     if (sources().size() < quorum) {
       return Optional.of(

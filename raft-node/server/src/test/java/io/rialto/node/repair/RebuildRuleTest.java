@@ -47,6 +47,7 @@ class RebuildRuleTest {
     "3, n2:leader n3:lagging, finds only n2",
     "3, n2:leader n3:damaged, finds only n2",
     "3, n2:leader n3:rebuilding, finds only n2",
+    "3, n2:leader n3:disputed, the state hashes are disputed",
     "3, n2:leader n9, finds only n2",
     "4, n2:leader n3, needs 3 other voters",
     "5, n2:leader:damaged n3 n4 n5, the leader n2 is not verified",
