@@ -58,10 +58,10 @@ public final class RatisShutdown {
   private boolean isRemoved() {
     try {
       RaftConfiguration latest = division.get().getRaftConf();
-      return latest.getPreviousPeers().isEmpty()
-          ? !membership.has(membership.nodeId())
-          : latest.getCurrentPeers().stream()
-              .noneMatch(peer -> peer.getId().toString().equals(membership.nodeId()));
+      // The members follow what is applied, which can lag behind the entry that added this node.
+      return latest.getCurrentPeers().stream()
+              .noneMatch(peer -> peer.getId().toString().equals(membership.nodeId()))
+          && (!latest.getPreviousPeers().isEmpty() || !membership.has(membership.nodeId()));
     } catch (IOException e) {
       LOG.debug("Ratis no longer reports the cluster's members", e);
       return false;
