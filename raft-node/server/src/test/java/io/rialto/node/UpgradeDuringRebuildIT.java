@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -33,7 +34,8 @@ class UpgradeDuringRebuildIT {
       cluster.deposit("n2");
       nodes.awaitSameHash();
       cluster.kill("n2");
-      Files.writeString(cluster.files("n2", "raft/*/current/raft-meta").get(0), "damaged");
+      Files.writeString(
+          cluster.files("n2", "raft/*/current/raft-meta").get(0), "x", StandardOpenOption.APPEND);
       nodes.startFrom(release, "n2");
       awaitAtOnce(() -> Files.exists(mark));
       cluster.kill("n2");
@@ -59,6 +61,7 @@ class UpgradeDuringRebuildIT {
       cluster.assertNothingLost("n1");
       nodes.startFrom(release, "n3");
       cluster.awaitWhole("n2");
+      assertThat(cluster.files("n2", "kept-*/1/raft")).hasSize(1);
     }
   }
 

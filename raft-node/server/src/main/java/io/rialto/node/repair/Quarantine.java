@@ -33,11 +33,13 @@ final class Quarantine {
           "machine-progress",
           "machine-jar",
           "LOG_INCOMPLETE",
+          "DISPUTED",
+          "STATE_COPIED",
           "DAMAGED",
           "raft");
 
   private static final String IDENTITY = "identity.properties";
-  private static final String KEPT = "KEPT";
+  private static final String REPLACED = "barrier-replaced";
   private static final String MOVING_TO = "moving-to";
 
   private final Path directory;
@@ -81,9 +83,18 @@ final class Quarantine {
     resumeRebuild();
   }
 
-  /** For a rebuild whose move is complete. */
+  /**
+   * For a rebuild whose move is complete. The later barrier is a floor, but says nothing about the
+   * time since the first.
+   */
   void replaceBarrier(Barrier barrier) throws IOException {
-    write(record(barrier));
+    Properties record = record(barrier);
+    record.setProperty(REPLACED, "true");
+    write(record);
+  }
+
+  boolean hasReplacedBarrier() throws IOException {
+    return isRebuilding() && read().containsKey(REPLACED);
   }
 
   private static Properties record(Barrier barrier) {
@@ -106,9 +117,8 @@ final class Quarantine {
     if (!isRebuilding()) {
       return Optional.empty();
     }
-    Properties record = new Properties();
     try {
-      record.load(new ByteArrayInputStream(Files.readAllBytes(mark)));
+      Properties record = read();
       Barrier barrier =
           new Barrier(
               Long.parseLong(record.getProperty("term", "0")),
@@ -137,19 +147,30 @@ final class Quarantine {
         .toList();
   }
 
-  /** Leaves the old files to the operator, whatever a later scrub finds. */
-  void keep(String reason) throws IOException {
-    DurableFiles.write(root.resolve(KEPT), reason + "\n");
-  }
-
-  boolean isKept() {
-    return Files.exists(root.resolve(KEPT));
+  /**
+   * Ends the rebuild, and leaves the old files to the operator.
+   *
+   * @return where they are now
+   */
+  Path keep() throws IOException {
+    Path kept = directory.resolve("kept-" + read().getProperty("log-index"));
+    if (Files.exists(root)) {
+      DurableFiles.move(root, kept);
+    }
+    DurableFiles.delete(mark);
+    return kept;
   }
 
   /** The repaired node has been verified. */
   void discard() throws IOException {
     Directories.deleteFully(root);
     DurableFiles.delete(mark);
+  }
+
+  private Properties read() throws IOException {
+    Properties record = new Properties();
+    record.load(new ByteArrayInputStream(Files.readAllBytes(mark)));
+    return record;
   }
 
   private void write(Properties record) throws IOException {

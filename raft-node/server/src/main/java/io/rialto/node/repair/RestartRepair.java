@@ -315,10 +315,21 @@ public final class RestartRepair {
     return rebuild.map(Barrier::floor);
   }
 
-  /** The repaired node has caught up, and a scrub found no damage. */
-  void verified() throws IOException {
-    quarantine.discard();
+  /**
+   * The repaired node has caught up, and a scrub found no damage.
+   *
+   * @param isProven whether its log is shown to continue the barrier, if there was one
+   */
+  void verified(boolean isProven) throws IOException {
+    if (isProven && !quarantine.hasReplacedBarrier()) {
+      quarantine.discard();
+      LOG.info("the repair is verified, and the damaged files are deleted");
+    } else {
+      LOG.warn(
+          "the repair is complete, but the new log does not show that it continues the old one. The"
+              + " old files are kept in {}: delete them if no command is missing",
+          quarantine.keep());
+    }
     gate.release();
-    LOG.info("the repair is verified, and the damaged files are deleted");
   }
 }

@@ -2,7 +2,6 @@ package io.rialto.node.repair;
 
 import io.rialto.files.DurableFiles;
 import io.rialto.node.bootstrap.Barrier;
-import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Finding;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Problem;
@@ -45,7 +44,6 @@ public final class Scrubber implements AutoCloseable {
   private final Path directory;
   private final RepairOptions options;
   private final RestartRepair restart;
-  private final Quarantine quarantine;
   private final SpaceReclaim space;
   private final Path stamp;
   private final List<KnownFile> fixedFiles = new ArrayList<>();
@@ -84,8 +82,7 @@ public final class Scrubber implements AutoCloseable {
     this.restart = restart;
     space = new SpaceReclaim(node, directory, shortage);
     stamp = directory.resolve("last-scrub");
-    quarantine = new Quarantine(directory);
-    isUnverified = !quarantine.isEmpty();
+    isUnverified = !new Quarantine(directory).isEmpty();
     node.storage()
         .verifySnapshotsWith(
             snapshot -> CompletableFuture.supplyAsync(() -> isIntact(snapshot), transfers));
@@ -138,17 +135,12 @@ public final class Scrubber implements AutoCloseable {
             .map(summary -> new Problem(Problem.Cause.DAMAGED, summary + prospect));
     return damaged.isPresent() || !isUnverified
         ? damaged
-        : Optional.of(new Problem(Problem.Cause.REBUILDING, rebuilding()));
-  }
-
-  private String rebuilding() {
-    return quarantine.isKept()
-        ? "this node was rebuilt, but its new log lacks an entry that the cluster had committed. The old files in "
-            + quarantine.root()
-            + " may hold lost commands, and are kept: see docs/operating/repair.md"
-        : "this node found damage and is catching up after a repair. The old files stay in "
-            + quarantine.root()
-            + " until the new ones are verified";
+        : Optional.of(
+            new Problem(
+                Problem.Cause.REBUILDING,
+                "this node found damage and is catching up after a repair. The old files stay in "
+                    + new Quarantine(directory).root()
+                    + " until the new ones are verified"));
   }
 
   private void look() {
@@ -197,42 +189,38 @@ public final class Scrubber implements AutoCloseable {
    * The wall clock counts, so that restarts do not put it off. A clock that jumps causes an early
    * scrub.
    */
-  private boolean isScrubDue() throws IOException {
+  private boolean isScrubDue() {
     long intervalMillis = TimeUnit.SECONDS.toMillis(options.scrubIntervalSeconds);
     return node.storage().damage().takeSuspicion()
         || hasFailed
         || (awaitsQuorum && node.monitor().ready())
-        || (isUnverified && hasCaughtUp() && node.storage().damage().isEmpty())
+        || (isUnverified && node.storage().damage().isEmpty() && hasCaughtUp())
         || (intervalMillis > 0
             && Math.abs(System.currentTimeMillis() - scrubbedMillis) >= intervalMillis);
   }
 
-  /** Whether the node is ready, and holds the history in which its barrier was committed. */
-  private boolean hasCaughtUp() throws IOException {
-    if (!node.monitor().ready() || quarantine.isKept()) {
-      return false;
-    }
-    if (restart.barrier().isEmpty()) {
-      return true;
-    }
-    Barrier barrier = restart.barrier().get();
-    Standing standing = node.machine().standing();
-    if (standing.applied().index() < barrier.logIndex()) {
-      return false;
-    }
-    if (node.storage().log().contradicts(barrier.term(), barrier.logIndex())) {
-      // Recorded, because a purge of the log would take the evidence.
-      quarantine.keep(
-          "the new log lacks entry " + barrier.logIndex() + " of term " + barrier.term());
-      LOG.error("{}", rebuilding());
-      return false;
-    }
-    return barrier.incarnation() == 0 || barrier.incarnation() == standing.clusterLife();
+  private boolean hasCaughtUp() {
+    return node.monitor().ready()
+        && restart.barrier().stream()
+            .allMatch(
+                barrier ->
+                    node.machine().standing().applied().index() >= barrier.logIndex()
+                        && (barrier.incarnation() == 0
+                            || barrier.incarnation() == node.machine().standing().clusterLife()));
+  }
+
+  /** Whether the new log is shown to have all that the old files could hold. */
+  private boolean continuesOldFiles() throws IOException {
+    Optional<Barrier> barrier = restart.barrier();
+    return barrier.isEmpty()
+        || node.storage().log().proves(barrier.get().term(), barrier.get().logIndex());
   }
 
   private ScrubReply scrub() throws IOException {
     hasFailed = true;
     boolean verifiesRepair = isUnverified && hasCaughtUp();
+    // Before the pass, during which the log may be purged.
+    boolean isProven = verifiesRepair && continuesOldFiles();
     Scrub first = pass();
     ScrubReply.Builder result = ScrubReply.newBuilder().setVerifiedBytes(first.bytes());
     first.findings().stream()
@@ -251,7 +239,7 @@ public final class Scrubber implements AutoCloseable {
       explain("this node has to catch up with a leader first");
     }
     if (verifiesRepair && node.storage().damage().isEmpty()) {
-      restart.verified();
+      restart.verified(isProven);
       isUnverified = false;
       repairs.increment();
     }

@@ -75,7 +75,22 @@ class QuarantineTest {
     quarantine.replaceBarrier(BARRIER);
 
     assertThat(quarantine.resumeRebuild()).contains(BARRIER);
+    assertThat(quarantine.hasReplacedBarrier()).isTrue();
     assertThat(directory.resolve(VOTE)).exists();
+  }
+
+  @Test
+  void filesThatAreKeptEndTheRebuildAndOutlastTheNext() throws IOException {
+    Quarantine quarantine = new Quarantine(directory);
+    quarantine.beginRebuild(BARRIER);
+    assertThat(quarantine.hasReplacedBarrier()).isFalse();
+
+    Path kept = quarantine.keep();
+
+    assertThat(quarantine.isEmpty()).isTrue();
+    quarantine.beginRebuild(BARRIER);
+    quarantine.discard();
+    assertThat(kept.resolve("1/" + VOTE)).hasContent("term=1");
   }
 
   @Test

@@ -38,16 +38,16 @@ public final class RunningLog {
   }
 
   /**
-   * Whether the log, or the snapshot that has replaced it, shows that another history has taken the
-   * place of this entry. A snapshot tells only by its own term.
+   * Whether the log shows that this entry is part of its history. A snapshot shows that only if it
+   * is of the same term, whose one leader wrote both: a later leader may have lacked the entry.
    */
-  public boolean contradicts(long term, long index) {
+  public boolean proves(long term, long index) {
     TermIndex own = log.getTermIndex(index);
     if (own != null) {
-      return own.getTerm() != term;
+      return own.getTerm() == term;
     }
     SnapshotInfo snapshot = server.getStateMachine().getLatestSnapshot();
-    return snapshot != null && snapshot.getIndex() >= index && snapshot.getTerm() < term;
+    return snapshot != null && snapshot.getIndex() >= index && snapshot.getTerm() == term;
   }
 
   /** A stretch of the log that ends at an index, and what is wrong with its file. */

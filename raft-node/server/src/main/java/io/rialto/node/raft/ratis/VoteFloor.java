@@ -129,7 +129,7 @@ public final class VoteFloor implements AutoCloseable {
       return Optional.ofNullable(emptyFloor)
           .map(
               floor ->
-                  "%s started empty, and is waiting for a leader to send it the log up to entry %d. It votes only for a node that has that entry"
+                  "%s started empty, and is waiting for a leader to send it the log up to entry %d. It votes only for a node that has that entry. If no leader is elected, see docs/operating/recovery.md"
                       .formatted(nodeId, floor.getIndex()));
     }
     List<String> missing = silent;

@@ -49,7 +49,7 @@ class FloorScenariosTest extends Scenario {
     replicate(successor, 0, 20);
     trace.await("its log is complete", () -> !node.hasIncompleteLog());
     assertThat(mark()).doesNotExist();
-    assertThat(node.raft().storage().log().contradicts(2, 20)).isFalse();
+    assertThat(node.raft().storage().log().proves(2, 20)).isTrue();
   }
 
   @Test
@@ -100,15 +100,16 @@ class FloorScenariosTest extends Scenario {
   }
 
   @Test
-  void aLogOrASnapshotOfAnotherHistoryContradictsTheBarrier() throws Exception {
+  void neitherALogNorASnapshotOfAnotherHistoryProvesTheBarrier() throws Exception {
     returnEmpty(leader.at(20));
     ScriptedLeader stale = leader.successor(2, 10).writeUpTo(25);
 
     replicate(stale, 0, 22);
-    assertThat(node.raft().storage().log().contradicts(1, 20)).isTrue();
+    assertThat(node.raft().storage().log().proves(1, 20)).isFalse();
     install(stale, 25);
-    assertThat(node.raft().storage().log().contradicts(3, 24)).isTrue();
-    assertThat(node.raft().storage().log().contradicts(2, 24)).isFalse();
+    assertThat(node.raft().storage().log().proves(1, 24)).isFalse();
+    assertThat(node.raft().storage().log().proves(2, 24)).isTrue();
+    assertThat(node.raft().storage().log().proves(2, 26)).isFalse();
   }
 
   @Test
