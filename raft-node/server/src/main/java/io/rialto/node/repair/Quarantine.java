@@ -79,20 +79,21 @@ final class Quarantine {
   void beginRebuild(Barrier barrier) throws IOException {
     Properties record = record(barrier);
     record.setProperty(MOVING_TO, Integer.toString(nextNumber()));
+    if (isRebuilding()) {
+      record.setProperty(REPLACED, "true");
+    }
     write(record);
     resumeRebuild();
   }
 
-  /**
-   * For a rebuild whose move is complete. The later barrier is a floor, but says nothing about the
-   * time since the first.
-   */
+  /** For a rebuild whose move is complete. */
   void replaceBarrier(Barrier barrier) throws IOException {
     Properties record = record(barrier);
     record.setProperty(REPLACED, "true");
     write(record);
   }
 
+  /** A later barrier is a floor, but says nothing about the time since the first. */
   boolean hasReplacedBarrier() throws IOException {
     return isRebuilding() && read().containsKey(REPLACED);
   }

@@ -102,5 +102,6 @@ class QuarantineTest {
 
     assertThat(directory.resolve("before-repair/1/" + VOTE)).hasContent("term=1");
     assertThat(directory.resolve("before-repair/2/" + VOTE)).hasContent("term=2");
+    assertThat(new Quarantine(directory).hasReplacedBarrier()).isTrue();
   }
 }
