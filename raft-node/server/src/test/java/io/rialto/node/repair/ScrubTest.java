@@ -1,12 +1,17 @@
 package io.rialto.node.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.rialto.node.BitFlips;
+import io.rialto.node.ReleasedData;
+import io.rialto.node.hosting.Takeovers;
+import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.raft.InProcessCluster;
 import io.rialto.node.raft.RaftSettings;
 import io.rialto.node.raft.RaftSettings.UpkeepSettings;
 import io.rialto.node.raft.ratis.LogSegment;
+import io.rialto.node.raft.ratis.RunningLog;
 import io.rialto.node.raft.ratis.SegmentScan;
 import io.rialto.ratis.KnownFile;
 import java.io.IOException;
@@ -19,6 +24,7 @@ import org.apache.ratis.util.ExitUtils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -79,6 +85,27 @@ class ScrubTest {
     assertThat(BitFlips.failing(file, 0, usedBytes(file), FLIPS, ScrubTest::findsDamage)).isEmpty();
     assertThat(findsDamage()).isFalse();
     assertThat(cluster.halts()).isEmpty();
+  }
+
+  /** A scrub checks these two kinds with the calls below. */
+  @Test
+  void aFlippedBitInATakeoverJarOrARetainedSegmentIsReported(@TempDir Path other)
+      throws IOException {
+    Takeovers takeovers = new Takeovers();
+    takeovers.keep(other, 7, new Code(Files.readAllBytes(ReleasedData.file("bookstore.jar"))));
+    Takeovers.Takeover jar = takeovers.at(7).orElseThrow();
+    Path closed = find("raft/*/current/log_*-*");
+    Files.copy(closed, other.resolve(closed.getFileName()));
+    LogSegment retained = LogSegment.in(other).get(0);
+    BitFlips.Check isJarRefused = () -> catchThrowable(jar::read) instanceof IOException;
+    BitFlips.Check isSegmentRefused =
+        () -> RunningLog.fault(retained, retained.end(), bytes -> {}).isPresent();
+
+    assertThat(BitFlips.failing(jar.file(), 0, Files.size(jar.file()), FLIPS, isJarRefused))
+        .isEmpty();
+    assertThat(BitFlips.failing(retained.file(), 0, usedBytes(closed), 8 * FLIPS, isSegmentRefused))
+        .isEmpty();
+    assertThat(isJarRefused.passes() || isSegmentRefused.passes()).isFalse();
   }
 
   private static boolean findsDamage() throws IOException {
