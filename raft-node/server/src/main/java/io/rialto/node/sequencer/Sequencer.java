@@ -70,6 +70,7 @@ public final class Sequencer implements AutoCloseable {
 
   private long term;
   private long entriesSubmitted;
+  private boolean wasDisputed;
   private long lastSubmitNanos;
   private boolean stopping;
   private long stopDeadlineNanos;
@@ -414,6 +415,7 @@ public final class Sequencer implements AutoCloseable {
     settings.mark(entry);
     hashReports.forEach(entry::add);
     hashReports.clear();
+    sendBackIfNewlyDisputed();
     if (entry.carriesJar()) {
       return entry;
     }
@@ -423,6 +425,15 @@ public final class Sequencer implements AutoCloseable {
       rewind.mark(entry, stamp);
     }
     return entry;
+  }
+
+  /** What was admitted before a dispute began, and still waits, is refused too. */
+  private void sendBackIfNewlyDisputed() {
+    Optional<Refusal> refusal = machine.dispute().map(Refusal::disputed);
+    if (refusal.isPresent() && !wasDisputed) {
+      answers.sendBack(assembly.takeAll(), refusal.get(), refusal.get());
+    }
+    wasDisputed = refusal.isPresent();
   }
 
   private void submit(EntryBuilder built) {

@@ -19,6 +19,7 @@ final class CopiedState {
   private boolean isUnconfirmed;
   private long index;
   private long steadyMillis;
+  private long waitedMillis;
 
   CopiedState(Path dataDirectory) {
     mark = DirectoryMark.copied(dataDirectory);
@@ -36,13 +37,17 @@ final class CopiedState {
     if (isUnconfirmed) {
       index = standing.applied().index();
       steadyMillis = standing.steadyMillis();
+      waitedMillis = 0;
     }
   }
 
   /** {@code agreedIndex} is the latest one for which a majority has reported the same hash. */
   void confirmIfDue(long agreedIndex, boolean isDisputed, Standing standing) throws IOException {
-    boolean isUnopposed =
-        !isDisputed && standing.steadyMillis() - steadyMillis >= Limits.COPY_UNCONFIRMED_MILLIS;
+    // Before storage format 7, steady time jumps over an outage, in which nobody has compared.
+    long stepMillis = Math.min(standing.steadyMillis() - steadyMillis, Limits.HASH_REPORT_MILLIS);
+    steadyMillis = standing.steadyMillis();
+    waitedMillis += Math.max(0, stepMillis);
+    boolean isUnopposed = !isDisputed && waitedMillis >= Limits.COPY_UNCONFIRMED_MILLIS;
     if (isUnconfirmed && (agreedIndex >= index || isUnopposed)) {
       mark.clear();
       isUnconfirmed = false;

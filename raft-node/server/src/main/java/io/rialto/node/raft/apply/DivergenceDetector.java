@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class DivergenceDetector {
   private static final Logger LOG = LoggerFactory.getLogger(DivergenceDetector.class);
 
+  private final String nodeId;
   private final DisputeFile stored;
   private final CopiedState copy;
   private final HashJury jury;
@@ -52,6 +53,7 @@ public final class DivergenceDetector {
       Path directory,
       Runnable flush,
       FailStop failStop) {
+    this.nodeId = membership.nodeId();
     this.jury = new HashJury(membership.nodeId(), membership::ids);
     this.stored = new DisputeFile(directory);
     this.copy = new CopiedState(directory);
@@ -72,9 +74,17 @@ public final class DivergenceDetector {
 
   /**
    * The leader's snapshot is about to replace the state. If a dispute is still open, the leader's
-   * next entry says so.
+   * next entry says so. One side of a dispute halts instead: its state may be the only right one.
    */
-  synchronized void installing() {
+  synchronized void installing(Standing standing) {
+    Optional<HashDispute> own = dispute().filter(this::isSideOf);
+    if (own.isPresent()) {
+      haltIf(
+          "the state of node %s is disputed at entry %d, and the leader's snapshot would replace it"
+              .formatted(nodeId, own.get().logIndex()),
+          standing);
+      return;
+    }
     try {
       copy.installing();
       stored.delete();
@@ -82,6 +92,11 @@ public final class DivergenceDetector {
     } catch (IOException | UncheckedIOException e) {
       failStop.halt(ExitCode.STORE, "the install of a snapshot cannot be recorded", e);
     }
+  }
+
+  private boolean isSideOf(HashDispute open) {
+    byte[] own = stored.ownHashAt(open.logIndex());
+    return own != null && open.reports().contains(HashJury.report(nodeId, open.logIndex(), own));
   }
 
   /** Compares the hashes that an entry reports with this replica's. */

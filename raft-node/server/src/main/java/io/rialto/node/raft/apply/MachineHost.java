@@ -232,7 +232,7 @@ public final class MachineHost extends BaseStateMachine
     lock.lock();
     try {
       pausedNanos = System.nanoTime();
-      divergence.installing();
+      divergence.installing(standing);
       getLifeCycle().transition(LifeCycle.State.PAUSING);
       getLifeCycle().transition(LifeCycle.State.PAUSED);
     } finally {

@@ -65,6 +65,19 @@ class DisputeRefusalsTest {
   }
 
   @Test
+  void aCommandThatWaitsWhenTheDisputeBeginsIsSentBack() {
+    TestStream stream = leader.openStream();
+    leader.proxy.hold("ABC");
+    stream.send(1, 0, TestNode.quote("alice", "ABC"));
+    await().atMost(PATIENCE).until(() -> leader.proxy.requestsFor("ABC") > 0);
+
+    leader.machine.setDispute(Optional.of(DISPUTE));
+
+    assertSentBack(stream.reply(1));
+    stream.end();
+  }
+
+  @Test
   void aStrictReadIsSentBackIfTheDisputeBeginsDuringItsBarrier() {
     leader.machine.onApplied(result -> leader.machine.setDispute(Optional.of(DISPUTE)));
 

@@ -126,7 +126,11 @@ class DivergenceDetectorTest {
   @Test
   void aCopyThatNoMajorityCanConfirmReportsAfterATimeWithoutADispute() throws IOException {
     install(50);
-    nowMillis += Limits.COPY_UNCONFIRMED_MILLIS - 1;
+    while (nowMillis < Limits.COPY_UNCONFIRMED_MILLIS - 1_000) {
+      nowMillis += 1_000;
+      hear();
+    }
+    nowMillis += 999;
     hear(report("n1", 60, A));
     assertThat(reportsAt(70, A)).isEmpty();
 
@@ -138,7 +142,29 @@ class DivergenceDetectorTest {
   }
 
   @Test
+  void aJumpOfTimeConfirmsNoCopy() throws IOException {
+    install(50);
+
+    nowMillis += 10 * Limits.COPY_UNCONFIRMED_MILLIS;
+    hear();
+
+    assertThat(reportsAt(70, A)).isEmpty();
+  }
+
+  @Test
+  void oneSideOfADisputeHaltsBeforeASnapshotReplacesItsState() throws IOException {
+    dispute(B);
+    start("n2", 200);
+
+    detector.installing(standing(200));
+
+    assertThat(halts).containsExactly(ExitCode.DIVERGED);
+    assertThat(directory.resolve("DISPUTED")).exists();
+  }
+
+  @Test
   void anInstallForgetsADisputeThatMayHaveEndedInTheSkippedEntries() throws IOException {
+    start("n3", 0);
     dispute(B);
 
     install(500);
@@ -227,7 +253,7 @@ class DivergenceDetectorTest {
   }
 
   private void install(long snapshotIndex) throws IOException {
-    detector.installing();
+    detector.installing(standing(0));
     detector.loaded(standing(snapshotIndex));
   }
 
