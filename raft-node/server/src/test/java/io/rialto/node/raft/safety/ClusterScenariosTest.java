@@ -174,8 +174,8 @@ class ClusterScenariosTest {
     leader = cluster.awaitLeader();
     follower = another();
     follower.wipe();
-    leader.kill();
-    leader.start();
+    // No restart: Ratis discards such a vote only while the candidate knows of a commit.
+    cluster.trace.await("the leader steps down", () -> !leader.server().getInfo().isLeader());
     TermIndex last = leader.durable().last();
 
     follower.setFloor(new Floor(last.getTerm(), last.getIndex(), leader.durable().term()));
