@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node listens at the address of another. */
+@Tag("P1")
 @Tag("full")
 class AddresseeScenariosTest extends Scenario {
 

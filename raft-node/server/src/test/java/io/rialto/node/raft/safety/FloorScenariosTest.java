@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One node returns empty, and has a floor. */
+@Tag("P1")
 @Tag("full")
 class FloorScenariosTest extends Scenario {
 
