@@ -22,7 +22,7 @@ class VersionTest {
           distribution/helm/rialto/Chart.yaml | ^version: (.*)
           distribution/helm/rialto/Chart.yaml | ^appVersion: "(.*)"
           Dockerfile                          | image.version="(.*)"
-          CHANGELOG.md                        | \\A.*\\s+## (.*)
+          CHANGELOG.md                        | \\A(?s:.*?)^## (?!Unreleased)(.*)
           docs/coding/sdk.md                  | io.rialto</groupId>\\s+.*\\s+<version>(.*)<
           docs/coding/spring-boot.md          | io.rialto</groupId>\\s+.*\\s+<version>(.*)<
           docs/coding/your-own-machine.md     | io.rialto</groupId>\\s+.*\\s+<version>(.*)<
