@@ -64,7 +64,7 @@ final class ChangeRecords {
 
   private void dropApplied() throws IOException {
     TermIndex last = applied.committed().map(TermIndex::valueOf).orElse(TermIndex.INITIAL_VALUE);
-    for (Map.Entry<Path, LogEntryProto> record : records.entrySet()) {
+    for (Map.Entry<Path, LogEntryProto> record : Map.copyOf(records).entrySet()) {
       if (TermIndex.valueOf(record.getValue()).compareTo(last) <= 0) {
         DurableFiles.delete(record.getKey());
         records.remove(record.getKey());
