@@ -30,6 +30,16 @@
     </dependency>
     <dependency>
       <groupId>io.rialto</groupId>
+      <artifactId>raft-node</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>node-tools</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.rialto</groupId>
       <artifactId>browser</artifactId>
       <scope>test</scope>
     </dependency>
@@ -120,4 +130,39 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- A build that skips compiling tests has no test jars. -->
+    <profile>
+      <id>test-support</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.rialto</groupId>
+          <artifactId>runtime</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.rialto</groupId>
+          <artifactId>trading</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.rialto</groupId>
+          <artifactId>raft-node</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
