@@ -989,8 +989,8 @@
         </plugins>
       </build>
     </profile>
-    <!-- Has Error Prone look at the code while it is compiled. It works on the compiler's own classes, to which .ci/lint
-         gives Maven access; that says what is found in new code. -->
+    <!-- Has Error Prone look at the code while it is compiled. It works on the compiler's own classes, to which
+         .ci/error-prone.flags gives Maven access. .ci/lint reports what is found in new code. -->
     <profile>
       <id>lint</id>
       <build>

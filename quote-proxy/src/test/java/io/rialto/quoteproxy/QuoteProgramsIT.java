@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The packaged programs as processes: started, asked, and told to stop. */
 @Timeout(300)
 @Tag("full")
+@Tag("suite-clients")
 class QuoteProgramsIT {
 
   private static final Path JAR = Path.of("target", "quote-proxy.jar");

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Every patch still fits the code: it applies, and what comes out compiles. */
 @Tag("full")
+@Tag("suite-repair")
 class PatchesTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent().getParent();
 
@@ -40,6 +41,13 @@ class PatchesTest {
 
     assertThat(report.trouble()).isNotEmpty();
     assertThat(work.resolve("loaded/output.txt")).content().contains("there is no test class");
+  }
+
+  @Test
+  void aTestOutsideTheGateIsReported() throws Exception {
+    TestReport report = new Checkout(ROOT, work).load(List.of(PatchesTest.class.getName()));
+
+    assertThat(report.trouble()).contains("not in the gate");
   }
 
   @TestFactory

@@ -10,10 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
+import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -61,17 +64,30 @@ public final class TestProcess {
   }
 
   private void run(List<DiscoverySelector> selectors) {
-    LauncherDiscoveryRequest request =
-        LauncherDiscoveryRequestBuilder.request().selectors(selectors).build();
-    LauncherFactory.create()
-        .execute(
-            request,
-            new TestExecutionListener() {
-              @Override
-              public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-                finished(test, result);
-              }
-            });
+    Launcher launcher = LauncherFactory.create();
+    for (DiscoverySelector selector : selectors) {
+      if (!launcher.discover(inTheGate(List.of(selector))).containsTests()) {
+        lines.add("trouble not in the gate: " + selector);
+      }
+    }
+    launcher.execute(
+        inTheGate(selectors),
+        new TestExecutionListener() {
+          @Override
+          public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+            finished(test, result);
+          }
+        });
+  }
+
+  /** A mutant counts as caught only by tests that every CI run has. */
+  private static LauncherDiscoveryRequest inTheGate(List<DiscoverySelector> selectors) {
+    PostDiscoveryFilter gate =
+        test ->
+            FilterResult.includedIf(
+                test.getTags().stream()
+                    .noneMatch(tag -> tag.getName().matches("extended|suite-.*")));
+    return LauncherDiscoveryRequestBuilder.request().selectors(selectors).filters(gate).build();
   }
 
   private void finished(TestIdentifier test, TestExecutionResult result) {

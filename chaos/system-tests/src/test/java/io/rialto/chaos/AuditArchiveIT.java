@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
  * The archive and backups in SeaweedFS, and Glacier in moto: {@code .ci/object-stores} runs both.
  */
 @Tag("full")
+@Tag("suite-repair")
 class AuditArchiveIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final String SEAWEED = System.getenv("RIALTO_TEST_S3");

@@ -23,7 +23,6 @@ class BenchCommandsIT {
   }
 
   @Tag("extended")
-  @Tag("share-17")
   @Test
   void restartTimesOneNodeAndTheWholeCluster() throws Exception {
     JsonNode figures = successful("restart" + SMALL);
@@ -33,7 +32,6 @@ class BenchCommandsIT {
   }
 
   @Tag("extended")
-  @Tag("share-18")
   @Test
   void snapshotTimesTheInstallOnAnEmptyNode() throws Exception {
     JsonNode figures = successful("snapshot" + SMALL);
@@ -43,7 +41,6 @@ class BenchCommandsIT {
   }
 
   @Tag("extended")
-  @Tag("share-17")
   @Test
   void refusalsServesTheTraderAndNobodyElse() throws Exception {
     JsonNode figures = successful("refusals --rate=20 --refused=50 --rounds=1 --warmup=5");
@@ -53,7 +50,6 @@ class BenchCommandsIT {
   }
 
   @Tag("extended")
-  @Tag("share-19")
   @Test
   void scaleAddsAGatewayKillsTheLeaderAndKeepsEveryBalance() throws Exception {
     LinkedCheckout.Ended ended = bench("scale --users=20 --gateways=3 --seconds=10");
@@ -70,7 +66,6 @@ class BenchCommandsIT {
   }
 
   @Tag("extended")
-  @Tag("share-18")
   @Test
   void transfersAreEachAppliedOnceAndTheFirstStaysADuplicate() throws Exception {
     JsonNode figures = successful("transfers --transfers=1000 --accounts=10");
@@ -80,7 +75,6 @@ class BenchCommandsIT {
   }
 
   @Tag("extended")
-  @Tag("share-18")
   @Test
   void rankingsOfSeveralPagesAreWholeBesideCommands() throws Exception {
     JsonNode figures =

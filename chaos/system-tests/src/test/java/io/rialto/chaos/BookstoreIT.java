@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 
 /** The bookstore as its page has it, on one cluster. */
 @Tag("full")
+@Tag("suite-clients")
 class BookstoreIT {
   private static LinkedCheckout checkout;
   private static Path directory;

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** A contest from the invitation to the ranking, in three browsers, one of them a phone's. */
 @Tag("full")
+@Tag("suite-console")
 class BrowserContestIT {
   private static final double PATIENCE_MILLIS = 90_000;
   private static final int STARTING_CASH = 100_000;

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** Users and their rights, as the verbs have them, on a cluster that was open. */
 @Tag("full")
+@Tag("suite-clients")
 class ClosedClusterIT {
 
   private static String password;

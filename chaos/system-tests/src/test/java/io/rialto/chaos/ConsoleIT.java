@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The page that {@code cluster up} prints, in a real browser, over a real cluster. */
 @Tag("full")
+@Tag("suite-console")
 class ConsoleIT {
 
   private static Chromium chromium;

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Test;
 /** {@code cluster up --contest}, from its first start to a restore. */
 @Tag("full")
 @Tag("extended")
-@Tag("share-11")
 class ContestSetupIT {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String LINK = "https://contest.test/#join=";

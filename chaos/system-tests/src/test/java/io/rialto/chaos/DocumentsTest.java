@@ -21,6 +21,8 @@ class DocumentsTest {
   private static final Pattern TEST =
       Pattern.compile("`([A-Z][A-Za-z0-9]*(?:Test|IT))(?:\\.(\\w+))?`");
   private static final Pattern PROMISE = Pattern.compile("(?m)^\\| (P\\d) \\|(.*)$");
+  private static final Pattern CLASS_OUTSIDE_THE_GATE =
+      Pattern.compile("(?m)^@Tag\\(\"(extended|suite-)");
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)#\\s]*)(?:#([^)\\s]*))?\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
   private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^```.*?^```");
@@ -61,6 +63,18 @@ class DocumentsTest {
       }
     }
     assertThat(missing).isEmpty();
+  }
+
+  @Test
+  void everyMainTestOfAGuaranteeIsInTheGate() throws IOException {
+    List<String> named =
+        matches(TEST, ROOT.resolve("docs/concepts/guarantees.md")).stream()
+            .map(test -> test.group(1) + ".java")
+            .toList();
+    assertThat(files("src/test/java", ".java"))
+        .filteredOn(file -> named.contains(file.getFileName().toString()))
+        .isNotEmpty()
+        .allSatisfy(file -> assertThat(matches(CLASS_OUTSIDE_THE_GATE, file)).isEmpty());
   }
 
   @Test

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** Two gateways of one cluster, first without authentication and then with it. */
 @Tag("full")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("suite-console")
 class HttpApiIT {
   private static final String PASSWORD = "nobody guesses this";
   private static final String DEPOSIT = "{'command':'ADD','user':'bob','amount':'10'}";

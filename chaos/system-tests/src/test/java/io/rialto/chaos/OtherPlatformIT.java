@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The packages hold RocksDB's native code for common platforms only. */
 @Tag("full")
+@Tag("suite-packages")
 class OtherPlatformIT {
 
   @Test

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.TestMethodOrder;
  */
 @Tag("full")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("suite-cluster")
 class ReadReplicaIT {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 

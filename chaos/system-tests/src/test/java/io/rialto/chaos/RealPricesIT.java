@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of docs/operating/prices.md, against an HTTPS imitation of Finnhub on loopback. */
 @Tag("full")
+@Tag("suite-clients")
 class RealPricesIT {
   private static final String KEY = "k3y0fTheImitation";
   private static final String VARIABLE = "FINNHUB_API_KEY";

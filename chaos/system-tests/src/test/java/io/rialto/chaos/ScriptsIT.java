@@ -14,7 +14,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The scripts of {@code chaos/scripts}, on a cluster of their own. */
 @Tag("full")
 @Tag("extended")
-@Tag("share-13")
 class ScriptsIT {
 
   private static LinkedCheckout checkout;

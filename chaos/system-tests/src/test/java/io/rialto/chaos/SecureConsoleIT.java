@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 
 /** The page of a cluster in which nobody acts without a log-in, and by TLS. */
 @Tag("full")
+@Tag("suite-console")
 class SecureConsoleIT {
 
   private static final String PASSWORD = "a long enough one";

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** What is confirmed on the trading screen is what happens, in a real browser and cluster. */
 @Tag("full")
+@Tag("suite-console")
 class TradingScreenIT {
 
   private static Chromium chromium;
@@ -76,7 +77,6 @@ class TradingScreenIT {
     return screen;
   }
 
-  @Tag("share-14")
   @Test
   @Tag("extended")
   void randomClicksInTwoTabsFillExactlyWhatWasConfirmed() throws IOException {

@@ -30,7 +30,6 @@ class ArchiveIT {
     folder = Box.unpackArchive();
   }
 
-  @Tag("share-10")
   @Test
   @Tag("full")
   @Tag("extended")

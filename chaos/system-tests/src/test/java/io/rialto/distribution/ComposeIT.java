@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
  * is not started: the test asks Prometheus what it would ask.
  */
 @Tag("full")
+@Tag("suite-packages")
 class ComposeIT {
   private static final String NAME = "rialto-compose-trial";
   private static final List<String> PROGRAMS =

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * by their units' command lines.
  */
 @Tag("full")
+@Tag("suite-packages")
 class DebianPackageIT {
   /** Made by {@code .ci/debian-image}. */
   static final String DEBIAN = "rialto-trial:debian-12";

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** The chart of the unpacked archive, installed as the manual says on a real API server. */
 @Tag("full")
+@Tag("suite-packages")
 class HelmChartIT {
   private static final String NAME = "rialto-helm-trial";
   private static final String NODES = "StatefulSet/rialto-node";

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the page "Three machines" says, word for word but for the addresses. */
 @Tag("full")
 @Tag("extended")
-@Tag("share-11")
 class ThreeMachinesIT {
   private static final Path PAGE = Path.of("../../docs/operating/three-machines.md");
   private static final Pattern COMMANDS = Pattern.compile("```bash\n(.*?)```", Pattern.DOTALL);

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The example of the SDK's page, as a module of its own. */
 @Tag("full")
+@Tag("suite-clients")
 class ModulePathIT {
   private static final Path PAGE = Path.of("../../docs/coding/sdk.md");
   private static final Pattern EXAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);

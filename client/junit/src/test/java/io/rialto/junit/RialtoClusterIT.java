@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("full")
+@Tag("suite-clients")
 class RialtoClusterIT {
 
   @RegisterExtension static final RialtoCluster CLUSTER = new RialtoCluster();

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Nobody is locked out for ever who can start a node. */
 @Tag("full")
+@Tag("suite-cluster")
 class RecoverAccessIT {
 
   private static final String FORGOTTEN = "nobody remembers this";

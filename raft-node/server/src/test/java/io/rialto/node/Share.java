@@ -3,12 +3,14 @@ package io.rialto.node;
 import java.util.List;
 
 /**
- * The part that this run takes of a test tagged {@code sliced}, which is too long for one CI run.
- * {@code .ci/run} sets the properties; without them, the part is the whole.
+ * The part that this run takes of a test tagged {@code sliced}, which is too long for a suite.
+ * {@code -Drialto.slice=3/16} chooses the third of sixteen parts; without it, the part is the
+ * whole.
  */
 public final class Share {
-  public static final int INDEX = Integer.getInteger("rialto.share", 0);
-  public static final int COUNT = Integer.getInteger("rialto.shares", 1);
+  private static final String[] SLICE = System.getProperty("rialto.slice", "1/1").split("/", 2);
+  public static final int INDEX = Integer.parseInt(SLICE[0]) - 1;
+  public static final int COUNT = Integer.parseInt(SLICE[1]);
 
   private Share() {}
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Three real processes; the leader's disk is slow, and then its successor's hangs. */
 @Tag("full")
+@Tag("suite-repair")
 class SlowDiskIT {
   @Test
   void aLeaderWithASlowOrHungDiskIsNamedAndReplaced() throws Exception {

@@ -91,7 +91,6 @@ class UnsafeRepairIT {
   }
 
   @Tag("extended")
-  @Tag("share-14")
   @Test
   void aLeaderSendsNoDamagedSnapshotAndItsIntactOneInPlaceOfADamagedLog() throws IOException {
     try (DamagedCluster cluster = new DamagedCluster()) {

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Real packets between real namespaces; skipped with a line where there can be none. */
 @Tag("full")
 @Timeout(120)
+@Tag("suite-cluster")
 class NamespaceNetworkTest {
 
   private static final int PACKETS = 200;

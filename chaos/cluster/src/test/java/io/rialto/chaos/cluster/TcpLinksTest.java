@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 /** Real sockets over real links: n1 calls n2, and n2 answers. */
 @Timeout(120)
 @Tag("full")
+@Tag("suite-cluster")
 class TcpLinksTest {
 
   /** Long enough to see that nothing arrives, on any machine: only a pass can come too early. */

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 
 @Tag("full")
 @Tag("extended")
-@Tag("share-16")
 class CapacityIT {
   @Test
   void aShortRunMeasuresEveryFigureAndLeavesNoProcess() throws Exception {

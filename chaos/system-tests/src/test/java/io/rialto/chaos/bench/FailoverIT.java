@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** A small measurement, with everything that a big one has. */
 @Tag("full")
+@Tag("suite-cluster")
 class FailoverIT {
 
   /** An election by timeout cannot be done by then, one after a lost connection can. */
@@ -42,7 +43,6 @@ class FailoverIT {
   }
 
   @Tag("extended")
-  @Tag("share-16")
   @Test
   void aLeaderUnderFullLoadDoesNotOutrunItsFollowers() throws Exception {
     FailoverPlan plan =

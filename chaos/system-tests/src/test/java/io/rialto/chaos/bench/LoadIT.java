@@ -20,7 +20,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Short loads on real clusters: whether the figures are there and fit together. */
 @Tag("full")
 @Tag("extended")
-@Tag("share-15")
 class LoadIT {
 
   private static final int RATE = 200;

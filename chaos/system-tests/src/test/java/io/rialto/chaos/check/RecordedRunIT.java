@@ -38,7 +38,6 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("full")
 @Tag("extended")
-@Tag("share-9")
 class RecordedRunIT {
 
   private static final Duration PATIENCE = Duration.ofSeconds(120);

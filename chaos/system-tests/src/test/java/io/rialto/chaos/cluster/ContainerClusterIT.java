@@ -44,6 +44,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("suite-packages")
 class ContainerClusterIT {
 
   private static final Duration PATIENCE = Duration.ofSeconds(120);

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("full")
 @Tag("extended")
-@Tag("share-8")
 class InterruptedRemovalIT {
 
   @Test

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.TestInstance;
 /** What a network must do to a real cluster, whatever it is made of. */
 @Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("suite-cluster")
 abstract class NetworkTrial {
 
   /** Cold programs on a slow and busy machine. */

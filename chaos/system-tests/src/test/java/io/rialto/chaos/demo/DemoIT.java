@@ -56,7 +56,6 @@ class DemoIT {
 
   @Tag("full")
   @Tag("extended")
-  @Tag("share-13")
   @Test
   void soDoesOneWithCertificatesAndLogIns() throws IOException, InterruptedException {
     assertThat(run(true, Steps.none()).plan().secure()).isTrue();

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 /** Small experiments against real processes: whether the figures are there and fit together. */
 @Tag("full")
 @Tag("extended")
-@Tag("share-12")
 class ExperimentsIT {
 
   private static final double SHORT_DELAYS = 0.02;

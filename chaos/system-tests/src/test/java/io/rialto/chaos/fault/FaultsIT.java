@@ -45,7 +45,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("full")
 @Tag("extended")
 @TestInstance(Lifecycle.PER_CLASS)
-@Tag("share-1")
 class FaultsIT {
 
   private static final Duration PATIENCE = Duration.ofSeconds(120);

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What Prometheus gets of real programs. */
 @Tag("full")
+@Tag("suite-packages")
 class MetricsIT {
   /** Cold programs on a slow and busy machine. */
   private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -43,6 +43,7 @@ import org.junit.jupiter.api.Test;
 
 /** Rights change at one log index, whatever is under way, and whoever leads. */
 @Tag("full")
+@Tag("suite-clients")
 class AccessIT {
 
   private static final String PASSWORD = "nobody guesses this";

@@ -79,8 +79,7 @@ class AimedKillsIT {
     }
   }
 
-  @Tag("extended")
-  @Tag("share-6")
+  @Tag("suite-durability")
   @ParameterizedTest
   @EnumSource(names = ".*SNAPSHOT.*", mode = EnumSource.Mode.MATCH_ALL)
   void nothingIsLostOrDoubledWhenANodeIsKilledDuringASnapshot(Moment moment)

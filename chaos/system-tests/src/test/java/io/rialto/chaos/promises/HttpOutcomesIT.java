@@ -75,7 +75,6 @@ class HttpOutcomesIT {
 
   @Test
   @Tag("extended")
-  @Tag("share-4")
   void everyCommandIsSettledUnderEveryFault() throws Exception {
     run(Fault.values());
   }

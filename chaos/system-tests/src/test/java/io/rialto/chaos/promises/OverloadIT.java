@@ -27,6 +27,7 @@ import org.junit.jupiter.api.TestInstance;
 /** Clients that want more than a cluster can do: some are turned away, nobody starves. */
 @Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("suite-cluster")
 class OverloadIT {
 
   private static final int GREEDY_CLIENTS = 12;

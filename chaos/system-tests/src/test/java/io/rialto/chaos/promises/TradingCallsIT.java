@@ -24,6 +24,7 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** The subcommands and the SDK's typed calls against real nodes. */
 @Tag("full")
+@Tag("suite-clients")
 class TradingCallsIT {
   @RegisterExtension
   final SharedCluster shared = new SharedCluster(SharedCluster.Configuration.LINKED);

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Whoever watches knows the state, also when the node that told them dies. */
 @Tag("full")
+@Tag("suite-clients")
 class WatchIT {
 
   @RegisterExtension

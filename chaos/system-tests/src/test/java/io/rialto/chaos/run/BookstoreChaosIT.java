@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Chaos on another machine than trading. */
 @Tag("full")
 @Tag("extended")
-@Tag("share-8")
 class BookstoreChaosIT {
 
   @Test

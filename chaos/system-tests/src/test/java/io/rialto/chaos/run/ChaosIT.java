@@ -30,7 +30,6 @@ class ChaosIT {
   }
 
   @Tag("extended")
-  @Tag("share-7")
   @Test
   void clientsOfAClusterThatIsMadeAnewGoOnInItsNextLife() throws IOException, InterruptedException {
     ShortRun run = new ShortRun(ClusterKind.PROCESSES, new Quota(1_000, 1, 1));
@@ -40,7 +39,6 @@ class ChaosIT {
   }
 
   @Tag("extended")
-  @Tag("share-7")
   @Test
   void longTickersFromAFailingHttpSourcePassTheChecker() throws IOException, InterruptedException {
     ShortRun run = new ShortRun(ClusterKind.PROCESSES, new Quota(1_500, 2, 2));
@@ -50,7 +48,6 @@ class ChaosIT {
   }
 
   @Tag("extended")
-  @Tag("share-7")
   @Test
   void aNodeIsKilledWhileArchivingToAStoreThatReturnsWrongBytes()
       throws IOException, InterruptedException {

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 /** A short run in containers, where an engine is there. */
 @Tag("full")
 @Tag("extended")
-@Tag("share-10")
 class ContainerChaosIT {
 
   @Test

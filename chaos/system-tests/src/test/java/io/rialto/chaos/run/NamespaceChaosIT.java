@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 /** A short run in network namespaces, where the user may make them: every fault there is. */
 @Tag("full")
 @Tag("extended")
-@Tag("share-9")
 class NamespaceChaosIT {
 
   @Test

@@ -44,7 +44,6 @@ class ReleaseUpgradeIT {
   }
 
   @Tag("extended")
-  @Tag("share-3")
   @Test
   void theBookstoreSurvivesUpgradeRollbackAndUpgradeFrom16ac20f() throws Exception {
     Programs release = release("16ac20f");
@@ -52,14 +51,12 @@ class ReleaseUpgradeIT {
   }
 
   @Tag("extended")
-  @Tag("share-20")
   @Test
   void tradingSurvivesUpgradeRollbackAndUpgradeFrom7d54067() throws Exception {
     requirePass(release("7d54067"), Optional.empty());
   }
 
   @Tag("extended")
-  @Tag("share-21")
   @Test
   void theBookstoreSurvivesUpgradeRollbackAndUpgradeFrom7d54067() throws Exception {
     Programs release = release("7d54067");
@@ -67,14 +64,12 @@ class ReleaseUpgradeIT {
   }
 
   @Tag("extended")
-  @Tag("share-4")
   @Test
   void tradingSurvivesUpgradeRollbackAndUpgradeFrom9b0dc7b() throws Exception {
     requirePass(release("9b0dc7b"), Optional.empty());
   }
 
   @Tag("extended")
-  @Tag("share-5")
   @Test
   void theBookstoreSurvivesUpgradeRollbackAndUpgradeFrom9b0dc7b() throws Exception {
     Programs release = release("9b0dc7b");

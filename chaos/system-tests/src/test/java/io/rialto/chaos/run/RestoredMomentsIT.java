@@ -46,8 +46,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("P1")
 @Tag("full")
-@Tag("extended")
-@Tag("share-2")
+@Tag("suite-durability")
 class RestoredMomentsIT {
 
   private static final Pattern BACKED_UP = Pattern.compile("\"logIndex\":(\\d+)");

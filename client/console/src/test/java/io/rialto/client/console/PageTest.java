@@ -42,6 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The page in a real browser; what it is told comes from a node that says what a test wants. */
 @Timeout(120)
 @Tag("full")
+@Tag("suite-console")
 class PageTest {
 
   private static Chromium chromium;

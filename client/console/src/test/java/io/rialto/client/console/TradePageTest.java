@@ -44,6 +44,7 @@ import org.junit.jupiter.api.Timeout;
 /** The Trade tab in a real browser, with prices and ages that a cluster would need hours for. */
 @Timeout(240)
 @Tag("full")
+@Tag("suite-console")
 class TradePageTest {
   private static final long NOW = 1_800_000_000_000L;
 

@@ -67,6 +67,7 @@ class ArchiveFaultMatrixTest {
     }
   }
 
+  @Tag("suite-repair")
   @Test
   void someStepsInABucket() throws IOException {
     try (ObjectStore bucket = bucket()) {

@@ -58,7 +58,6 @@ final class SimulationTest {
 
   @Tag("full")
   @Tag("extended")
-  @Tag("share-3")
   @Test
   @Timeout(value = 1, unit = TimeUnit.DAYS)
   void theFirstThousandSeedsMeetEveryRareCase() {
@@ -75,7 +74,6 @@ final class SimulationTest {
 
   @Tag("full")
   @Tag("extended")
-  @Tag("share-6")
   @Test
   @Timeout(value = 1, unit = TimeUnit.DAYS)
   void noPromiseIsBrokenInAnotherThousandSeeds() throws IOException {

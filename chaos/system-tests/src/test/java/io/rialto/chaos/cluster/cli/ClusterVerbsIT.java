@@ -29,6 +29,7 @@ import picocli.CommandLine;
 
 /** The verbs as a user types them, on real processes, below a root of their own. */
 @Tag("full")
+@Tag("suite-cluster")
 class ClusterVerbsIT {
 
   private record Said(int exitCode, String out, String error) {
