@@ -3,24 +3,110 @@ package io.rialto.client.sdk;
 import io.grpc.Deadline;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.rialto.proto.cluster.ClusterGrpc;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.RemoveMemberRequest;
+import io.rialto.proto.cluster.RewindTimeReply;
+import io.rialto.proto.cluster.RewindTimeRequest;
+import io.rialto.proto.cluster.ScrubReply;
+import io.rialto.proto.cluster.ScrubRequest;
+import io.rialto.proto.cluster.SetSymbolsReply;
+import io.rialto.proto.cluster.SetSymbolsRequest;
+import io.rialto.proto.cluster.StatusRequest;
+import io.rialto.proto.cluster.Symbols;
+import io.rialto.proto.cluster.TakeSnapshotReply;
+import io.rialto.proto.cluster.TakeSnapshotRequest;
+import io.rialto.proto.cluster.TransferLeadershipRequest;
+import io.rialto.proto.cluster.UpgradeRowsReply;
+import io.rialto.proto.cluster.UpgradeRowsRequest;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /** Calls to one node that is named, and to no other: tried once, never forwarded. Thread-safe. */
 final class NodeCalls {
 
+  private final ClientOptions options;
   private final Wires wires;
   private final ResultThread resultThread;
 
-  NodeCalls(Wires wires, ResultThread resultThread) {
+  NodeCalls(ClientOptions options, Wires wires, ResultThread resultThread) {
+    this.options = options;
     this.wires = wires;
     this.resultThread = resultThread;
+  }
+
+  CompletableFuture<NodeStatus> status(String endpoint, long hashAtLogIndex) {
+    return send(
+        endpoint,
+        ClusterGrpc.getStatusMethod(),
+        StatusRequest.newBuilder().setHashAtLogIndex(hashAtLogIndex).build(),
+        Math.min(options.deadlineMillis(), wires.pace().attempt()));
+  }
+
+  CompletableFuture<Void> transferLeadership(String leader, String to) {
+    return send(
+            leader,
+            ClusterGrpc.getTransferLeadershipMethod(),
+            TransferLeadershipRequest.newBuilder().setNodeId(to).build(),
+            options.deadlineMillis())
+        .thenApply(reply -> null);
+  }
+
+  CompletableFuture<Long> takeSnapshot(String endpoint) {
+    return send(
+            endpoint,
+            ClusterGrpc.getTakeSnapshotMethod(),
+            TakeSnapshotRequest.getDefaultInstance(),
+            options.deadlineMillis())
+        .thenApply(TakeSnapshotReply::getSnapshotLogIndex);
+  }
+
+  CompletableFuture<ScrubReply> scrub(String endpoint, Duration deadline) {
+    return send(
+        endpoint,
+        ClusterGrpc.getScrubMethod(),
+        ScrubRequest.getDefaultInstance(),
+        deadline.toMillis());
+  }
+
+  CompletableFuture<Void> removeMember(String leaderEndpoint, String nodeId, boolean isForced) {
+    return send(
+            leaderEndpoint,
+            ClusterGrpc.getRemoveMemberMethod(),
+            RemoveMemberRequest.newBuilder().setNodeId(nodeId).setForce(isForced).build(),
+            options.deadline().toMillis())
+        .thenApply(done -> null);
+  }
+
+  CompletableFuture<UpgradeRowsReply> upgradeRows(String leaderEndpoint) {
+    return send(
+        leaderEndpoint,
+        ClusterGrpc.getUpgradeRowsMethod(),
+        UpgradeRowsRequest.getDefaultInstance(),
+        options.deadline().toMillis());
+  }
+
+  CompletableFuture<SetSymbolsReply> switchToExchangeSymbols(String leaderEndpoint) {
+    return send(
+        leaderEndpoint,
+        ClusterGrpc.getSetSymbolsMethod(),
+        SetSymbolsRequest.newBuilder().setSymbols(Symbols.EXCHANGE).build(),
+        options.deadline().toMillis());
+  }
+
+  CompletableFuture<RewindTimeReply> rewindTime(String leaderEndpoint) {
+    return send(
+        leaderEndpoint,
+        ClusterGrpc.getRewindTimeMethod(),
+        RewindTimeRequest.getDefaultInstance(),
+        options.deadline().toMillis());
   }
 
   /**
    * @return fails with {@link IOException} if the node refuses or does not answer
    */
-  <Q, R> CompletableFuture<R> send(
+  private <Q, R> CompletableFuture<R> send(
       String endpoint, MethodDescriptor<Q, R> method, Q request, long timeoutMillis) {
     Channels.address(endpoint);
     ResultFuture<R> future = new ResultFuture<>(resultThread);

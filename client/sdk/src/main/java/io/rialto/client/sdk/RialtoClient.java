@@ -1,35 +1,18 @@
 package io.rialto.client.sdk;
 
 import com.google.protobuf.Message;
-import io.grpc.MethodDescriptor;
-import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.NodeStatus;
-import io.rialto.proto.cluster.RemoveMemberRequest;
 import io.rialto.proto.cluster.RewindTimeReply;
-import io.rialto.proto.cluster.RewindTimeRequest;
 import io.rialto.proto.cluster.ScrubReply;
-import io.rialto.proto.cluster.ScrubRequest;
 import io.rialto.proto.cluster.SetSymbolsReply;
-import io.rialto.proto.cluster.SetSymbolsRequest;
-import io.rialto.proto.cluster.StatusRequest;
-import io.rialto.proto.cluster.Symbols;
-import io.rialto.proto.cluster.TakeSnapshotReply;
-import io.rialto.proto.cluster.TakeSnapshotRequest;
-import io.rialto.proto.cluster.TransferLeadershipRequest;
 import io.rialto.proto.cluster.UpgradeRowsReply;
-import io.rialto.proto.cluster.UpgradeRowsRequest;
-import io.rialto.proto.shape.CommandShape;
-import io.rialto.proto.shape.MachineCalls;
-import io.rialto.proto.shape.SymbolRules;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.DumpLogChunk;
 import io.rialto.proto.trading.DumpLogRequest;
-import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.LatestQuote;
 import io.rialto.proto.trading.PriceHistoryRequest;
 import io.rialto.proto.trading.QueryReply;
-import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummaryReply;
 import io.rialto.proto.trading.TradingGrpc;
 import io.rialto.proto.trading.WatchReply;
@@ -38,17 +21,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * A connection to a cluster with one session. Thread-safe.
@@ -68,36 +42,27 @@ public final class RialtoClient implements Trader, AutoCloseable {
   private final ClientOptions options;
   private final Wires wires;
   private final ResultThread resultThread;
-  private final CommandDesk desk;
+  private final Submissions submissions;
+  private final SessionlessCalls sessionless;
   private final Resolver resolver;
   private final StreamedReads streamedReads;
   private final NodeCalls nodeCalls;
   private final AccessClient access;
-  private final Semaphore inFlight;
-  private final AtomicInteger permitsToRelease = new AtomicInteger();
-  private final Inbox inbox = new Inbox();
-  private final AtomicLong submits = new AtomicLong();
+  private final ClientShutdown shutdown;
   private final SeenLog seenLog = new SeenLog();
-  private final UnknownRequests unknownRequests = new UnknownRequests();
-  private final Runnable freePermit = permitsToRelease::incrementAndGet;
-  private final AtomicBoolean closed = new AtomicBoolean();
-
-  /** Nothing is in flight any more, and nothing new begins. */
-  private final CompletableFuture<Void> ended = new CompletableFuture<>();
-
-  private final CompletableFuture<Void> disconnected = new CompletableFuture<>();
 
   RialtoClient(ClientOptions options, Wires wires) {
     this.options = options;
     this.wires = wires;
-    this.resultThread = new ResultThread(wires.scheduler(), this::releasePermits);
-    this.desk = new CommandDesk(wires, inbox, seenLog, this::ended);
-    this.resolver = new Resolver(wires, options.deadlineNanos(), desk, seenLog);
+    this.submissions = new Submissions(options, wires, seenLog);
+    this.resultThread = submissions.resultThread();
+    this.sessionless = new SessionlessCalls(options, wires, resultThread, seenLog);
+    this.resolver = new Resolver(wires, options.deadlineNanos(), submissions.desk(), seenLog);
     this.streamedReads = new StreamedReads(wires, options.deadlineNanos());
-    this.nodeCalls = new NodeCalls(wires, resultThread);
+    this.nodeCalls = new NodeCalls(options, wires, resultThread);
     this.access = AccessClient.within(options, wires);
-    this.inFlight = new Semaphore(options.commandsInFlightMax());
-    wires.loop().whenBroken(this::broken);
+    this.shutdown = new ClientShutdown(wires, submissions);
+    wires.loop().whenBroken(shutdown::broken);
   }
 
   /** Returns at once; the session is opened with the first command. */
@@ -116,56 +81,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
    * from a result's continuation.
    */
   public CompletableFuture<CommandResult> submit(Command command) {
-    return accept(command).future;
-  }
-
-  private PendingCommand accept(Command command) {
-    Optional<String> fault = CommandShape.check(command, SymbolRules.EXCHANGE);
-    if (fault.isPresent()) {
-      return refused(
-          command, CommandResult.Kind.REJECTED, ResultCode.INVALID_ARGUMENT, fault.get());
-    }
-    if (closed.get()) {
-      return refused(
-          command, CommandResult.Kind.RETRY, ResultCode.UNAVAILABLE, "the client is closed");
-    }
-    long deadlineNanos = wires.now() + options.deadlineNanos();
-    boolean permit;
-    try {
-      permit =
-          resultThread.isCurrent()
-              ? inFlight.tryAcquire()
-              : inFlight.tryAcquire(options.deadlineNanos(), TimeUnit.NANOSECONDS);
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      return refused(
-          command,
-          CommandResult.Kind.RETRY,
-          ResultCode.OVERLOADED,
-          "interrupted before it was sent");
-    }
-    if (!permit && !resultThread.isCurrent()) {
-      return refused(
-          command,
-          CommandResult.Kind.RETRY,
-          ResultCode.OVERLOADED,
-          options.commandsInFlightMax() + " commands were in flight until the deadline");
-    }
-    ResultFuture<CommandResult> future = new ResultFuture<>(resultThread);
-    PendingCommand pending =
-        new PendingCommand(submits.getAndIncrement(), command, deadlineNanos, future, permit);
-    if (inbox.add(pending)) {
-      wires.loop().execute(this::drainInbox);
-    }
-    if (closed.get()) {
-      refuseInbox("the client is closed");
-    }
-    return pending;
-  }
-
-  private PendingCommand refused(
-      Command command, CommandResult.Kind kind, ResultCode code, String message) {
-    return PendingCommand.over(command, Readings.notSent(kind, code, message), resultThread);
+    return submissions.submit(command);
   }
 
   /**
@@ -176,31 +92,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
    */
   @Override
   public CommandResult execute(Command command) {
-    resultThread.refuseToBlock();
-    PendingCommand pending = accept(command);
-    try {
-      return pending.future.get();
-    } catch (InterruptedException interrupted) {
-      wires.loop().execute(() -> endNow(pending));
-      CommandResult result = pending.future.join();
-      Thread.currentThread().interrupt();
-      return result;
-    } catch (ExecutionException failed) {
-      throw new IllegalStateException("a command has a result, whatever happens", failed);
-    }
-  }
-
-  /**
-   * On the loop. Nothing hangs on the future of a command that is waited for, so it need not
-   * complete on the results' thread, where others may hold it up.
-   */
-  private void endNow(PendingCommand pending) {
-    if (!closed.get()) {
-      desk.endNow(pending, "its caller was interrupted");
-    }
-    if (pending.result != null) {
-      pending.future.complete(pending.result);
-    }
+    return submissions.execute(command);
   }
 
   /**
@@ -214,8 +106,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
    *     made up, which protects the retries of this call alone
    */
   public CompletableFuture<CommandResult> request(String requestId, Command command) {
-    String id = requestId.isEmpty() ? UUID.randomUUID().toString() : requestId;
-    return send(id, command, options.deadlineNanos());
+    return sessionless.request(requestId, command);
   }
 
   /**
@@ -223,26 +114,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
    * request id. The retries could apply any other command twice.
    */
   public CompletableFuture<CommandResult> requestIdempotent(Command command) {
-    long nanosMax = ClientLimits.CALL_RETRY_MILLIS_MAX * Wires.NANOS_PER_MILLI;
-    return send("", command, Math.min(options.deadlineNanos(), nanosMax));
-  }
-
-  private CompletableFuture<CommandResult> send(String id, Command command, long deadlineNanos) {
-    Optional<String> fault = CommandShape.check(command, SymbolRules.EXCHANGE);
-    if (fault.isPresent()) {
-      return notSent(CommandResult.Kind.REJECTED, ResultCode.INVALID_ARGUMENT, fault.get());
-    }
-    ExecuteRequest request =
-        ExecuteRequest.newBuilder().setRequestId(id).setCommand(command).build();
-    ResultFuture<CommandResult> future = new ResultFuture<>(resultThread);
-    new RequestCall(wires, unknownRequests, request)
-        .start(
-            deadlineNanos,
-            result -> {
-              seen(result.reply().getLogIndex());
-              future.deliver(result);
-            });
-    return future;
+    return sessionless.requestIdempotent(command);
   }
 
   /**
@@ -250,7 +122,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
    * any client, without being applied twice. Zero: read the account to learn what happened.
    */
   public Duration safeToRepeatFor(String requestId) {
-    return Duration.ofMillis(unknownRequests.millisLeft(requestId));
+    return sessionless.safeToRepeatFor(requestId);
   }
 
   /**
@@ -269,14 +141,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
    * answer within the deadline, is a reply with that code.
    */
   public CompletableFuture<SummaryReply> summary(String user, Consistency consistency) {
-    ResultFuture<SummaryReply> future = new ResultFuture<>(resultThread);
-    SummaryRead read = new SummaryRead(user, consistency, seenLog);
-    call(
-        TradingGrpc.getSummaryMethod(),
-        read::request,
-        read::answered,
-        ending -> future.deliver(Readings.summaryReply(ending)));
-    return future;
+    return sessionless.summary(user, consistency);
   }
 
   /**
@@ -287,14 +152,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
    * @param query a request of the machine's own contract
    */
   public CompletableFuture<QueryReply> query(Message query, Consistency consistency) {
-    ResultFuture<QueryReply> future = new ResultFuture<>(resultThread);
-    QueryRead read = new QueryRead(MachineCalls.of(query), consistency, seenLog);
-    call(
-        TradingGrpc.getQueryMethod(),
-        read::request,
-        read::answered,
-        ending -> future.deliver(Readings.queryReply(ending)));
-    return future;
+    return sessionless.query(query, consistency);
   }
 
   /**
@@ -346,7 +204,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
       throws IOException {
     resultThread.refuseToBlock();
     long logIndex = streamedReads.dumpLog(request, header, out);
-    seen(logIndex);
+    seenLog.seen(0, logIndex);
     return logIndex;
   }
 
@@ -389,7 +247,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
   }
 
   boolean isClosed() {
-    return closed.get();
+    return submissions.isClosed();
   }
 
   /** What concerns users and log-ins, over this client's connections; it ends with this client. */
@@ -403,11 +261,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
    * @return fails with {@link IOException} if the node does not answer
    */
   public CompletableFuture<NodeStatus> status(String endpoint, long hashAtLogIndex) {
-    return nodeCalls.send(
-        endpoint,
-        ClusterGrpc.getStatusMethod(),
-        StatusRequest.newBuilder().setHashAtLogIndex(hashAtLogIndex).build(),
-        Math.min(options.deadlineMillis(), wires.pace().attempt()));
+    return nodeCalls.status(endpoint, hashAtLogIndex);
   }
 
   /**
@@ -419,13 +273,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
    *     does, or gave no answer
    */
   public CompletableFuture<Void> transferLeadership(String leader, String to) {
-    return nodeCalls
-        .send(
-            leader,
-            ClusterGrpc.getTransferLeadershipMethod(),
-            TransferLeadershipRequest.newBuilder().setNodeId(to).build(),
-            options.deadlineMillis())
-        .thenApply(reply -> null);
+    return nodeCalls.transferLeadership(leader, to);
   }
 
   /**
@@ -435,13 +283,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
    *     or no answer came
    */
   public CompletableFuture<Long> takeSnapshot(String endpoint) {
-    return nodeCalls
-        .send(
-            endpoint,
-            ClusterGrpc.getTakeSnapshotMethod(),
-            TakeSnapshotRequest.getDefaultInstance(),
-            options.deadlineMillis())
-        .thenApply(TakeSnapshotReply::getSnapshotLogIndex);
+    return nodeCalls.takeSnapshot(endpoint);
   }
 
   /**
@@ -451,11 +293,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
    * @return what it found; fails with {@link IOException} if it could not finish or no answer came
    */
   public CompletableFuture<ScrubReply> scrub(String endpoint, Duration deadline) {
-    return nodeCalls.send(
-        endpoint,
-        ClusterGrpc.getScrubMethod(),
-        ScrubRequest.getDefaultInstance(),
-        deadline.toMillis());
+    return nodeCalls.scrub(endpoint, deadline);
   }
 
   /**
@@ -469,13 +307,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
    */
   public CompletableFuture<Void> removeMember(
       String leaderEndpoint, String nodeId, boolean isForced) {
-    return nodeCalls
-        .send(
-            leaderEndpoint,
-            ClusterGrpc.getRemoveMemberMethod(),
-            RemoveMemberRequest.newBuilder().setNodeId(nodeId).setForce(isForced).build(),
-            options.deadline().toMillis())
-        .thenApply(done -> null);
+    return nodeCalls.removeMember(leaderEndpoint, nodeId, isForced);
   }
 
   /**
@@ -487,11 +319,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
    *     fails with {@link IOException} if a member cannot follow, or if no answer came
    */
   public CompletableFuture<UpgradeRowsReply> upgradeRows(String leaderEndpoint) {
-    return nodeCalls.send(
-        leaderEndpoint,
-        ClusterGrpc.getUpgradeRowsMethod(),
-        UpgradeRowsRequest.getDefaultInstance(),
-        options.deadline().toMillis());
+    return nodeCalls.upgradeRows(leaderEndpoint);
   }
 
   /**
@@ -502,11 +330,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
    * @return fails with {@link IOException} before storage format 6, or if no answer came
    */
   public CompletableFuture<SetSymbolsReply> switchToExchangeSymbols(String leaderEndpoint) {
-    return nodeCalls.send(
-        leaderEndpoint,
-        ClusterGrpc.getSetSymbolsMethod(),
-        SetSymbolsRequest.newBuilder().setSymbols(Symbols.EXCHANGE).build(),
-        options.deadline().toMillis());
+    return nodeCalls.switchToExchangeSymbols(leaderEndpoint);
   }
 
   /**
@@ -515,11 +339,7 @@ public final class RialtoClient implements Trader, AutoCloseable {
    * @return fails with {@link IOException} if the cluster refuses, or if no answer came
    */
   public CompletableFuture<RewindTimeReply> rewindTime(String leaderEndpoint) {
-    return nodeCalls.send(
-        leaderEndpoint,
-        ClusterGrpc.getRewindTimeMethod(),
-        RewindTimeRequest.getDefaultInstance(),
-        options.deadline().toMillis());
+    return nodeCalls.rewindTime(leaderEndpoint);
   }
 
   /**
@@ -530,113 +350,11 @@ public final class RialtoClient implements Trader, AutoCloseable {
    */
   @Override
   public void close() {
-    beginClose();
-    ended.join();
-    try {
-      disconnected.get();
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-    } catch (ExecutionException failed) {
-      throw new IllegalStateException("a client disconnects, whatever happens", failed);
-    }
+    shutdown.close();
   }
 
   /** As {@link #close}, without waiting. */
   void beginClose() {
-    wires
-        .loop()
-        .execute(
-            () -> {
-              if (endAll("the client was closed")) {
-                desk.sessions().end(this::disconnect);
-              }
-            });
-  }
-
-  /** On the loop. Whatever failed, the session may still be needed to find out what it did. */
-  private void broken(Throwable failure) {
-    try {
-      endAll("the client failed: " + failure);
-    } finally {
-      disconnect();
-    }
-  }
-
-  /** On the loop; false if it was done before. */
-  private boolean endAll(String reason) {
-    if (!closed.compareAndSet(false, true)) {
-      return false;
-    }
-    try {
-      wires.close();
-    } finally {
-      endCommands(reason);
-    }
-    return true;
-  }
-
-  private void endCommands(String reason) {
-    try {
-      desk.close(reason);
-    } finally {
-      refuseInbox(reason);
-      ended.complete(null);
-    }
-  }
-
-  private void disconnect() {
-    wires.disconnect();
-    wires.loop().shutdown();
-    disconnected.complete(null);
-  }
-
-  private void refuseInbox(String reason) {
-    for (PendingCommand left : inbox.take()) {
-      if (left.holdsPermit) {
-        inFlight.release();
-      }
-      left.future.deliver(
-          Readings.notSent(CommandResult.Kind.RETRY, ResultCode.UNAVAILABLE, reason));
-    }
-  }
-
-  private void drainInbox() {
-    if (wires.isClosed()) {
-      refuseInbox("the client is closed");
-    } else {
-      desk.pump();
-    }
-  }
-
-  /** On the loop. */
-  private void ended(PendingCommand command, CommandResult result) {
-    if (command.holdsPermit) {
-      command.future.deliver(result, freePermit);
-    } else {
-      command.future.deliver(result);
-    }
-  }
-
-  /** Many at once: who waits to submit is woken once for all of them. */
-  private void releasePermits() {
-    inFlight.release(permitsToRelease.getAndSet(0));
-  }
-
-  private <Q, R> void call(
-      MethodDescriptor<Q, R> method,
-      Supplier<Q> request,
-      RetryingCall.Reading<R> reading,
-      Consumer<RetryingCall.Ending<R>> whenDone) {
-    wires.call(method, request, reading, options.deadlineNanos(), whenDone);
-  }
-
-  /** Before the caller learns of it: a session read from then on is not older. */
-  private void seen(long logIndex) {
-    seenLog.seen(0, logIndex);
-  }
-
-  private static CompletableFuture<CommandResult> notSent(
-      CommandResult.Kind kind, ResultCode code, String message) {
-    return CompletableFuture.completedFuture(Readings.notSent(kind, code, message));
+    shutdown.beginClose();
   }
 }

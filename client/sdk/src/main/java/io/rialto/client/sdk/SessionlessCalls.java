@@ -1,0 +1,95 @@
+package io.rialto.client.sdk;
+
+import com.google.protobuf.Message;
+import io.rialto.proto.shape.CommandShape;
+import io.rialto.proto.shape.MachineCalls;
+import io.rialto.proto.shape.SymbolRules;
+import io.rialto.proto.trading.Command;
+import io.rialto.proto.trading.Consistency;
+import io.rialto.proto.trading.ExecuteRequest;
+import io.rialto.proto.trading.QueryReply;
+import io.rialto.proto.trading.ResultCode;
+import io.rialto.proto.trading.SummaryReply;
+import io.rialto.proto.trading.TradingGrpc;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Commands and reads that need no session and take no permit. Each is a unary call that is retried
+ * until its deadline. Thread-safe.
+ */
+final class SessionlessCalls {
+
+  private final ClientOptions options;
+  private final Wires wires;
+  private final ResultThread resultThread;
+  private final SeenLog seenLog;
+  private final UnknownRequests unknownRequests = new UnknownRequests();
+
+  SessionlessCalls(ClientOptions options, Wires wires, ResultThread resultThread, SeenLog seenLog) {
+    this.options = options;
+    this.wires = wires;
+    this.resultThread = resultThread;
+    this.seenLog = seenLog;
+  }
+
+  CompletableFuture<CommandResult> request(String requestId, Command command) {
+    String id = requestId.isEmpty() ? UUID.randomUUID().toString() : requestId;
+    return send(id, command, options.deadlineNanos());
+  }
+
+  CompletableFuture<CommandResult> requestIdempotent(Command command) {
+    long nanosMax = ClientLimits.CALL_RETRY_MILLIS_MAX * Wires.NANOS_PER_MILLI;
+    return send("", command, Math.min(options.deadlineNanos(), nanosMax));
+  }
+
+  private CompletableFuture<CommandResult> send(String id, Command command, long deadlineNanos) {
+    Optional<String> fault = CommandShape.check(command, SymbolRules.EXCHANGE);
+    if (fault.isPresent()) {
+      return CompletableFuture.completedFuture(
+          Readings.notSent(CommandResult.Kind.REJECTED, ResultCode.INVALID_ARGUMENT, fault.get()));
+    }
+    ExecuteRequest request =
+        ExecuteRequest.newBuilder().setRequestId(id).setCommand(command).build();
+    ResultFuture<CommandResult> future = new ResultFuture<>(resultThread);
+    new RequestCall(wires, unknownRequests, request)
+        .start(
+            deadlineNanos,
+            result -> {
+              // Before the caller learns of it, so that a later session read is not older.
+              seenLog.seen(0, result.reply().getLogIndex());
+              future.deliver(result);
+            });
+    return future;
+  }
+
+  Duration safeToRepeatFor(String requestId) {
+    return Duration.ofMillis(unknownRequests.millisLeft(requestId));
+  }
+
+  CompletableFuture<SummaryReply> summary(String user, Consistency consistency) {
+    ResultFuture<SummaryReply> future = new ResultFuture<>(resultThread);
+    SummaryRead read = new SummaryRead(user, consistency, seenLog);
+    wires.call(
+        TradingGrpc.getSummaryMethod(),
+        read::request,
+        read::answered,
+        options.deadlineNanos(),
+        ending -> future.deliver(Readings.summaryReply(ending)));
+    return future;
+  }
+
+  CompletableFuture<QueryReply> query(Message query, Consistency consistency) {
+    ResultFuture<QueryReply> future = new ResultFuture<>(resultThread);
+    QueryRead read = new QueryRead(MachineCalls.of(query), consistency, seenLog);
+    wires.call(
+        TradingGrpc.getQueryMethod(),
+        read::request,
+        read::answered,
+        options.deadlineNanos(),
+        ending -> future.deliver(Readings.queryReply(ending)));
+    return future;
+  }
+}
