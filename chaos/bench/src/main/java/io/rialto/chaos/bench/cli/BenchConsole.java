@@ -12,29 +12,25 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** Carries a measurement through and shows what it came to. */
 final class BenchConsole {
 
-  private final CommandSpec spec;
-  private final boolean json;
-  private final String parent;
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
 
-  /** Of a measurement that is a subcommand of {@code bench}. */
-  BenchConsole(CommandSpec spec, boolean json) {
-    this(spec, json, "bench ");
-  }
+  @Option(names = "--json", description = "Print the results as one JSON object.")
+  private boolean json;
 
-  private BenchConsole(CommandSpec spec, boolean json, String parent) {
+  /** As a mixin, which gives its subcommand {@code --json}. */
+  BenchConsole() {}
+
+  /** For a subcommand without {@code --json}. */
+  BenchConsole(CommandSpec spec) {
     this.spec = spec;
-    this.json = json;
-    this.parent = parent;
-  }
-
-  /** Of a measurement that is a verb of its own. */
-  static BenchConsole ofVerb(CommandSpec spec, boolean json) {
-    return new BenchConsole(spec, json, "");
   }
 
   /** One measurement. */
@@ -52,6 +48,7 @@ final class BenchConsole {
   /**
    * Runs it and prints its figures; returns the exit code.
    *
+   * @param name the subcommand as error messages name it, such as {@code bench scale}
    * @param next what to try next
    */
   int carryThrough(String name, String next, Bench bench) throws InterruptedException {
@@ -64,7 +61,7 @@ final class BenchConsole {
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), e.getMessage(), e);
     } catch (IOException e) {
-      spec.commandLine().getErr().println(parent + name + ": " + Reason.of(e));
+      spec.commandLine().getErr().println(name + ": " + Reason.of(e));
       return ExitCodes.NO_VERDICT;
     }
   }

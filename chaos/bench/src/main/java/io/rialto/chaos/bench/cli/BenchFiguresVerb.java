@@ -96,8 +96,8 @@ final class BenchFiguresVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    return new BenchConsole(spec, false)
-        .carryThrough("figures", "git diff, to review the figures", this::regenerate);
+    return new BenchConsole(spec)
+        .carryThrough("bench figures", "git diff, to review the figures", this::regenerate);
   }
 
   private BenchConsole.Figures regenerate(Programs programs, ProgressScreen screen)

@@ -2,9 +2,8 @@ package io.rialto.chaos.bench.cli;
 
 import io.rialto.chaos.bench.plan.BenchPlan;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** What measurements of a cluster with a state of some size take. */
 @Command(
@@ -16,9 +15,6 @@ import picocli.CommandLine.Spec;
       "3:the run could not be completed; there are no results"
     })
 final class BenchOptions {
-
-  @Spec(Spec.Target.MIXEE)
-  private CommandSpec spec;
 
   @Option(
       names = "--accounts",
@@ -54,8 +50,7 @@ final class BenchOptions {
   @Option(names = "--keep", description = "Keep the cluster directory (data and logs).")
   private boolean keep;
 
-  @Option(names = "--json", description = "Print the results as one JSON object.")
-  private boolean json;
+  @Mixin private BenchConsole console;
 
   /** With the rate of the sustained load in commands a second, unless another one is asked for. */
   BenchPlan plan(int usualRate) {
@@ -66,6 +61,6 @@ final class BenchOptions {
   /** Runs it and prints its figures; returns the exit code. */
   int carryThrough(String name, BenchConsole.Bench bench) throws InterruptedException {
     String next = "./rialto bench " + name + " --accounts 100000, to see what grows";
-    return new BenchConsole(spec, json).carryThrough(name, next, bench);
+    return console.carryThrough("bench " + name, next, bench);
   }
 }

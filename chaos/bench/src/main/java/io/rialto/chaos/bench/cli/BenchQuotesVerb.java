@@ -90,32 +90,30 @@ final class BenchQuotesVerb implements Callable<Integer> {
   @Option(names = "--keep", description = "Keep the cluster directory (data, logs and audit log).")
   private boolean keep;
 
-  @Option(names = "--json", description = "Print the results as one JSON object.")
-  private boolean json;
+  @Mixin private BenchConsole console;
 
   @Override
   public Integer call() throws InterruptedException {
     if (workload != null && !Files.isReadable(workload)) {
       throw new ParameterException(spec.commandLine(), "cannot read " + workload);
     }
-    return new BenchConsole(spec, json)
-        .carryThrough(
-            "quotes",
-            "./rialto bench quotes --policy hedged --rate 500, to see what speed costs",
-            (programs, screen) -> {
-              QuotesPlan plan =
-                  new QuotesPlan(
-                      policy,
-                      Optional.ofNullable(workload),
-                      rate,
-                      warmUpSeconds,
-                      simulator.delayScale(),
-                      simulator.seed(),
-                      victims,
-                      keep);
-              QuotesOutcome outcome = new QuotesBench(plan, programs, screen).run();
-              return new BenchConsole.Figures(
-                  QuotesText.json(outcome), QuotesText.text(outcome), outcome.holds());
-            });
+    return console.carryThrough(
+        "bench quotes",
+        "./rialto bench quotes --policy hedged --rate 500, to see what speed costs",
+        (programs, screen) -> {
+          QuotesPlan plan =
+              new QuotesPlan(
+                  policy,
+                  Optional.ofNullable(workload),
+                  rate,
+                  warmUpSeconds,
+                  simulator.delayScale(),
+                  simulator.seed(),
+                  victims,
+                  keep);
+          QuotesOutcome outcome = new QuotesBench(plan, programs, screen).run();
+          return new BenchConsole.Figures(
+              QuotesText.json(outcome), QuotesText.text(outcome), outcome.holds());
+        });
   }
 }

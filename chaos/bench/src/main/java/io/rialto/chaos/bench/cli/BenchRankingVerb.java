@@ -9,9 +9,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code bench ranking}. */
 @Command(
@@ -33,8 +32,6 @@ import picocli.CommandLine.Spec;
     })
 final class BenchRankingVerb implements Callable<Integer> {
   private static final int IN_FLIGHT = 40_000;
-
-  @Spec private CommandSpec spec;
 
   @Option(
       names = "--accounts",
@@ -85,19 +82,17 @@ final class BenchRankingVerb implements Callable<Integer> {
       description = "Seconds to run both loads before measuring (default: ${DEFAULT-VALUE}).")
   private int warmUpSeconds;
 
-  @Option(names = "--json", description = "Print the results as one JSON object.")
-  private boolean json;
+  @Mixin private BenchConsole console;
 
   @Override
   public Integer call() throws InterruptedException {
-    return new BenchConsole(spec, json)
-        .carryThrough(
-            "ranking",
-            "./rialto bench latency --rate 200, to compare with the full mix of commands",
-            (programs, screen) -> {
-              RankingOutcome outcome = new RankingBench(plan(), rounds).run(programs, screen);
-              return new BenchConsole.Figures(outcome.json(), outcome.text(), outcome.holds());
-            });
+    return console.carryThrough(
+        "bench ranking",
+        "./rialto bench latency --rate 200, to compare with the full mix of commands",
+        (programs, screen) -> {
+          RankingOutcome outcome = new RankingBench(plan(), rounds).run(programs, screen);
+          return new BenchConsole.Figures(outcome.json(), outcome.text(), outcome.holds());
+        });
   }
 
   private LoadPlan plan() {

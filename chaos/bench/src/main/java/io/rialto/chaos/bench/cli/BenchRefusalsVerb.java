@@ -9,9 +9,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code bench refusals}. */
 @Command(
@@ -34,8 +33,6 @@ import picocli.CommandLine.Spec;
 final class BenchRefusalsVerb implements Callable<Integer> {
   private static final int NODES = 3;
   private static final int IN_FLIGHT = 4_096;
-
-  @Spec private CommandSpec spec;
 
   @Option(
       names = "--rate",
@@ -74,20 +71,18 @@ final class BenchRefusalsVerb implements Callable<Integer> {
       description = "Seconds to run both loads before measuring (default: ${DEFAULT-VALUE}).")
   private int warmUpSeconds;
 
-  @Option(names = "--json", description = "Print the results as one JSON object.")
-  private boolean json;
+  @Mixin private BenchConsole console;
 
   @Override
   public Integer call() throws InterruptedException {
-    return new BenchConsole(spec, json)
-        .carryThrough(
-            "refusals",
-            "./rialto bench latency --rate 200 --compare secure, to see what logins cost",
-            (programs, screen) -> {
-              RefusalsOutcome outcome =
-                  new RefusalsBench(oneTrader(), refused, rounds).run(programs, screen);
-              return new BenchConsole.Figures(outcome.json(), outcome.text(), outcome.holds());
-            });
+    return console.carryThrough(
+        "bench refusals",
+        "./rialto bench latency --rate 200 --compare secure, to see what logins cost",
+        (programs, screen) -> {
+          RefusalsOutcome outcome =
+              new RefusalsBench(oneTrader(), refused, rounds).run(programs, screen);
+          return new BenchConsole.Figures(outcome.json(), outcome.text(), outcome.holds());
+        });
   }
 
   private LoadPlan oneTrader() {

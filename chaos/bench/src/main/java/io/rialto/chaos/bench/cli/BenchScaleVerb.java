@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -91,32 +92,25 @@ final class BenchScaleVerb implements Callable<Integer> {
   @Option(names = "--keep", description = "Keep the cluster directory (data and logs).")
   private boolean keep;
 
-  @Option(names = "--json", description = "Print the results as one JSON object.")
-  private boolean json;
+  @Mixin private BenchConsole console;
 
   @Override
   public Integer call() throws InterruptedException {
-    return new BenchConsole(spec, json)
-        .carryThrough(
-            "scale",
-            "open " + chart,
-            (programs, screen) -> {
-              ScalePlan plan =
-                  new ScalePlan(
-                      users,
-                      gateways,
-                      quotaCores,
-                      Duration.ofSeconds(seconds),
-                      cgroup,
-                      sharesCores);
-              if (Files.isDirectory(chart)) {
-                throw new IllegalArgumentException("--chart names a directory: " + chart);
-              }
-              Files.createDirectories(chart.toAbsolutePath().getParent());
-              ScaleOutcome outcome = new ScaleBench(plan, programs, screen).run(keep);
-              writeChart(outcome);
-              return new BenchConsole.Figures(outcome.json(), outcome.text(), outcome.holds());
-            });
+    return console.carryThrough(
+        "bench scale",
+        "open " + chart,
+        (programs, screen) -> {
+          ScalePlan plan =
+              new ScalePlan(
+                  users, gateways, quotaCores, Duration.ofSeconds(seconds), cgroup, sharesCores);
+          if (Files.isDirectory(chart)) {
+            throw new IllegalArgumentException("--chart names a directory: " + chart);
+          }
+          Files.createDirectories(chart.toAbsolutePath().getParent());
+          ScaleOutcome outcome = new ScaleBench(plan, programs, screen).run(keep);
+          writeChart(outcome);
+          return new BenchConsole.Figures(outcome.json(), outcome.text(), outcome.holds());
+        });
   }
 
   /** The figures took minutes, and are worth having without it. */

@@ -4,9 +4,8 @@ import io.rialto.chaos.bench.TransfersBench;
 import io.rialto.chaos.bench.TransfersOutcome;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code bench transfers}. */
 @Command(
@@ -28,8 +27,6 @@ import picocli.CommandLine.Spec;
     })
 final class BenchTransfersVerb implements Callable<Integer> {
 
-  @Spec private CommandSpec spec;
-
   @Option(
       names = "--transfers",
       paramLabel = "N",
@@ -47,19 +44,17 @@ final class BenchTransfersVerb implements Callable<Integer> {
   @Option(names = "--keep", description = "Keep the cluster directory (data and logs).")
   private boolean keep;
 
-  @Option(names = "--json", description = "Print the results as one JSON object.")
-  private boolean json;
+  @Mixin private BenchConsole console;
 
   @Override
   public Integer call() throws InterruptedException {
-    return new BenchConsole(spec, json)
-        .carryThrough(
-            "transfers",
-            "./rialto bench throughput, to compare with commands in sessions",
-            (programs, screen) -> {
-              TransfersOutcome outcome =
-                  new TransfersBench(transfers, accounts, keep).run(programs, screen);
-              return new BenchConsole.Figures(outcome.json(), outcome.text(), outcome.holds());
-            });
+    return console.carryThrough(
+        "bench transfers",
+        "./rialto bench throughput, to compare with commands in sessions",
+        (programs, screen) -> {
+          TransfersOutcome outcome =
+              new TransfersBench(transfers, accounts, keep).run(programs, screen);
+          return new BenchConsole.Figures(outcome.json(), outcome.text(), outcome.holds());
+        });
   }
 }

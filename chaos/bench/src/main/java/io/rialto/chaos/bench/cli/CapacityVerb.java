@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -96,16 +97,15 @@ public final class CapacityVerb implements Callable<Integer> {
       description = "Where to write the report and its charts (default: .rialto/reports).")
   private Path directory;
 
-  @Option(names = "--json", description = "Print the results as one JSON object.")
-  private boolean json;
+  @Mixin private BenchConsole console;
 
   @Override
   public Integer call() throws InterruptedException {
     if (directory == null) {
       directory = Checkout.state(Checkout.root()).resolve("reports");
     }
-    return BenchConsole.ofVerb(spec, json)
-        .carryThrough("capacity", "open " + directory.resolve(CapacityReport.FILE), this::measure);
+    return console.carryThrough(
+        "capacity", "open " + directory.resolve(CapacityReport.FILE), this::measure);
   }
 
   private BenchConsole.Figures measure(Programs programs, ProgressScreen screen)

@@ -14,9 +14,8 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code experiments}. */
 @Command(
@@ -49,8 +48,6 @@ public final class ExperimentsVerb implements Callable<Integer> {
 
   private static final double DELAYS_OF_THE_REAL_SOURCE = 1;
 
-  @Spec private CommandSpec spec;
-
   @Option(
       names = "--only",
       paramLabel = "a,b,...",
@@ -76,28 +73,25 @@ public final class ExperimentsVerb implements Callable<Integer> {
               + " ${DEFAULT-VALUE}).")
   private long seed;
 
-  @Option(names = "--json", description = "Print the results as one JSON object.")
-  private boolean json;
+  @Mixin private BenchConsole console;
 
   @Override
   public Integer call() throws InterruptedException {
     Path target = directory();
-    return BenchConsole.ofVerb(spec, json)
-        .carryThrough(
-            "experiments",
-            target.resolve("experiments.md") + " has the same with pictures",
-            (programs, screen) -> {
-              ExperimentsFiles.prepare(target);
-              ExperimentsPlan plan =
-                  new ExperimentsPlan(
-                      only, seed, DELAYS_OF_THE_REAL_SOURCE, ExperimentSizes.full());
-              ExperimentsOutcome outcome = new Experiments(plan, programs, screen).run();
-              ObjectNode figures = ExperimentsText.json(outcome);
-              figures.put("directory", target.toString());
-              ExperimentsFiles.write(target, outcome).forEach(figures.putArray("files")::add);
-              return new BenchConsole.Figures(
-                  figures, ExperimentsText.markdown(outcome, false), outcome.holds());
-            });
+    return console.carryThrough(
+        "experiments",
+        target.resolve("experiments.md") + " has the same with pictures",
+        (programs, screen) -> {
+          ExperimentsFiles.prepare(target);
+          ExperimentsPlan plan =
+              new ExperimentsPlan(only, seed, DELAYS_OF_THE_REAL_SOURCE, ExperimentSizes.full());
+          ExperimentsOutcome outcome = new Experiments(plan, programs, screen).run();
+          ObjectNode figures = ExperimentsText.json(outcome);
+          figures.put("directory", target.toString());
+          ExperimentsFiles.write(target, outcome).forEach(figures.putArray("files")::add);
+          return new BenchConsole.Figures(
+              figures, ExperimentsText.markdown(outcome, false), outcome.holds());
+        });
   }
 
   private Path directory() {

@@ -25,9 +25,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** What measurements of a load take, and how they are carried through. */
 @Command(
@@ -39,9 +38,6 @@ import picocli.CommandLine.Spec;
       "3:the run could not be completed, or a put to etcd failed; there are no results"
     })
 final class LoadOptions {
-
-  @Spec(Spec.Target.MIXEE)
-  private CommandSpec spec;
 
   @Option(
       names = "--seconds",
@@ -198,8 +194,7 @@ final class LoadOptions {
   @Option(names = "--keep", description = "Keep the cluster directory (data and logs).")
   private boolean keep;
 
-  @Option(names = "--json", description = "Print the results as one JSON object.")
-  private boolean json;
+  @Mixin private BenchConsole console;
 
   /**
    * Runs it and prints its figures; returns the exit code.
@@ -207,11 +202,10 @@ final class LoadOptions {
    * @param commandsPerSecond 0: each command is sent as soon as there is room in flight
    */
   int carryThrough(String name, int commandsPerSecond, String next) throws InterruptedException {
-    return new BenchConsole(spec, json)
-        .carryThrough(
-            name,
-            next,
-            (programs, screen) -> measure(name, plan(commandsPerSecond), programs, screen));
+    return console.carryThrough(
+        "bench " + name,
+        next,
+        (programs, screen) -> measure(name, plan(commandsPerSecond), programs, screen));
   }
 
   private LoadPlan plan(int commandsPerSecond) {
