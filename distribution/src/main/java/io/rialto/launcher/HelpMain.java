@@ -1,9 +1,9 @@
 package io.rialto.launcher;
 
+import io.rialto.client.cli.Subcommands;
 import io.rialto.node.NodeMain;
 import io.rialto.quoteproxy.QuoteProxyMain;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -17,35 +17,13 @@ import picocli.CommandLine.Spec;
  */
 public final class HelpMain {
 
-  /** Typed calls that {@code orders} and its like offer; their derived subcommands are unlisted. */
-  private static final Set<String> HAND_WRITTEN =
-      Set.of(
-          "place-order",
-          "cancel-order",
-          "get-order",
-          "list-orders",
-          "make-transfer",
-          "list-transfers",
-          "list-events",
-          "get-quote",
-          "set-rules",
-          "get-rules",
-          "reset-account",
-          "split-symbol",
-          "settle-symbol",
-          "halt-symbol",
-          "resume-symbol",
-          "list-actions",
-          "list-halts",
-          "get-portfolio",
-          "get-ranking");
-
   private HelpMain() {}
 
   public static void main(String[] arguments) {
     CommandLine all = allSubcommands();
     if (arguments[0].equals("help")) {
-      System.out.print(Overview.of(all));
+      System.out.print(
+          List.of(arguments).contains("--all") ? Overview.full(all) : Overview.brief(all));
     } else {
       System.exit(all.execute(arguments));
     }
@@ -55,7 +33,7 @@ public final class HelpMain {
   static CommandLine allSubcommands() {
     CommandLine all = RialtoMain.commandLine();
     RialtoMain.typedCalls().stream()
-        .filter(call -> !HAND_WRITTEN.contains(call.name()))
+        .filter(call -> !Subcommands.coveredCalls().contains(call.name()))
         .forEach(all::addSubcommand);
     List.of(new NodeMain(), new Completion()).forEach(all::addSubcommand);
     QuoteProxyMain.commandLine().getSubcommands().values().forEach(all::addSubcommand);

@@ -1,9 +1,10 @@
 package io.rialto.launcher;
 
-import java.util.ArrayList;
+import io.rialto.client.cli.Subcommands;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Column;
@@ -15,82 +16,71 @@ final class Overview {
   private static final int NAME_WIDTH = 22;
   private static final int SUMMARY_WIDTH = 96;
 
-  private record Section(String heading, List<String> subcommands) {
-    Section(String heading, String... subcommands) {
-      this(heading, List.of(subcommands));
-    }
-  }
-
-  private static final List<Section> SECTIONS =
-      List.of(
-          new Section("See it work", "demo", "prove", "chaos"),
-          new Section(
-              "Run a cluster", "cluster", "console", "backup", "restore", "archive", "inspect"),
-          new Section(
-              "Run a contest",
-              "rules",
-              "ranking",
-              "halt",
-              "resume",
-              "halts",
-              "split",
-              "settle",
-              "reset",
-              "actions"),
-          new Section(
-              "Authentication and TLS",
-              "access",
-              "users",
-              "invitations",
-              "tiers",
-              "keys",
-              "login",
-              "logout",
-              "certs"),
-          new Section(
-              "Workloads and benchmarks", "replay", "generate", "bench", "experiments", "capacity"),
-          new Section("Verification", "check", "simulate"),
-          new Section("One process in the foreground", "node", "quote-proxy", "quote-simulator"),
-          new Section("This installation", "train", "completion"));
-
   private Overview() {}
 
-  static String of(CommandLine all) {
+  /** One row for each group, and one for all older trading commands. */
+  static String brief(CommandLine all) {
+    return of(all, false)
+        + "./rialto help --all lists every subcommand, also those within groups (...).\n";
+  }
+
+  /** One row for each subcommand that is not hidden. */
+  static String full(CommandLine all) {
+    return of(all, true);
+  }
+
+  private static String of(CommandLine all, boolean isFull) {
     Map<String, CommandLine> left = new LinkedHashMap<>(all.getSubcommands());
-    List<String> sections = new ArrayList<>();
-    for (Section section : SECTIONS) {
-      List<CommandLine> members = section.subcommands().stream().map(left::remove).toList();
-      sections.add(section.heading() + "\n" + table(members));
+    Map<String, TextTable> sections = new LinkedHashMap<>();
+    for (Map.Entry<String, List<String>> section : Subcommands.byHeading().entrySet()) {
+      TextTable table = table();
+      section.getValue().forEach(name -> addRows(table, "", left.remove(name), isFull));
+      sections.put(section.getKey(), table);
     }
-    // What has no section is listed all the same.
-    sections.add(2, "Trade\n" + table(List.copyOf(left.values())));
+    List<CommandLine> older = Subcommands.olderTrading().stream().map(left::remove).toList();
+    TextTable trade = sections.values().iterator().next();
+    // A new typed call is listed without a row in the table.
+    left.values().forEach(each -> addRows(trade, "", each, isFull));
+    if (isFull) {
+      older.forEach(each -> addRows(trade, "", each, isFull));
+      trade.addRowValues("(by gRPC name)", String.join(", ", Subcommands.coveredCalls()));
+    } else {
+      trade.addRowValues("(older commands)", String.join(", ", Subcommands.olderTrading()));
+    }
     return "Rialto, a replicated trading service.\n"
         + "Usage: ./rialto SUBCOMMAND [OPTIONS]   (each subcommand has --help)\n\n"
-        + String.join("\n", sections)
+        + sections.entrySet().stream()
+            .map(section -> section.getKey() + "\n" + section.getValue())
+            .collect(Collectors.joining("\n"))
         + "\nA custom state machine (cluster up --machine JAR) replaces the trading subcommands with"
         + " its own.\n";
   }
 
-  private static TextTable table(List<CommandLine> subcommands) {
+  private static TextTable table() {
     TextTable table =
         TextTable.forColumns(
             Help.defaultColorScheme(Help.Ansi.OFF),
             new Column(NAME_WIDTH, 2, Column.Overflow.SPAN),
             new Column(SUMMARY_WIDTH, 1, Column.Overflow.WRAP));
     table.indentWrappedLines = 0;
-    subcommands.forEach(subcommand -> addRows(table, "", subcommand.getCommandSpec()));
     return table;
   }
 
-  private static void addRows(TextTable table, String parent, CommandSpec spec) {
+  private static void addRows(TextTable table, String parent, CommandLine line, boolean isFull) {
+    CommandSpec spec = line.getCommandSpec();
     if (spec.usageMessage().hidden()) {
       return;
     }
-    String name = parent + spec.name();
-    if (spec.subcommands().isEmpty()) {
+    String name = parent + String.join("|", spec.names());
+    boolean isGroup = !spec.subcommands().isEmpty();
+    if (isGroup && isFull) {
+      // A subcommand is in the map once more for each alias.
+      spec.subcommands().values().stream()
+          .distinct()
+          .forEach(each -> addRows(table, name + " ", each, isFull));
+    } else {
       String description = spec.usageMessage().description()[0];
-      table.addRowValues(name, description.split("(?<=\\.) ", 2)[0]);
+      table.addRowValues(isGroup ? name + " ..." : name, description.split("(?<=\\.) ", 2)[0]);
     }
-    spec.subcommands().values().forEach(each -> addRows(table, name + " ", each.getCommandSpec()));
   }
 }

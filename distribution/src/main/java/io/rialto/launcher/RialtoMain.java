@@ -14,6 +14,7 @@ import io.rialto.chaos.prove.ProveVerb;
 import io.rialto.chaos.run.cli.ChaosVerb;
 import io.rialto.client.cli.MachineVerbs;
 import io.rialto.client.cli.ShortUsageErrors;
+import io.rialto.client.cli.Subcommands;
 import io.rialto.client.cli.TradingCommands;
 import io.rialto.client.console.ConsoleVerb;
 import io.rialto.machine.plugin.MachineJar;
@@ -25,7 +26,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,12 +40,6 @@ import picocli.CommandLine.Spec;
         "A replicated trading service: cluster management, trading commands, workloads"
             + " and verification.")
 public final class RialtoMain implements Runnable {
-
-  /**
-   * Added after custom state machines were released, so a machine's own of that name comes first.
-   */
-  private static final Set<String> YIELDING =
-      Set.of("archive", "capacity", "invitations", "keys", "tiers");
 
   @Spec private CommandSpec spec;
 
@@ -96,7 +90,7 @@ public final class RialtoMain implements Runnable {
   }
 
   private static Optional<MachineJar> machineThatHas(String verb, String... arguments) {
-    if (!YIELDING.contains(verb)) {
+    if (!Subcommands.yields(verb)) {
       return Optional.empty();
     }
     return MachineVerbs.meant(List.of(arguments))

@@ -2,17 +2,20 @@ package io.rialto.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.client.cli.Subcommands;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Help and completion, which are generated from the programs' command lines. */
 class HelpTest {
@@ -28,8 +31,48 @@ class HelpTest {
   }
 
   @Test
+  void theBriefHelpHasAtMost75LinesAndStartsWithOrdersAndTransfers() {
+    List<String> lines = Overview.brief(ALL).lines().toList();
+    List<String> rows = lines.stream().filter(line -> line.startsWith("  ")).toList();
+
+    assertThat(lines).hasSizeLessThanOrEqualTo(75).last().asString().contains("help --all");
+    assertThat(rows.get(0)).startsWith("  orders ");
+    assertThat(rows.get(1)).startsWith("  transfers ");
+  }
+
+  @Test
+  void theBriefHelpHasOneRowForEachGroupAndOneForTheOlderCommands() {
+    String overview = Overview.brief(ALL);
+    List<String> older = Subcommands.olderTrading();
+
+    assertThat(ALL.getSubcommands().keySet())
+        .filteredOn(name -> !older.contains(name))
+        .allSatisfy(name -> assertThat(overview).containsOnlyOnce("\n  " + name + " "));
+    assertThat(older).hasSize(15).noneMatch(name -> overview.contains("\n  " + name + " "));
+    assertThat(overview.replaceAll("\\s+", " ")).contains(String.join(", ", older));
+  }
+
+  @Test
+  void theFullHelpNamesEveryTypedCallAndEachAliasOnce() {
+    List<String> calls = RialtoMain.typedCalls().stream().map(CommandSpec::name).toList();
+
+    assertThat(calls).containsAll(Subcommands.coveredCalls());
+    assertThat(Overview.full(ALL))
+        .contains(calls)
+        .containsOnlyOnce("access close|enable ")
+        .containsOnlyOnce("access open|disable ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"enable, close", "disable, open"})
+  void anAliasOfAccessSelectsTheSameSubcommand(String alias, String name) {
+    assertThat(ALL.parseArgs("access", alias).subcommand().subcommand().commandSpec().name())
+        .isEqualTo(name);
+  }
+
+  @Test
   void theOverviewListsEverySubcommandThatIsNotHidden() {
-    String overview = Overview.of(ALL);
+    String overview = Overview.full(ALL);
 
     assertThat(ALL.getSubcommands().keySet())
         .contains("node", "quote-proxy", "quote-simulator", "console", "train", "simulate")
@@ -45,6 +88,9 @@ class HelpTest {
   @CsvSource({
     "rialto clu, cluster",
     "rialto cluster reco, recover",
+    "rialto commit-b, commit-buy",
+    "rialto access ena, enable",
+    "rialto access enable --password-f, --password-file",
     "rialto node --boots, --bootstrap",
     "rialto quote-proxy --pol, --policy"
   })

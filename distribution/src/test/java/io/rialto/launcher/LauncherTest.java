@@ -32,6 +32,15 @@ class LauncherTest {
     assertThat(ended.errors()).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"--help", "-h", "help"})
+  void helpKeepsItsOption(String asked, @TempDir Path folder) throws Exception {
+    LauncherCheckout checkout = LauncherCheckout.built(folder.resolve("checkout"));
+
+    assertThat(checkout.run(checkout.launcher(asked, "--all")).output())
+        .endsWith(HelpMain.class.getName() + " help --all\n");
+  }
+
   @Test
   void aJavaHomeThatIsNoneIsNamed() throws Exception {
     ProcessBuilder asked = launcher("summary", "alice");

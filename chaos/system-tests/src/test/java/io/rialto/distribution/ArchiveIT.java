@@ -87,7 +87,8 @@ class ArchiveIT {
 
   @Test
   void helpNeedsNoCheckout() throws IOException, InterruptedException {
-    Box.Ended help = Box.onThisMachine(List.of(folder.resolve("rialto").toString(), "--help"));
+    Box.Ended help =
+        Box.onThisMachine(List.of(folder.resolve("rialto").toString(), "--help", "--all"));
 
     assertThat(help.exitCode()).as(help.words()).isZero();
     assertThat(help.words()).contains("cluster recover", "quote-simulator");

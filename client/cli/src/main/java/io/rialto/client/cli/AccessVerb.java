@@ -40,7 +40,7 @@ final class AccessVerb implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "missing subcommand: show, close, open or sign-up");
+        spec.commandLine(), "missing subcommand: show, close (enable), open (disable) or sign-up");
   }
 
   @Command(
@@ -91,6 +91,7 @@ final class AccessVerb implements Runnable {
 
   @Command(
       name = "close",
+      aliases = "enable",
       mixinStandardHelpOptions = true,
       sortOptions = false,
       description = {
@@ -127,6 +128,7 @@ final class AccessVerb implements Runnable {
 
   @Command(
       name = "open",
+      aliases = "disable",
       mixinStandardHelpOptions = true,
       sortOptions = false,
       description = "Disables authentication: every client that can connect is an administrator.")

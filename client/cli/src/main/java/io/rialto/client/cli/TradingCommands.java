@@ -6,30 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The verbs of this module, for the program that puts all verbs together. */
 public final class TradingCommands {
-
-  private static final Set<String> OF_TRADING =
-      Set.of(
-          "summary",
-          "orders",
-          "transfers",
-          "events",
-          "price",
-          "rules",
-          "portfolio",
-          "ranking",
-          "halt",
-          "resume",
-          "halts",
-          "split",
-          "settle",
-          "reset",
-          "actions");
 
   private TradingCommands() {}
 
@@ -69,8 +50,7 @@ public final class TradingCommands {
 
   /** Whether a verb is of use to trading alone, so that another machine may have its name. */
   public static boolean isOfTrading(String verb) {
-    return OF_TRADING.contains(verb)
-        || TradingVerb.SHAPES.stream().anyMatch(shape -> verbOf(shape.kind()).equals(verb));
+    return Subcommands.isOfTrading(verb);
   }
 
   /** The verb that sends a command: {@code COMMIT_BUY} is {@code commit-buy}. */
