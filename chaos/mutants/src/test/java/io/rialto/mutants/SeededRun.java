@@ -21,7 +21,6 @@ import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Fact;
 import io.rialto.node.machine.chassis.InMemoryState;
 import io.rialto.node.machine.chassis.Operation;
-import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.machine.trading.AuditBlocks;
@@ -98,7 +97,7 @@ final class SeededRun implements QueryContext, QueryContext.AuditSource {
     decoder = trading.newDecoder();
     machine = new Chassis(state, trading);
     ClusterLife life = new ClusterLife(1, ClusterLife.FIRST_SESSION_MIN, false);
-    apply(new Entry(1, 1, life, Rows.SEVENTH_FORM, null, NODE, nowMillis, List.of(), List.of()));
+    apply(new Entry(1, 1, life, Chassis.NEWEST_FORM, null, NODE, nowMillis, List.of(), List.of()));
     records.add(new HistoryRecord.RunBegan(0, 1, nowMillis, seed, List.of(), false, 1));
     while (index < ENTRIES) {
       readFeed(random.nextBoolean() ? "" : trades.any(RandomTrades.USERS));

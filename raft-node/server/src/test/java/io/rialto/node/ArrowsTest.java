@@ -1,5 +1,6 @@
 package io.rialto.node;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
@@ -17,12 +18,14 @@ import io.rialto.machine.Messages;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.node.ingress.adapter.PluggedAdapter;
 import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.rows.Changes;
 import io.rialto.node.machine.rows.MergedScan;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
 import io.rialto.node.plugged.MachineOption;
+import io.rialto.proto.shape.OrderTerms;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -332,5 +335,31 @@ class ArrowsTest {
                             "io.rialto.machine..",
                             "io.rialto.metrics.."))))
         .check(node);
+  }
+
+  /** The exceptions store, convert, raise or report the format. */
+  @Test
+  void codeAsksForAFeatureInsteadOfTheStorageFormat() {
+    noClasses()
+        .that()
+        .haveNameNotMatching(
+            ".*\\.(Rows|Feature|Chassis|RowsUpgrade|Lives|ClusterService|History\\$Header)")
+        .should()
+        .accessTargetWhere(
+            describe(
+                "it gives the number of a storage format",
+                access ->
+                    !access.getOriginOwner().equals(access.getTargetOwner())
+                        && access
+                            .getTargetOwner()
+                            .getPackageName()
+                            .equals(Feature.class.getPackageName())
+                        && Set.of("form", "formOf", "rowForm").contains(access.getName())))
+        .check(node);
+  }
+
+  @Test
+  void clientsWhichCannotImportFeaturesAgreeOnTheFormatOfOrderTerms() {
+    assertThat(Feature.ORDER_TERMS.firstFormat()).isEqualTo(OrderTerms.FORMAT);
   }
 }

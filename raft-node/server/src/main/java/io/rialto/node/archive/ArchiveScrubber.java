@@ -5,8 +5,8 @@ import com.google.common.util.concurrent.RateLimiter;
 import io.rialto.node.archive.SegmentRepair.Gap;
 import io.rialto.node.machine.chassis.ArchiveHoldings.Move;
 import io.rialto.node.machine.chassis.ArchiveState;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.LogRanges;
-import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.Segment;
 import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.ops.Limits;
@@ -298,7 +298,7 @@ final class ArchiveScrubber {
   }
 
   private void report(ArchiveNote.Builder note) {
-    if (machine.standing().rowForm() >= Rows.SEVENTH_FORM) {
+    if (machine.standing().has(Feature.ARCHIVE_HOLDINGS)) {
       peers.report(note);
     }
   }

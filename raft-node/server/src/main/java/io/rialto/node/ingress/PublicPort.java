@@ -58,7 +58,8 @@ public final class PublicPort {
   void serve(Peers peers, AccessControl access, List<BindableService> services) {
     ReplicatedMachine machine = peers.machine();
     Forwarding forwarding =
-        new Forwarding(peers.leaders(), peers.connections(), () -> machine.standing().rowForm());
+        new Forwarding(
+            peers.leaders(), peers.connections(), feature -> machine.standing().has(feature));
     machine.onLeadershipChange(now -> callThreads.execute(() -> forwarding.leadershipChanged(now)));
     PolicyInterceptor policy =
         new PolicyInterceptor(

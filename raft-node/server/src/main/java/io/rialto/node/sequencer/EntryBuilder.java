@@ -62,13 +62,13 @@ public final class EntryBuilder {
   void forFormat(int rowForm) {
     entry.setFormatVersion(
         switch (rowForm) {
-          case Rows.FOURTH_FORM -> FOURTH_FORM_VERSION;
-          case Rows.FIFTH_FORM -> FIFTH_FORM_VERSION;
-          case Rows.SIXTH_FORM -> SIXTH_FORM_VERSION;
-          case Rows.SEVENTH_FORM -> SEVENTH_FORM_VERSION;
+          case 4 -> FOURTH_FORM_VERSION;
+          case 5 -> FIFTH_FORM_VERSION;
+          case 6 -> SIXTH_FORM_VERSION;
+          case 7 -> SEVENTH_FORM_VERSION;
           default -> throw new IllegalArgumentException("storage format " + rowForm);
         });
-    if (rowForm == Rows.SEVENTH_FORM) {
+    if (Rows.hasRevision(rowForm)) {
       entry.setFormatRevision(Rows.REVISION);
     }
   }

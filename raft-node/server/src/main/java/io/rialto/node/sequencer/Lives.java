@@ -4,8 +4,8 @@ import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.CodePart;
 import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.MachineMark;
-import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.proto.log.ClusterLife;
 import java.util.ArrayList;
@@ -15,10 +15,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
 /**
- * Which entry begins a life of the cluster: the first in an empty log, the first after a recovery,
- * and the one that is to bring rows of the fourth form into the fifth. Which one names a machine
- * that is plugged in: the first, and that of its upgrade. Those two also name the storage format,
- * which a recovery never raises beyond 5. Used by the sequencer's thread.
+ * Decides which entry begins a cluster incarnation: the first in an empty log, the first after a
+ * recovery, and the one that upgrades storage format 4. The first entry and that of an upgrade also
+ * name the storage format and the custom state machine, if any. A recovery never raises the format
+ * beyond 5. Used by the sequencer's thread.
  */
 public final class Lives {
   private final RandomGenerator chance;
@@ -88,7 +88,7 @@ public final class Lives {
     if (isUpToDate()) {
       upgraded.complete(0L);
     } else {
-      due |= rowForm < Rows.FIFTH_FORM;
+      due |= !Feature.INCARNATIONS.isIn(rowForm);
       isFormatDue |= rowForm < Chassis.NEWEST_FORM;
       isMarkDue = true;
       if (!isSendingJar()) {
@@ -102,7 +102,7 @@ public final class Lives {
   void mark(EntryBuilder entry) {
     if (due) {
       due = false;
-      rowForm = Math.max(rowForm, Rows.FIFTH_FORM);
+      rowForm = Math.max(rowForm, Feature.INCARNATIONS.firstFormat());
       entry.begin(
           ClusterLife.newBuilder()
               .setId(

@@ -1,7 +1,7 @@
 package io.rialto.node.sequencer;
 
 import io.rialto.node.machine.chassis.EntryResult;
-import io.rialto.node.machine.chassis.Rows;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.proto.cluster.RewindTimeReply;
@@ -62,15 +62,15 @@ public final class TimeRewind {
   long stamp() {
     long stamp = stamps.millis();
     long logTime = assembly.logTimeAt(stamp);
-    if (!(isRequested() || isAhead(logTime, stamp)) || !hasFormatSeven()) {
+    if (!(isRequested() || isAhead(logTime, stamp)) || !isSupported()) {
       return stamp;
     }
     long expired = input.expiryMillis();
     return expired > logTime ? expired : stamp;
   }
 
-  private boolean hasFormatSeven() {
-    return machine.standing().rowForm() >= Rows.SEVENTH_FORM;
+  private boolean isSupported() {
+    return machine.standing().has(Feature.TIME_REWIND);
   }
 
   void request(CompletableFuture<RewindTimeReply> reply) {
@@ -83,7 +83,7 @@ public final class TimeRewind {
     } else if (!isAhead(logTime, now.getAsLong())) {
       reply.complete(
           RewindTimeReply.newBuilder().setFromMillis(logTime).setToMillis(logTime).build());
-    } else if (!hasFormatSeven()) {
+    } else if (!isSupported()) {
       refuse(
           reply,
           Refusal.invalid("a rewind needs storage format 7: run `rialto cluster upgrade` first"));

@@ -3,8 +3,8 @@ package io.rialto.node.trading;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Reply;
-import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.trading.DeclaredCall;
 import io.rialto.node.machine.trading.Figures;
@@ -389,7 +389,7 @@ public final class QuoteInput implements ExternalInput {
 
   /** Whether entries may say that a symbol has no price. */
   private boolean hasMissingQuotes() {
-    return machine.standing().rowForm() >= Rows.SIXTH_FORM;
+    return machine.standing().has(Feature.MISSING_QUOTES);
   }
 
   private void reject(String symbol, RejectionDetail reason) {

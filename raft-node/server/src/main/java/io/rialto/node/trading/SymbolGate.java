@@ -1,6 +1,6 @@
 package io.rialto.node.trading;
 
-import io.rialto.node.machine.chassis.Rows;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.trading.TradingStatus;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.sequencer.EntryBuilder;
@@ -41,7 +41,7 @@ final class SymbolGate implements SettingGate {
   /** Has the next entry switch the cluster, or says why it cannot. */
   Optional<Refusal> requestSwitch() {
 
-    if (machine.standing().rowForm() < Rows.SIXTH_FORM) {
+    if (!machine.standing().has(Feature.EXCHANGE_SYMBOLS)) {
       return Optional.of(
           Refusal.invalid("exchange symbols need storage format 6: ./rialto cluster upgrade"));
     }

@@ -8,6 +8,7 @@ import io.rialto.node.ingress.reads.AuditXml;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.ingress.watch.WatchReplies;
 import io.rialto.node.machine.chassis.AuditBlock;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.machine.trading.AccountReader;
@@ -181,7 +182,7 @@ public final class TradingAdapter implements MachineAdapter {
 
   @Override
   public Refusal fault(Command command) {
-    if (OrderTerms.areIn(command) && machine.standing().rowForm() < OrderTerms.FORMAT) {
+    if (OrderTerms.areIn(command) && !machine.standing().has(Feature.ORDER_TERMS)) {
       return Refusal.unavailable(OrderTerms.NEED_UPGRADE);
     }
     return command.hasCall() ? calls.fault(command.getCall()) : null;

@@ -5,8 +5,8 @@ import io.rialto.node.ingress.adapter.AskedQuery;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.machine.chassis.Answer;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Outcome;
-import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.machine.trading.CallReply;
 import io.rialto.node.machine.trading.CallRules;
@@ -63,8 +63,9 @@ record TypedCalls(
   /** Null if the command may go into the log, where its permission is checked. */
   Refusal fault(MachineCall call) {
     try {
-      parse(rules.command(call.getType()), call);
-      return unlessUpgraded(call);
+      DeclaredCall<?> declared = rules.command(call.getType());
+      parse(declared, call);
+      return unlessUpgraded(call, declared.feature());
     } catch (IllegalArgumentException malformed) {
       return Refusal.invalid(malformed.getMessage());
     }
@@ -92,12 +93,12 @@ record TypedCalls(
         declared.isForAdministrators()
             ? asker.mayAdminister(call.getType())
             : owner.map(asker::mayRead).orElse(null));
-    Reads.require(unlessUpgraded(call));
+    Reads.require(unlessUpgraded(call, declared.feature()));
     // The view may be from just before an upgrade.
     Reads.require(
-        Rows.formOf(query.view()) < Rows.SEVENTH_FORM
-            ? Refusal.overloaded("the cluster is being upgraded")
-            : null);
+        declared.feature().isIn(query.view())
+            ? null
+            : Refusal.overloaded("the cluster is being upgraded"));
     return declared.answer(request, new CallerView(query, archiveReaders, rankings, wanted));
   }
 
@@ -112,16 +113,19 @@ record TypedCalls(
    * No rejection, because this node may lag behind an upgrade after which the call was applied.
    * UNAVAILABLE would send the client to another node, with all of its commands.
    */
-  private Refusal unlessUpgraded(MachineCall call) {
+  private Refusal unlessUpgraded(MachineCall call, Feature feature) {
     try {
       Standing state = machine.standing();
       if (state.applied().index() == 0) {
         return Refusal.unavailable("this node has no state yet");
       }
-      return state.rowForm() >= Rows.SEVENTH_FORM
+      return state.has(feature)
           ? null
           : Refusal.overloaded(
-              call.getType() + " needs storage format 7: run `rialto cluster upgrade`");
+              call.getType()
+                  + " needs storage format "
+                  + feature.firstFormat()
+                  + ": run `rialto cluster upgrade`");
     } catch (NotOpenException installing) {
       return Refusal.unavailable(installing.getMessage());
     }

@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.rialto.node.InMemoryTempDir;
 import io.rialto.node.Share;
 import io.rialto.node.archive.FailingStores.Fault;
-import io.rialto.node.machine.chassis.Rows;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.objects.FolderStore;
 import io.rialto.node.objects.ObjectStore;
 import io.rialto.node.objects.StoreAddress;
@@ -50,7 +51,7 @@ class ArchiveFaultMatrixTest {
   @ParameterizedTest
   @EnumSource(Fault.class)
   void someStepsInAFolder(Fault fault) throws IOException {
-    eachStep(new FolderStore(work.resolve("store")), fault, Rows.SEVENTH_FORM, 13);
+    eachStep(new FolderStore(work.resolve("store")), fault, Chassis.NEWEST_FORM, 13);
   }
 
   @Test
@@ -61,7 +62,7 @@ class ArchiveFaultMatrixTest {
                   new FolderStore(work.resolve("store")),
                   Procedure.MOVING_TO_IT,
                   Fault.UNMOUNTED,
-                  Rows.SEVENTH_FORM,
+                  Chassis.NEWEST_FORM,
                   step))
           .isTrue();
     }
@@ -71,7 +72,7 @@ class ArchiveFaultMatrixTest {
   @Test
   void someStepsInABucket() throws IOException {
     try (ObjectStore bucket = bucket()) {
-      eachStep(bucket, Fault.ROLLED_BACK, Rows.SEVENTH_FORM, 23);
+      eachStep(bucket, Fault.ROLLED_BACK, Chassis.NEWEST_FORM, 23);
     }
   }
 
@@ -80,8 +81,12 @@ class ArchiveFaultMatrixTest {
   @ParameterizedTest
   @EnumSource(Fault.class)
   void eachStepInAFolder(Fault fault) throws IOException {
-    eachStep(new FolderStore(work.resolve("store")), fault, Rows.SIXTH_FORM, Share.COUNT);
-    eachStep(new FolderStore(work.resolve("store")), fault, Rows.SEVENTH_FORM, Share.COUNT);
+    eachStep(
+        new FolderStore(work.resolve("store")),
+        fault,
+        Feature.ARCHIVE_AND_TIERS.firstFormat(),
+        Share.COUNT);
+    eachStep(new FolderStore(work.resolve("store")), fault, Chassis.NEWEST_FORM, Share.COUNT);
   }
 
   @Tag("extended")
@@ -90,7 +95,7 @@ class ArchiveFaultMatrixTest {
   @EnumSource(Fault.class)
   void eachStepInABucket(Fault fault) throws IOException {
     try (ObjectStore bucket = bucket()) {
-      eachStep(bucket, fault, Rows.SEVENTH_FORM, Share.COUNT);
+      eachStep(bucket, fault, Chassis.NEWEST_FORM, Share.COUNT);
     }
   }
 
@@ -216,7 +221,7 @@ class ArchiveFaultMatrixTest {
       FragileDisk disk = isFull ? FragileDisk.fullAfter(steps) : new FragileDisk(steps);
       Path[] root = {folder};
       try (SteppedCluster cluster =
-          new SteppedCluster(work, Rows.SEVENTH_FORM, url -> new FolderStore(root[0]))) {
+          new SteppedCluster(work, Chassis.NEWEST_FORM, url -> new FolderStore(root[0]))) {
         cluster.archiveTo("/folder");
         root[0] = disk.path(folder);
         cluster.deposit();

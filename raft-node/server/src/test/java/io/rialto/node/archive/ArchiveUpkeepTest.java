@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rialto.node.InMemoryTempDir;
+import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.LogRanges;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Outcome;
-import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.Segment;
 import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.objects.FolderStore;
@@ -66,7 +67,7 @@ class ArchiveUpkeepTest {
   @Test
   void aStoreThatHasOurMarkerIsRefusedOnceItIsReadOnly() throws IOException {
     FailingStores stores = new FailingStores(new FolderStore(work.resolve("store")), work);
-    cluster = new SteppedCluster(work, Rows.SEVENTH_FORM, stores::open);
+    cluster = new SteppedCluster(work, Chassis.NEWEST_FORM, stores::open);
     cluster.archiveTo("/old");
 
     stores.plan(FailingStores.Fault.READ_ONLY, "/old", 0, () -> {});
@@ -105,7 +106,7 @@ class ArchiveUpkeepTest {
     Directories.deleteFully(work.resolve("old"));
     SteppedCluster.NODES.forEach(cluster::restart);
 
-    assertThat(cluster.canRetire()).isEqualTo(format >= Rows.SEVENTH_FORM);
+    assertThat(cluster.canRetire()).isEqualTo(Feature.ARCHIVE_HOLDINGS.isIn(format));
     assertThat(cluster.dump(0)).isEqualTo(cluster.deposits);
     assertThat(backupFaults()).isEmpty();
     cluster.runUntil(cluster::canRetire);

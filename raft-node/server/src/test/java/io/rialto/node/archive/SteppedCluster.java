@@ -7,10 +7,10 @@ import io.rialto.node.machine.chassis.ArchiveState;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Keys;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Outcome;
-import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.Segment;
 import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.machine.rows.Table;
@@ -129,7 +129,9 @@ final class SteppedCluster implements AutoCloseable {
 
       @Override
       public void report(ArchiveNote.Builder note) {
-        assertThat(format >= Rows.SEVENTH_FORM || !(note.hasFinding() || note.hasMoveProgress()))
+        assertThat(
+                Feature.ARCHIVE_HOLDINGS.isIn(format)
+                    || !(note.hasFinding() || note.hasMoveProgress()))
             .as("format %d knows %s", format, note)
             .isTrue();
         if (note.hasConfirm()) {

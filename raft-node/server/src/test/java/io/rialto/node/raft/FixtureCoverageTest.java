@@ -101,4 +101,22 @@ class FixtureCoverageTest {
   void everyTypedCommandSucceeds() {
     assertThat(CALLS).containsExactlyInAnyOrderElementsOf(CallRules.STANDARD.commands());
   }
+
+  /** A node of 0.2.0 halts at any other command, so that one must declare a later feature. */
+  @Test
+  void format7AdmitsOnlyTheCommandsThatItWasReleasedWith() {
+    assertThat(CallRules.STANDARD.commands())
+        .filteredOn(type -> CallRules.STANDARD.command(type).feature().isIn(7))
+        .map(type -> type.substring(type.lastIndexOf('.') + 1))
+        .containsExactlyInAnyOrder(
+            "PlaceOrderRequest",
+            "CancelOrderRequest",
+            "MakeTransferRequest",
+            "SetRulesRequest",
+            "ResetAccountRequest",
+            "SplitSymbolRequest",
+            "SettleSymbolRequest",
+            "HaltSymbolRequest",
+            "ResumeSymbolRequest");
+  }
 }

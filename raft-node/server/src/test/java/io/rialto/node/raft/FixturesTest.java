@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rialto.node.machine.chassis.AuditReader;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Operation;
-import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.machine.trading.AuditBlocks;
 import io.rialto.node.machine.trading.AuditEvent;
@@ -139,9 +138,8 @@ class FixturesTest {
 
   /** Nothing is lost, nothing is applied again, a retry finds its reply, and the next is taken. */
   private void assertGoesOn(Expectation expected) throws Exception {
-    boolean hasScript =
-        expected.figures().containsKey("form") && expected.number("form") >= Rows.SIXTH_FORM;
-    boolean hasFormat7 = hasScript && expected.number("form") >= Rows.SEVENTH_FORM;
+    boolean hasScript = expected.figures().containsKey("form") && expected.number("form") >= 6;
+    boolean hasFormat7 = hasScript && expected.number("form") >= 7;
     Identity.claim(work, LoneNode.CLUSTER, LoneNode.ID, false);
     try (LoneNode node = new LoneNode(work)) {
       try (StateView view = node.viewAt(expected.number("index"))) {

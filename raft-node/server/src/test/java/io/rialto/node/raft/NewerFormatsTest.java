@@ -72,7 +72,7 @@ class NewerFormatsTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aStateOfAnotherRevisionIsRefusedAndKept(boolean isSnapshot) throws IOException {
-    byte[] other = new RowEncoder().number(Rows.SEVENTH_FORM).number(Rows.REVISION + 1).toBytes();
+    byte[] other = new RowEncoder().number(7).number(Rows.REVISION + 1).toBytes();
     Path database = new LiveDirectory(find("LIVE").getParent()).current();
     AppliedMark mark;
     try (StateStore store = StateStore.open(database, StoreOptions.standard())) {

@@ -2,13 +2,13 @@ package io.rialto.node.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Result;
-import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.trading.Call;
 import io.rialto.node.machine.trading.CallReply;
 import io.rialto.node.machine.trading.Command;
@@ -75,7 +75,7 @@ class CallsAgreeWithTheNaiveModelTest {
     ClusterLife life = new ClusterLife(1, ClusterLife.FIRST_SESSION_MIN, false);
     both.apply(
         new Entry(
-            1, 1, life, Rows.SEVENTH_FORM, null, null, "n1", calls.now, List.of(), List.of()));
+            1, 1, life, Chassis.NEWEST_FORM, null, null, "n1", calls.now, List.of(), List.of()));
     for (int index = 2; index <= ENTRIES; index++) {
       calls.now += 1 + random.nextInt(calls.of(10, 10_000, 10_000));
       List<Operation.RequestCommand> operations =

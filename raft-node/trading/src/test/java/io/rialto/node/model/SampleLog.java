@@ -10,7 +10,6 @@ import io.rialto.node.machine.chassis.Operation.RequestCommand;
 import io.rialto.node.machine.chassis.Operation.SessionCommand;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Result;
-import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.rows.Table;
 import io.rialto.node.machine.trading.AuditBlocks;
 import io.rialto.node.machine.trading.AuditEvent;
@@ -91,8 +90,7 @@ public record SampleLog(long seed, List<Entry> entries, Set<String> reached) {
     while (log.entries.size() < count) {
       Entry entry = random.next();
       boolean bootstraps = log.entries.isEmpty() && entry.life() != null;
-      boolean upgrades =
-          log.entries.size() == ENTRIES_BEFORE_RAISE && machine.rowForm() == Rows.FIFTH_FORM;
+      boolean upgrades = log.entries.size() == ENTRIES_BEFORE_RAISE && machine.rowForm() == 5;
       if (raisesFormat && (bootstraps || upgrades)) {
         entry = inNewestFormat(entry);
         log.reached.add(NEWEST_FORMAT);

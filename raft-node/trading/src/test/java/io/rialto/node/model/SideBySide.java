@@ -5,13 +5,13 @@ import io.rialto.node.machine.chassis.AuditReader;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Operation.ByUser;
 import io.rialto.node.machine.chassis.Operation.OpenSession;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Reply;
 import io.rialto.node.machine.chassis.Result;
-import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.rows.Table;
 import io.rialto.node.machine.trading.AcceptedQuote;
 import io.rialto.node.machine.trading.AccountReader;
@@ -110,7 +110,7 @@ public final class SideBySide {
     checkEvents(entry.index(), expected.events());
     check("armed symbols", model.armedSymbols(), Trading.armedSymbols(machine));
     checkSecond(actual, again);
-    if (actual.rowForm() >= Rows.SEVENTH_FORM) {
+    if (Feature.EVENT_FEED.isIn(actual.rowForm())) {
       checkFeed(actual);
     }
     return actual;

@@ -83,7 +83,7 @@ final class AccessRules {
           isOwn ? order.user() : actor.id(),
           order.user(),
           0,
-          rows.form() >= Rows.SIXTH_FORM ? order.detail() : "");
+          rows.has(Feature.ACCESS_EVENT_DETAILS) ? order.detail() : "");
     }
     return answer;
   }
@@ -202,7 +202,7 @@ final class AccessRules {
       return setAccess(access);
     } else if (order instanceof Operation.Close close) {
       return close(close);
-    } else if (rows.form() < Rows.SIXTH_FORM) {
+    } else if (!rows.has(Feature.ARCHIVE_AND_TIERS)) {
       return Answer.rejected(Outcome.RULE_FAILED, "this setting needs storage format 6");
     } else if (order instanceof Operation.SetArchive policy) {
       return archive.set(policy, moment);
@@ -224,14 +224,14 @@ final class AccessRules {
     if (user == null) {
       return Answer.rejected(Outcome.NOT_LOGGED_IN, order.user() + " has changed meanwhile");
     }
-    long life = rows.form() >= Rows.SEVENTH_FORM ? ClusterLife.idIn(rows) : 0;
+    long life = rows.has(Feature.LOGIN_INCARNATIONS) ? ClusterLife.idIn(rows) : 0;
     List<LogIn> others = AccessReader.logIns(rows, user.id());
     // Valid API keys never make room. Ended ones go here, since creating more needs a new login.
     others.removeIf(
         other -> other.key() != null && other.countsFor(user, moment.logTimeMillis(), life));
     others.sort(Comparator.comparingLong(LogIn::madeMillis).thenComparing(LogIn::secret));
     int max = ChassisLimits.LOG_INS_MAX;
-    if (rows.form() >= Rows.SIXTH_FORM) {
+    if (rows.has(Feature.FLEET_LOGINS)) {
       max = ChassisLimits.FLEET_LOG_INS_MAX;
       // Those that have ended make room first, then those that short-lived clients left behind.
       others.sort(

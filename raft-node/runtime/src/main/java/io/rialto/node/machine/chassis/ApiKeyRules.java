@@ -9,7 +9,7 @@ import java.util.List;
 record ApiKeyRules(Rows rows) {
 
   Answer apply(Operation.KeyOrder order, Actor actor, Moment moment) {
-    if (rows.form() < Rows.SEVENTH_FORM) {
+    if (!rows.has(Feature.API_KEYS)) {
       return Answer.rejected(Outcome.RULE_FAILED, "API keys need storage format 7");
     }
     boolean mayForOthers = actor.isAdministrator() && order instanceof Operation.RevokeKey;

@@ -112,7 +112,7 @@ final class ArchiveRules {
   /** False if the storage format has no such row, or the row has no room. */
   private boolean keep(ArchiveHoldings next) {
     int gaps = Math.max(next.missing().ranges().size(), next.declaredLost().ranges().size());
-    if (rows.form() < Rows.SEVENTH_FORM || gaps > ChassisLimits.ARCHIVE_GAPS_MAX) {
+    if (!rows.has(Feature.ARCHIVE_HOLDINGS) || gaps > ChassisLimits.ARCHIVE_GAPS_MAX) {
       return false;
     }
     state.holdings = next;

@@ -10,20 +10,24 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The replicated state machine: a {@link Machine}, and all that every one needs. One thread at a
+ * The state-machine runtime: applies log entries to a {@link Machine}, and keeps the sessions,
+ * request ids, users, audit log and state hash that every state machine needs. One thread at a
  * time.
  *
  * <p>An entry goes through in this order: log time moves on; what that ends, ends; facts come in;
  * operations are applied. Then the entry is closed: audit events become rows, and the hash chain
  * takes all changed rows in.
  *
- * <p>Anything that no entry can rightly lead to throws {@link IllegalStateException}. The chassis
+ * <p>Anything that no entry can rightly lead to throws {@link IllegalStateException}. The runtime
  * is of no use after that: the caller halts.
  */
 public final class Chassis {
 
   /** The newest form of rows that this version can write. */
-  public static final int NEWEST_FORM = Rows.SEVENTH_FORM;
+  public static final int NEWEST_FORM = 7;
+
+  /** Rows of earlier formats are converted before they get here. */
+  private static final int OLDEST_FORM = 4;
 
   private final Rows rows;
   private final Machine machine;
@@ -110,7 +114,7 @@ public final class Chassis {
         moment = earlier;
       }
     }
-    if (rows.form() >= Rows.SEVENTH_FORM && applied.index() > 0) {
+    if (rows.has(Feature.STEADY_TIME) && applied.index() > 0) {
       clock = clock.moved(applied.logTimeMillis(), moment, rows);
     }
     numbering.beginEntry(entry);
@@ -193,11 +197,15 @@ public final class Chassis {
 
   /** The form of the rows: 4 to 7. */
   public int rowForm() {
-    return Math.max(Rows.FOURTH_FORM, rows.form());
+    return Math.max(OLDEST_FORM, rows.form());
+  }
+
+  public boolean has(Feature feature) {
+    return rows.has(feature);
   }
 
   private boolean asksForRewind(Entry entry) {
-    return rows.form() >= Rows.SEVENTH_FORM
+    return rows.has(Feature.TIME_REWIND)
         && entry.stampMillis() < applied.logTimeMillis()
         && entry.facts().contains(new LogClock.RewindRequest());
   }
@@ -232,24 +240,24 @@ public final class Chassis {
    */
   private void begin(ClusterLife life, Step step) {
     if (life != null) {
-      boolean hasEarlierRows = applied.index() > 0 && !rows.haveFifthForm();
-      rows.have(Math.max(Rows.FIFTH_FORM, rows.form()));
+      boolean hasEarlierRows = applied.index() > 0 && !rows.has(Feature.INCARNATIONS);
+      rows.have(Math.max(Feature.INCARNATIONS.firstFormat(), rows.form()));
       clusterLife = life.id();
       rows.put(Table.META, Keys.LIFE, new RowEncoder().number(clusterLife).toBytes());
       sessions.begin(life);
       archive.forgetReports();
       if (hasEarlierRows) {
-        machine.upgrade(step, Rows.FOURTH_FORM);
+        machine.upgrade(step, OLDEST_FORM);
       }
     } else if (applied.index() == 0) {
-      rows.have(Rows.FOURTH_FORM);
+      rows.have(OLDEST_FORM);
     }
   }
 
   /** Formats after 5 need no migration of stored rows, and keep the cluster incarnation. */
   private void raiseFormat(Entry entry) {
     if (entry.rowForm() > rows.form()) {
-      if (entry.rowForm() > NEWEST_FORM || !rows.haveFifthForm()) {
+      if (entry.rowForm() > NEWEST_FORM || !rows.has(Feature.INCARNATIONS)) {
         throw new IllegalStateException(
             "entry %d raises storage format %d to %d; this version knows formats up to %d"
                 .formatted(entry.index(), rows.form(), entry.rowForm(), NEWEST_FORM));
@@ -263,7 +271,7 @@ public final class Chassis {
     if (part == null) {
       return true;
     }
-    if (rows.form() < Rows.SIXTH_FORM) {
+    if (!rows.has(Feature.STORED_JARS)) {
       throw new IllegalStateException("a jar in the log needs storage format 6");
     }
     StoredCode.add(rows, part);
@@ -315,8 +323,7 @@ public final class Chassis {
 
   private void checkFormat(StateReader reader) {
     long form = Rows.formOf(reader);
-    boolean known =
-        applied.index() == 0 ? form == 0 : form >= Rows.FOURTH_FORM && form <= NEWEST_FORM;
+    boolean known = applied.index() == 0 ? form == 0 : form >= OLDEST_FORM && form <= NEWEST_FORM;
     if (!known) {
       throw new IllegalStateException(
           "found storage format "

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 record InvitationRules(Rows rows, long nowMillis) {
 
   Answer create(Operation.CreateInvitation order, String creator) {
-    if (rows.form() < Rows.SEVENTH_FORM) {
+    if (!rows.has(Feature.INVITATIONS)) {
       return Answer.rejected(Outcome.RULE_FAILED, "invitations need storage format 7");
     }
     if (Invitation.find(rows, Invitation.idOf(order.secret())) != null) {

@@ -167,7 +167,7 @@ final class OperationDesk {
 
   /** Quotas change results, so they begin with storage format 6. */
   private boolean hasQuotas(Actor actor) {
-    return !actor.isAdministrator() && rows.form() >= Rows.SIXTH_FORM;
+    return !actor.isAdministrator() && rows.has(Feature.QUOTAS);
   }
 
   /** What the client has acknowledged is forgotten all the same: only that makes room. */

@@ -64,7 +64,7 @@ final class RequestTable {
    */
   void record(String requestId, String user, Moment moment, int place, RowEncoder reply) {
     RowEncoder named = new RowEncoder().rawText(requestId);
-    if (rows.haveFifthForm()) {
+    if (rows.has(Feature.REQUEST_OWNERS)) {
       named.byte1(0).rawText(user);
     }
     rows.put(Table.REQUESTS, Keys.request(requestId), reply.toBytes());

@@ -20,18 +20,6 @@ import java.util.TreeMap;
  * within the entry is none, where its key does not come again ({@link Table#isWrittenOnce}).
  */
 public final class Rows implements StateReader, RowSink {
-  /** That of the first release. */
-  public static final int FOURTH_FORM = 4;
-
-  /** That of the second release. */
-  public static final int FIFTH_FORM = 5;
-
-  /** That of the third release. */
-  public static final int SIXTH_FORM = 6;
-
-  /** The newest that this version can write. */
-  public static final int SEVENTH_FORM = 7;
-
   /**
    * The revision of format 7 that 0.2.0 stores. It never changes: development builds wrote lower
    * ones, which are refused, and a change to rows, entries or results needs a new format.
@@ -62,7 +50,7 @@ public final class Rows implements StateReader, RowSink {
     }
     RowDecoder stored = new RowDecoder(row);
     long form = stored.number();
-    if (form == SEVENTH_FORM) {
+    if (hasRevision(form)) {
       long revision = stored.isAtEnd() ? 0 : stored.number();
       if (revision != REVISION) {
         throw new OtherRevisionException("the state", revision);
@@ -71,29 +59,31 @@ public final class Rows implements StateReader, RowSink {
     return form;
   }
 
-  /**
-   * Whether rows may be written that only the fifth form has. Rows of the fourth stay as they are
-   * until they are written for another reason.
-   */
-  public boolean haveFifthForm() {
-    return form >= FIFTH_FORM;
+  /** Whether the rows and entries of a format carry {@link #REVISION}. */
+  public static boolean hasRevision(long format) {
+    return format == 7;
   }
 
-  /** The storage format. Whatever computes other results than an earlier release checks it. */
-  public int form() {
+  /** Whatever computes other results than an earlier release asks this first. */
+  public boolean has(Feature feature) {
+    return feature.isIn(form);
+  }
+
+  /** The storage format. */
+  int form() {
     return (int) form;
   }
 
   /** How many rows of one kind an entry deletes for expiry; before format 6 all that are due. */
   long expiryRowsMax() {
-    return form >= SIXTH_FORM ? ChassisLimits.EXPIRY_ROWS_MAX : Long.MAX_VALUE;
+    return has(Feature.BOUNDED_EXPIRY) ? ChassisLimits.EXPIRY_ROWS_MAX : Long.MAX_VALUE;
   }
 
   /** From now on the rows have this form: on all replicas, since an entry says so. */
   void have(int newForm) {
     form = newForm;
     RowEncoder row = new RowEncoder().number(newForm);
-    put(Table.META, Keys.FORMAT, (newForm == SEVENTH_FORM ? row.number(REVISION) : row).toBytes());
+    put(Table.META, Keys.FORMAT, (hasRevision(newForm) ? row.number(REVISION) : row).toBytes());
   }
 
   @Override

@@ -100,7 +100,7 @@ final class SessionTable {
 
   /** The id of the owner's new session, or 0 at the limit, if none has to make room. */
   long open(String owner, Moment moment) {
-    if (open.size() >= sessionsMax && rows.haveFifthForm()) {
+    if (open.size() >= sessionsMax && rows.has(Feature.SESSION_EVICTION)) {
       makeRoom(moment);
     }
     if (open.size() >= sessionsMax) {

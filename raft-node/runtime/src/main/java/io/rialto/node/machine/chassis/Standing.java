@@ -22,4 +22,8 @@ public record Standing(
   public long steadyMillis() {
     return clock.steadyMillis(applied.logTimeMillis());
   }
+
+  public boolean has(Feature feature) {
+    return feature.isIn(rowForm);
+  }
 }

@@ -10,6 +10,7 @@ import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.peers.ArchiveReporter;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.ingress.reads.StreamedScans;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.objects.StoreAddress;
 import io.rialto.node.sequencer.Caller;
 import io.rialto.node.sequencer.Refusal;
@@ -73,7 +74,7 @@ public final class ArchiveService extends ArchiveGrpc.ArchiveImplBase {
   }
 
   private ArchivePolicy checked(ArchivePolicy request) {
-    Reads.require(orders.unlessFormatSix());
+    Reads.require(orders.unlessSettingsSupported());
     if (request.getTo().isEmpty()) {
       return ArchivePolicy.getDefaultInstance();
     }
@@ -112,7 +113,7 @@ public final class ArchiveService extends ArchiveGrpc.ArchiveImplBase {
         request.getFirstLogIndex() < 1 || request.getLastLogIndex() < request.getFirstLogIndex()
             ? Refusal.invalid(
                 "a range begins at log index 1 or later, and does not end before that")
-            : orders.unlessFormatSeven();
+            : orders.unlessSupported(Feature.ARCHIVE_HOLDINGS);
     if (refusal == null) {
       LogRange range =
           LogRange.newBuilder()

@@ -3,7 +3,7 @@ package io.rialto.node.ingress.admin;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-import io.rialto.node.machine.chassis.Rows;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
@@ -150,7 +150,7 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
         request.hasAdmission()
             ? notLeaderOf(request.getClusterId())
             : objection(request.getClusterId(), replica);
-    if (objection == null && node.machine().standing().rowForm() < Rows.SIXTH_FORM) {
+    if (objection == null && !node.machine().standing().has(Feature.READ_REPLICAS)) {
       objection = "read replicas need storage format 6: run `rialto cluster upgrade` first";
     }
     if (objection != null) {

@@ -3,8 +3,8 @@ package io.rialto.node.ingress.auth;
 import com.google.protobuf.Message;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.ingress.Failures;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Result;
-import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.sequencer.Caller;
 import io.rialto.node.sequencer.Operations;
@@ -35,23 +35,29 @@ public final class AccessOperations {
   }
 
   /** Why the archive and the tiers cannot be set yet; null if they can. */
-  public Refusal unlessFormatSix() {
-    return machine.standing().rowForm() < Rows.SIXTH_FORM
-        ? Refusal.invalid("this setting needs storage format 6: ./rialto cluster upgrade")
-        : null;
+  public Refusal unlessSettingsSupported() {
+    return unlessSupported("this setting", Feature.ARCHIVE_AND_TIERS);
   }
 
-  /** Why a loss in the archive cannot be declared yet; null if it can. */
-  public Refusal unlessFormatSeven() {
-    return machine.standing().rowForm() < Rows.SEVENTH_FORM
-        ? Refusal.invalid("this needs storage format 7: ./rialto cluster upgrade")
-        : null;
+  /** Why the feature cannot be used yet; null if it can. */
+  public Refusal unlessSupported(Feature feature) {
+    return unlessSupported("this", feature);
+  }
+
+  private Refusal unlessSupported(String subject, Feature feature) {
+    return machine.standing().has(feature)
+        ? null
+        : Refusal.invalid(
+            subject
+                + " needs storage format "
+                + feature.firstFormat()
+                + ": ./rialto cluster upgrade");
   }
 
   /** For an operation that nodes of earlier releases do not know. */
   public void submitSetting(
       Caller caller, Consumer<LoggedOperation.Builder> order, StreamObserver<AccessReply> out) {
-    Refusal tooEarly = unlessFormatSix();
+    Refusal tooEarly = unlessSettingsSupported();
     if (tooEarly == null) {
       submit(caller, order, out);
     } else {
@@ -91,7 +97,7 @@ public final class AccessOperations {
       StreamObserver<R> out,
       R kind,
       Function<Result, R> settled) {
-    if (machine.standing().rowForm() < Rows.FIFTH_FORM) {
+    if (!machine.standing().has(Feature.AUTHENTICATION)) {
       refuse(
           out,
           kind,

@@ -2,10 +2,9 @@ package io.rialto.node.ingress.auth;
 
 import io.rialto.node.access.Passwords;
 import io.rialto.node.machine.chassis.AccessReader;
-import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.chassis.Role;
-import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.User;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
@@ -59,7 +58,7 @@ public final class AccessRecovery implements Runnable {
   public void run() {
     if (progress == Progress.DUE
         && sequencer.leading()
-        && machine.withMachine(Chassis::rowForm) >= Rows.FIFTH_FORM) {
+        && machine.withMachine(chassis -> chassis.has(Feature.AUTHENTICATION))) {
       progress = Progress.UNDER_WAY;
       passwords
           .matches(password, passwordNow())

@@ -6,6 +6,7 @@ import io.rialto.node.access.Token;
 import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.ApiKey;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.LogIn;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.chassis.User;
@@ -157,7 +158,7 @@ public final class ApiKeyService extends ApiKeysGrpc.ApiKeysImplBase {
               + " ASCII letters, digits, '.', '_' or '-', and starts with a letter or digit");
     }
     Refusal refusal = toManage(identity, user);
-    return refusal == null ? operations.unlessFormatSeven() : refusal;
+    return refusal == null ? operations.unlessSupported(Feature.API_KEYS) : refusal;
   }
 
   private static KeyReply.Builder reply(Result result) {

@@ -9,6 +9,7 @@ import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.Body;
 import io.rialto.node.machine.chassis.ChassisLimits;
 import io.rialto.node.machine.chassis.ClusterLife;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Invitation;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Reply;
@@ -210,7 +211,10 @@ public final class InvitationService extends InvitationsGrpc.InvitationsImplBase
   }
 
   private boolean isRefused(Optional<String> fault, StreamObserver<InvitationReply> out) {
-    Refusal refusal = fault.map(Refusal::invalid).orElseGet(operations::unlessFormatSeven);
+    Refusal refusal =
+        fault
+            .map(Refusal::invalid)
+            .orElseGet(() -> operations.unlessSupported(Feature.INVITATIONS));
     if (refusal != null) {
       AccessOperations.refuse(out, KIND, refusal);
     }

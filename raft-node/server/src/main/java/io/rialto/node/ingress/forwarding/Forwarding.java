@@ -11,6 +11,7 @@ import io.rialto.node.ingress.Failures;
 import io.rialto.node.ingress.auth.Authentication;
 import io.rialto.node.ingress.peers.NodeConnections;
 import io.rialto.node.ingress.policy.Policy.Route;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.ops.Origin;
 import io.rialto.node.raft.Leadership;
 import io.rialto.node.sequencer.Leaders;
@@ -29,7 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 
 /**
  * Lets a follower take any trading call: it passes the call on to the leader and says so in the
@@ -54,12 +55,12 @@ public final class Forwarding {
 
   private final Leaders leaders;
   private final NodeConnections connections;
-  private final IntSupplier rowForm;
+  private final Predicate<Feature> features;
   private final Map<ForwardedCall<?, ?>, String> streams = new ConcurrentHashMap<>();
 
-  /** {@code rowForm} gives the storage format of this node's applied state. */
-  public Forwarding(Leaders leaders, NodeConnections connections, IntSupplier rowForm) {
-    this.rowForm = rowForm;
+  /** {@code features} tells what the storage format of this node's applied state has. */
+  public Forwarding(Leaders leaders, NodeConnections connections, Predicate<Feature> features) {
+    this.features = features;
     this.leaders = leaders;
     this.connections = connections;
   }
@@ -134,7 +135,7 @@ public final class Forwarding {
         message instanceof CommandBatch batch
             ? batch.getCommandsList().stream().anyMatch(sent -> OrderTerms.areIn(sent.getCommand()))
             : message instanceof ExecuteRequest request && OrderTerms.areIn(request.getCommand());
-    return hasTerms && rowForm.getAsInt() < OrderTerms.FORMAT
+    return hasTerms && !features.test(Feature.ORDER_TERMS)
         ? Optional.of(Refusal.unavailable(OrderTerms.NEED_UPGRADE))
         : Optional.empty();
   }

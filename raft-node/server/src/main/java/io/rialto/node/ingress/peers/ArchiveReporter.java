@@ -2,8 +2,8 @@ package io.rialto.node.ingress.peers;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import io.rialto.node.archive.ArchivePeers;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Result;
-import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.sequencer.Caller;
@@ -91,12 +91,12 @@ public final class ArchiveReporter implements ArchivePeers {
 
   /** Puts a member's note into the log if this node leads; false if it is malformed. */
   public boolean accept(ArchiveNote note) {
-    boolean needsFormatSeven = note.hasFinding() || note.hasMoveProgress();
+    boolean isAboutHoldings = note.hasFinding() || note.hasMoveProgress();
+    Feature needed = isAboutHoldings ? Feature.ARCHIVE_HOLDINGS : Feature.ARCHIVE_AND_TIERS;
     if (!leaders.isMember(note.getNodeId())
-        || (note.getNoteCase() == ArchiveNote.NoteCase.NOTE_NOT_SET && !needsFormatSeven)
+        || (note.getNoteCase() == ArchiveNote.NoteCase.NOTE_NOT_SET && !isAboutHoldings)
         || note.getSerializedSize() > NOTE_BYTES_MAX
-        || machine.standing().rowForm()
-            < (needsFormatSeven ? Rows.SEVENTH_FORM : Rows.SIXTH_FORM)) {
+        || !machine.standing().has(needed)) {
       return false;
     }
     ArchiveNote.Builder logged = note.toBuilder();

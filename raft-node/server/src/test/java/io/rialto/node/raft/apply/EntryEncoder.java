@@ -33,11 +33,11 @@ public final class EntryEncoder {
   public static LogEntry encode(Entry entry, long rowForm) {
     LogEntry.Builder logged =
         LogEntry.newBuilder()
-            .setFormatVersion(rowForm >= Rows.SIXTH_FORM ? 3 : entry.life() == null ? 1 : 2)
+            .setFormatVersion(rowForm >= 6 ? 3 : entry.life() == null ? 1 : 2)
             .setRowForm(entry.rowForm())
             .setServer(entry.server())
             .setStampMillis(entry.stampMillis());
-    if (rowForm >= Rows.SEVENTH_FORM) {
+    if (rowForm >= 7) {
       logged.setFormatVersion(4).setFormatRevision(Rows.REVISION);
     }
     if (entry.life() != null) {

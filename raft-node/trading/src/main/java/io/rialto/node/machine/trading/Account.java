@@ -1,5 +1,6 @@
 package io.rialto.node.machine.trading;
 
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.rows.RowDecoder;
 import io.rialto.node.machine.rows.RowEncoder;
 import io.rialto.node.machine.rows.Table;
@@ -226,7 +227,7 @@ final class Account {
 
   /** The id for an order of the current command: its place among all of the user's commands. */
   long nextOrderId() {
-    return rows.haveSixthForm() ? transactions.recorded() + 1 : 0;
+    return rows.has(Feature.ORDER_TERMS) ? transactions.recorded() + 1 : 0;
   }
 
   /** How many holdings, pending orders, amounts and triggers there are. */
@@ -299,7 +300,7 @@ final class Account {
         cashCents -= order.amountCents();
         holdings.put(
             order.symbol(),
-            holding.plus(order.shares(), order.amountCents(), rows.haveSixthForm()));
+            holding.plus(order.shares(), order.amountCents(), rows.has(Feature.COST_BASIS)));
         flow.bought(order.shares(), order.amountCents());
       }
       case SELL -> {
@@ -357,7 +358,8 @@ final class Account {
       case BUY -> {
         reservedCents -= order.amountCents();
         cashCents += order.amountCents() - amountCents;
-        holdings.put(order.symbol(), holding.plus(shares, amountCents, rows.haveSixthForm()));
+        holdings.put(
+            order.symbol(), holding.plus(shares, amountCents, rows.has(Feature.COST_BASIS)));
         flow.bought(shares, amountCents);
       }
       case SELL -> {

@@ -1,5 +1,6 @@
 package io.rialto.node.machine.trading;
 
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.rows.RowEncoder;
 import java.util.ArrayList;
@@ -88,7 +89,7 @@ final class Accounts {
 
   private Account create(String user) {
     Account account = Account.create(rowsOf(user));
-    if (rows.form() >= Rows.SEVENTH_FORM) {
+    if (rows.has(Feature.NET_DEPOSITS)) {
       account.countDepositsFromNow();
     }
     accounts.put(user, account);

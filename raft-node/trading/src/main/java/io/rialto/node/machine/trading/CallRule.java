@@ -2,12 +2,21 @@ package io.rialto.node.machine.trading;
 
 import com.google.protobuf.Message;
 import io.rialto.node.machine.chassis.Answer;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.rows.StateReader;
 import java.util.Optional;
 
 /** What one method of calls.proto does. Stateless. */
 sealed interface CallRule<Q extends Message> {
   Class<Q> requestType();
+
+  /**
+   * What the storage format must have; until it does, nodes refuse the call. A command that an
+   * earlier release lacks needs a feature of a new format, because that release would halt at it.
+   */
+  default Feature feature() {
+    return Feature.TYPED_CALLS;
+  }
 
   /**
    * What is wrong with a request whatever the state, such as a negative amount. It keeps a command

@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.node.machine.chassis.Answer;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.proto.calls.Permission;
@@ -24,6 +25,9 @@ public final class DeclaredCall<Q extends Message> {
     this.permission = permission;
     this.rule = rule;
     require(permission != Permission.PERMISSION_UNSPECIFIED, "declares no permission");
+    require(
+        Feature.TYPED_CALLS.isIn(feature().firstFormat()),
+        "declares a feature that is older than typed calls");
     require(
         isQuery() == (rule instanceof CallRule.OfQuery),
         "needs a CallRule." + (isQuery() ? "OfQuery" : "OfCommand"));
@@ -88,6 +92,11 @@ public final class DeclaredCall<Q extends Message> {
   /** Answers a query whose permission has been checked. */
   public Answer answer(Q query, QueryContext context) {
     return ((CallRule.OfQuery<Q>) rule).answer(query, context);
+  }
+
+  /** As {@link CallRule#feature}. */
+  public Feature feature() {
+    return rule.feature();
   }
 
   public boolean isForAdministrators() {

@@ -1,6 +1,7 @@
 package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.rows.RowDecoder;
 import io.rialto.node.machine.rows.RowEncoder;
@@ -21,7 +22,7 @@ public final class PriceHistory {
   private PriceHistory() {}
 
   static void add(Rows rows, HeldQuote quote) {
-    if (rows.form() >= Rows.SIXTH_FORM) {
+    if (rows.has(Feature.PRICE_HISTORY)) {
       int slot = Math.floorMod(quote.timeMillis() / MINUTE_MILLIS, SLOTS);
       rows.put(
           Table.PRICES,

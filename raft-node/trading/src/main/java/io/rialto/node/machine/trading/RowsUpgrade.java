@@ -37,6 +37,7 @@ public final class RowsUpgrade {
   static final int FIRST_FORM = 1;
   static final int SECOND_FORM = 2;
   static final int THIRD_FORM = 3;
+  private static final int FOURTH_FORM = 4;
 
   private static final int USERS_A_STEP = 1_000;
 
@@ -76,7 +77,7 @@ public final class RowsUpgrade {
    */
   public static boolean run(StateReader reader, Consumer<Changes> writer) {
     long form = Rows.formOf(reader);
-    boolean isEarlier = form >= FIRST_FORM && form < Rows.FOURTH_FORM;
+    boolean isEarlier = form >= FIRST_FORM && form < FOURTH_FORM;
     if (isEarlier && reader.get(Table.META, Keys.UPGRADE_TO_SECOND) != null) {
       throw new IllegalStateException(
           "another version has begun to upgrade these rows; let that one end it first");
@@ -100,7 +101,7 @@ public final class RowsUpgrade {
       long applied = AppliedMark.read(reader).index();
       put(Keys.AUDIT_INDEXED, new RowEncoder().number(applied).toBytes());
     }
-    put(Keys.FORMAT, new RowEncoder().number(Rows.FOURTH_FORM).toBytes());
+    put(Keys.FORMAT, new RowEncoder().number(FOURTH_FORM).toBytes());
     delete(Table.META, Keys.UPGRADE);
     endStep();
   }

@@ -1,6 +1,7 @@
 package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.Fact;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Keys;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.rows.Table;
@@ -29,7 +30,7 @@ public final class SymbolSetting {
   }
 
   void switchToExchange() {
-    if (rows.form() < Rows.SIXTH_FORM) {
+    if (!rows.has(Feature.EXCHANGE_SYMBOLS)) {
       throw new IllegalStateException("exchange symbols need storage format 6");
     }
     if (!isExchange) {

@@ -3,6 +3,7 @@ package io.rialto.node.machine.trading;
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.Fact;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Machine;
 import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.Numbering;
@@ -93,7 +94,7 @@ public final class TradingMachine implements Machine {
 
   @Override
   public void timePassed(Step step) {
-    trail = new Trail(step, rows.form());
+    trail = new Trail(step, rows::has);
     if (trail.hasFeed()) {
       lineage = lineage.continued(rows);
       parts.receipts().beginEntry(step.moment(), lineage.current().id());
@@ -113,7 +114,7 @@ public final class TradingMachine implements Machine {
       }
     }
     parts.orders().beginEntry(missing);
-    rules.beginEntry(missing, rows.form() >= Rows.SIXTH_FORM);
+    rules.beginEntry(missing, rows.has(Feature.SOURCE_TIME));
     List<AcceptedQuote> accepted =
         entry.facts().isEmpty() ? List.of() : quoteIntake.take(entry, trail);
     if (symbols.isExchange()) {
@@ -139,16 +140,23 @@ public final class TradingMachine implements Machine {
   @Override
   public Answer execute(MachineCommand command, String caller, long number, int place) {
     if (command instanceof Call call) {
-      if (rows.form() < Rows.SEVENTH_FORM) {
-        throw new IllegalStateException("a typed call in the log needs storage format 7");
-      }
+      requireForCall(Feature.TYPED_CALLS);
+      DeclaredCall<?> declared = calls.command(call.type());
+      requireForCall(declared.feature());
       LogPosition position = new LogPosition(trail.moment().index(), place);
       Invocation invocation =
           new Invocation(
               call.user(), caller, accounts.find(call.user()), number, position, trail, parts);
-      return calls.command(call.type()).execute(call, invocation);
+      return declared.execute(call, invocation);
     }
     return rules.execute(new Execution((Command) command, number, place, trail), caller);
+  }
+
+  private void requireForCall(Feature feature) {
+    if (!rows.has(feature)) {
+      throw new IllegalStateException(
+          "a typed call in the log needs storage format " + feature.firstFormat());
+    }
   }
 
   @Override

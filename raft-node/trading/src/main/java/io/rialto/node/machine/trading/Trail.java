@@ -1,21 +1,24 @@
 package io.rialto.node.machine.trading;
 
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Moment;
-import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.Step;
 import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.Transfer;
+import java.util.function.Predicate;
 
 /** The audit events of the entry being applied, in log order (trading rules, "Audit log"). */
 final class Trail {
   private final Moment moment;
   private final AuditBlocks.Writer block;
-  private final int format;
+  private final boolean hasFills;
+  private final boolean hasFeed;
 
-  Trail(Step step, int format) {
-    this.format = format;
+  Trail(Step step, Predicate<Feature> features) {
+    this.hasFills = features.test(Feature.AUDITED_FILLS);
+    this.hasFeed = features.test(Feature.EVENT_FEED);
     this.moment = step.moment();
     this.block = new AuditBlocks.Writer(step);
   }
@@ -65,7 +68,7 @@ final class Trail {
 
   /** Follows the event of a commit or a firing. */
   void filled(long number, Side side, Account account, String symbol, long shares) {
-    if (format >= Rows.SIXTH_FORM) {
+    if (hasFills) {
       block.fill(number, user(account), side.orderKind(), symbol, shares);
     }
   }
@@ -93,7 +96,7 @@ final class Trail {
 
   /** Whether the storage format has the event feed, and the records that only the feed reads. */
   boolean hasFeed() {
-    return format >= Rows.SEVENTH_FORM;
+    return hasFeed;
   }
 
   void sharesReserved(long number, Account account, String symbol, long shares) {

@@ -1,7 +1,7 @@
 package io.rialto.node.machine.trading;
 
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Keys;
-import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.rows.RowDecoder;
 import io.rialto.node.machine.rows.RowSink;
 import io.rialto.node.machine.rows.StateReader;
@@ -49,8 +49,7 @@ record UserRows(String user, StateReader reader, RowSink sink) {
         user + " has " + present + " " + what + ", and by the account's row " + counted);
   }
 
-  /** Whether orders get ids and holdings a cost; it changes their rows, so from format 6 on. */
-  boolean haveSixthForm() {
-    return (reader instanceof Rows rows ? rows.form() : Rows.formOf(reader)) >= Rows.SIXTH_FORM;
+  boolean has(Feature feature) {
+    return feature.isIn(reader);
   }
 }

@@ -1,5 +1,6 @@
 package io.rialto.node.machine.trading;
 
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Keys;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.rows.RowDecoder;
@@ -42,7 +43,7 @@ final class UserSlots {
 
   /** A new user. */
   void add(String user) {
-    if (rows.haveFifthForm()) {
+    if (rows.has(Feature.USER_SLOTS)) {
       rows.put(Table.USER_SLOTS, TradingKeys.userSlot(of(user), user), NO_VALUE);
     }
   }

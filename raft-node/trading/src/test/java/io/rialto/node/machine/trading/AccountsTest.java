@@ -38,8 +38,7 @@ class AccountsTest {
   private Account open(String user, int orders) {
     Trail trail =
         new Trail(
-            new Step(new Moment(++index, 1, 1, "n1"), 1, new AuditBlock.Writer()),
-            Rows.SEVENTH_FORM);
+            new Step(new Moment(++index, 1, 1, "n1"), 1, new AuditBlock.Writer()), feature -> true);
     accounts.deposit(user, orders, 1, trail);
     Account account = accounts.get(user);
     for (int place = 1; place <= orders; place++) {

@@ -3,8 +3,11 @@ package io.rialto.node.machine.trading;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.rialto.node.machine.chassis.Answer;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.proto.testcalls.TestCallsProto;
+import io.rialto.proto.testcalls.TopUpRequest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,5 +41,34 @@ class CallRulesTest {
 
     assertThatThrownBy(() -> new TradingFloor().apply(new Operation.RequestCommand("", "", call)))
         .hasMessageContaining("needs storage format 7");
+  }
+
+  @Test
+  void aRuleCannotAdmitItsCallBeforeTypedCalls() {
+    CallRule<TopUpRequest> early =
+        new CallRule.OfCommand<>() {
+          @Override
+          public Class<TopUpRequest> requestType() {
+            return TopUpRequest.class;
+          }
+
+          @Override
+          public Feature feature() {
+            return Feature.ORDER_TERMS;
+          }
+
+          @Override
+          public CommandKind auditedAs(TopUpRequest request) {
+            return CommandKind.ADD;
+          }
+
+          @Override
+          public Answer execute(TopUpRequest request, Invocation call) {
+            return Answer.done();
+          }
+        };
+
+    assertThatThrownBy(() -> declare("TestCalls", List.of(early)))
+        .hasMessage("TopUp declares a feature that is older than typed calls");
   }
 }

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import io.rialto.machine.Messages;
+import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Reply;
-import io.rialto.node.machine.chassis.Rows;
 import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.ActionReply;
 import io.rialto.proto.calls.CancelOrderRequest;
@@ -47,7 +47,7 @@ final class GroupFloor {
             floor.index() + 1,
             1,
             life,
-            Rows.SEVENTH_FORM,
+            Chassis.NEWEST_FORM,
             null,
             null,
             "n1",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
 import io.rialto.machine.Messages;
+import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.Operation;
@@ -52,7 +53,7 @@ class OrdersAndEventsTest {
             floor.index() + 3,
             1,
             life,
-            Rows.SEVENTH_FORM,
+            Chassis.NEWEST_FORM,
             null,
             null,
             "n1",

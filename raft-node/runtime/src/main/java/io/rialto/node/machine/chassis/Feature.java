@@ -1,0 +1,89 @@
+package io.rialto.node.machine.chassis;
+
+import io.rialto.node.machine.rows.StateReader;
+
+/**
+ * What each storage format adds. Code that changes rows, entries or results asks for its feature
+ * first, so that nodes of different releases compute the same state until the cluster is upgraded.
+ * A released feature's first format never changes. Names and order are not stored.
+ */
+public enum Feature {
+  /** Numbered cluster incarnations. */
+  INCARNATIONS(5),
+  /** Users, logins and the access mode. */
+  AUTHENTICATION(5),
+  /** The row of a request id names its user. */
+  REQUEST_OWNERS(5),
+  /** At the limit of sessions, one may be ended to make room. */
+  SESSION_EVICTION(5),
+  /** The index by which users are listed. */
+  USER_SLOTS(5),
+
+  /** Quotas for callers who are not administrators. */
+  QUOTAS(6),
+  /** An entry deletes a bounded number of expired rows. */
+  BOUNDED_EXPIRY(6),
+  /** A user may have more logins, and ended ones are evicted first. */
+  FLEET_LOGINS(6),
+  /** The audit event of an access operation has its details. */
+  ACCESS_EVENT_DETAILS(6),
+  /** The archive's policy and reports, and the tiers of users. */
+  ARCHIVE_AND_TIERS(6),
+  /** Members that do not vote. */
+  READ_REPLICAS(6),
+  /** A custom state machine's jar is in the log and the state. */
+  STORED_JARS(6),
+  /** The switch to exchange symbols. */
+  EXCHANGE_SYMBOLS(6),
+  /** An entry may say why a symbol has no price. */
+  MISSING_QUOTES(6),
+  /** Replies have the price source's time. */
+  SOURCE_TIME(6),
+  /** Recent prices, by minute. */
+  PRICE_HISTORY(6),
+  /** Order ids, orders in shares and limit prices. */
+  ORDER_TERMS(6),
+  /** A holding records what it cost. */
+  COST_BASIS(6),
+  /** The audit log records the shares of each fill. */
+  AUDITED_FILLS(6),
+
+  /** Typed calls, with the commands that 0.2.0 has. */
+  TYPED_CALLS(7),
+  /** The event feed, and the audit records that only it reads. */
+  EVENT_FEED(7),
+  /** A new account counts its deposits. */
+  NET_DEPOSITS(7),
+  /** API keys, which are stored among the logins. */
+  API_KEYS(7),
+  /** A login records the cluster incarnation that issued it. */
+  LOGIN_INCARNATIONS(7),
+  /** Signing up by invitation. */
+  INVITATIONS(7),
+  /** Outages and clock jumps do not expire request ids: see {@link LogClock}. */
+  STEADY_TIME(7),
+  /** An entry may set log time back. */
+  TIME_REWIND(7),
+  /** The archive's moves and losses: see {@link ArchiveHoldings}. */
+  ARCHIVE_HOLDINGS(7);
+
+  private final int firstFormat;
+
+  Feature(int firstFormat) {
+    this.firstFormat = firstFormat;
+  }
+
+  /** For messages and for raising the format. Every later format has the feature too. */
+  public int firstFormat() {
+    return firstFormat;
+  }
+
+  public boolean isIn(long format) {
+    return format >= firstFormat;
+  }
+
+  /** Reads the stored format, unless the state is {@link Rows}, which knows it. */
+  public boolean isIn(StateReader state) {
+    return isIn(state instanceof Rows rows ? rows.form() : Rows.formOf(state));
+  }
+}

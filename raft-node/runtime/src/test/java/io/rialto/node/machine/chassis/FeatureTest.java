@@ -1,0 +1,75 @@
+package io.rialto.node.machine.chassis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A released format is frozen: moving a feature would make replicas of two releases diverge. */
+class FeatureTest {
+  @Test
+  void format5KeepsItsFeatures() {
+    assertThat(addedBy(5))
+        .containsExactlyInAnyOrder(
+            Feature.INCARNATIONS,
+            Feature.AUTHENTICATION,
+            Feature.REQUEST_OWNERS,
+            Feature.SESSION_EVICTION,
+            Feature.USER_SLOTS);
+  }
+
+  @Test
+  void format6KeepsItsFeatures() {
+    assertThat(addedBy(6))
+        .containsExactlyInAnyOrder(
+            Feature.QUOTAS,
+            Feature.BOUNDED_EXPIRY,
+            Feature.FLEET_LOGINS,
+            Feature.ACCESS_EVENT_DETAILS,
+            Feature.ARCHIVE_AND_TIERS,
+            Feature.READ_REPLICAS,
+            Feature.STORED_JARS,
+            Feature.EXCHANGE_SYMBOLS,
+            Feature.MISSING_QUOTES,
+            Feature.SOURCE_TIME,
+            Feature.PRICE_HISTORY,
+            Feature.ORDER_TERMS,
+            Feature.COST_BASIS,
+            Feature.AUDITED_FILLS);
+  }
+
+  @Test
+  void format7KeepsItsFeatures() {
+    assertThat(addedBy(7))
+        .containsExactlyInAnyOrder(
+            Feature.TYPED_CALLS,
+            Feature.EVENT_FEED,
+            Feature.NET_DEPOSITS,
+            Feature.API_KEYS,
+            Feature.LOGIN_INCARNATIONS,
+            Feature.INVITATIONS,
+            Feature.STEADY_TIME,
+            Feature.TIME_REWIND,
+            Feature.ARCHIVE_HOLDINGS);
+  }
+
+  @Test
+  void rowsHaveAFeatureFromItsFirstFormatOn() {
+    for (Feature feature : Feature.values()) {
+      assertThat(feature.firstFormat()).as(feature.name()).isBetween(5, Chassis.NEWEST_FORM);
+      Rows rows = new Rows(new InMemoryState());
+      assertThat(rows.has(feature)).as("%s without a format", feature).isFalse();
+      for (int format = 4; format <= Chassis.NEWEST_FORM; format++) {
+        rows.have(format);
+        assertThat(rows.has(feature))
+            .as("%s in format %d", feature, format)
+            .isEqualTo(format >= feature.firstFormat());
+      }
+    }
+  }
+
+  private static List<Feature> addedBy(int format) {
+    return Arrays.stream(Feature.values()).filter(each -> each.firstFormat() == format).toList();
+  }
+}
