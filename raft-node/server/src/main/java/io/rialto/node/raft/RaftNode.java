@@ -5,14 +5,15 @@ import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.hosting.Takeovers;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.ops.DamageRecord;
-import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.ops.Problems;
 import io.rialto.node.ops.Schedulers;
+import io.rialto.node.raft.apply.ApplySettings;
 import io.rialto.node.raft.apply.MachineHost;
+import io.rialto.node.raft.apply.StateFiles;
 import io.rialto.node.raft.backup.NodeBackups;
 import io.rialto.node.raft.election.EarlyElection;
 import io.rialto.node.raft.fitness.FitnessMonitor;
@@ -148,18 +149,10 @@ public final class RaftNode implements AutoCloseable {
             : Optional.empty();
     host =
         new MachineHost(
-            liveDirectory,
-            safety,
-            damage,
-            storeOptions,
-            hosted,
-            gate,
+            new StateFiles(directory, liveDirectory, storeOptions, safety, damage),
+            new ApplySettings(hosted, gate, received, upkeep),
             membership,
-            upkeep,
             failStop,
-            directory,
-            DirectoryMark.removed(directory)::set,
-            received,
             this::leadershipChanged);
     earlyElection =
         new EarlyElection(
