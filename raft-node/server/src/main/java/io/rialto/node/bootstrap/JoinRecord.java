@@ -148,13 +148,10 @@ public record JoinRecord(
       List<String> endpoints, String id, String address, Transport transport)
       throws AddressException {
     List<String> reasons = new ArrayList<>();
+    PeerClient peers = new PeerClient(transport);
     for (String endpoint : endpoints) {
-      ManagedChannel channel = transport.to(endpoint).directExecutor().build();
       try {
-        Introduction introduction =
-            MembershipGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(Limits.WAYS_TRIED_MILLIS_MAX, TimeUnit.MILLISECONDS)
-                .introduce(IntroduceRequest.getDefaultInstance());
+        Introduction introduction = peers.callOnce(endpoint, JoinRecord::introduce);
         List<Member> members =
             introduction.getMembersList().stream().map(JoinRecord::member).toList();
         List<String> taken =
@@ -172,12 +169,16 @@ public record JoinRecord(
             false);
       } catch (StatusRuntimeException | IOException noAnswer) {
         reasons.add(endpoint + ": " + noAnswer.getMessage());
-      } finally {
-        channel.shutdownNow();
       }
     }
     throw new AddressException(
         "--join: no member of a cluster answers. " + String.join("; ", reasons), null);
+  }
+
+  private static Introduction introduce(ManagedChannel channel) {
+    return MembershipGrpc.newBlockingStub(channel)
+        .withDeadlineAfter(Limits.WAYS_TRIED_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        .introduce(IntroduceRequest.getDefaultInstance());
   }
 
   public static Member member(io.rialto.proto.cluster.Member told) {

@@ -6,31 +6,24 @@ import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Transport;
-import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.NodeStatus;
-import io.rialto.proto.cluster.StatusRequest;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Finds the leader through the members and asks it, for a node that gets no entries. Blocks. */
 final class LeaderQuestions {
-  private static final Logger LOG = LoggerFactory.getLogger(LeaderQuestions.class);
-
   private final Membership membership;
-  private final Transport transport;
+  private final PeerClient peers;
 
   /** A log that is being replayed may name members that are long gone. */
   private final List<Member> firstOthers;
 
   LeaderQuestions(Membership membership, Transport transport) {
     this.membership = membership;
-    this.transport = transport;
+    this.peers = new PeerClient(transport);
     this.firstOthers = membership.others();
   }
 
@@ -48,7 +41,7 @@ final class LeaderQuestions {
       Optional<String> leader = status.flatMap(LeaderQuestions::leader);
       if (leader.isPresent()) {
         try {
-          return call(leader.get(), question);
+          return peers.callOnce(leader.get(), question);
         } catch (StatusRuntimeException refused) {
           return Optional.of(
               Objects.requireNonNullElse(
@@ -69,26 +62,8 @@ final class LeaderQuestions {
   }
 
   private Optional<NodeStatus> status(Member member) {
-    try {
-      return Optional.of(
-          call(
-              member.service().toString(),
-              channel ->
-                  ClusterGrpc.newBlockingStub(channel)
-                      .withDeadlineAfter(Limits.ROLL_CALL_ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS)
-                      .status(StatusRequest.getDefaultInstance())));
-    } catch (StatusRuntimeException noAnswer) {
-      LOG.debug("{} does not answer", member.id(), noAnswer);
-      return Optional.empty();
-    }
-  }
-
-  private <T> T call(String endpoint, Function<ManagedChannel, T> question) {
-    ManagedChannel channel = transport.to(endpoint).directExecutor().build();
-    try {
-      return question.apply(channel);
-    } finally {
-      channel.shutdownNow();
-    }
+    return peers.callOnce(
+        member.service().toString(),
+        channel -> PeerClient.status(member.id(), channel, Limits.ROLL_CALL_ANSWER_MILLIS_MAX));
   }
 }

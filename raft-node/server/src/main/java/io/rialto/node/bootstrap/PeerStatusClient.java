@@ -28,14 +28,14 @@ final class PeerStatusClient implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerStatusClient.class);
 
   private final Membership membership;
-  private final Transport transport;
+  private final PeerClient peers;
   private final Map<String, ManagedChannel> channels = new HashMap<>();
 
   PeerStatusClient(Membership membership, Transport transport) {
     this.membership = membership;
-    this.transport = transport;
+    this.peers = new PeerClient(transport);
     for (Member other : membership.others()) {
-      channels.put(other.id(), transport.to(other.service().toString()).directExecutor().build());
+      channels.put(other.id(), peers.channel(other));
     }
   }
 
@@ -71,7 +71,7 @@ final class PeerStatusClient implements AutoCloseable {
 
   /** What a member says of its disk. */
   Disk disk(String id, NodeStatus status) {
-    if (!status.getClusterId().equals(membership.clusterId()) || !status.getNodeId().equals(id)) {
+    if (!PeerClient.isFrom(status, membership.clusterId(), id)) {
       return Disk.STRANGE;
     }
     if (status.getMembersList().stream()
@@ -98,18 +98,13 @@ final class PeerStatusClient implements AutoCloseable {
     }
     return LeaderQuestions.leader(follower)
         .flatMap(
-            endpoint -> {
-              ManagedChannel channel = transport.to(endpoint).directExecutor().build();
-              try {
-                return Barrier.commit(channel, membership.clusterId());
-              } finally {
-                channel.shutdownNow();
-              }
-            });
+            endpoint ->
+                peers.callOnce(
+                    endpoint, channel -> Barrier.commit(channel, membership.clusterId())));
   }
 
   @Override
   public void close() {
-    channels.values().forEach(ManagedChannel::shutdownNow);
+    peers.disconnect();
   }
 }

@@ -5,6 +5,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.rialto.node.bootstrap.Barrier;
 import io.rialto.node.bootstrap.JoinRecord;
+import io.rialto.node.bootstrap.PeerClient;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
@@ -13,9 +14,7 @@ import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.ReserveRepairReply;
 import io.rialto.proto.cluster.ReserveRepairRequest;
-import io.rialto.proto.cluster.StatusRequest;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,9 +32,8 @@ final class RebuildGate {
   private static final Logger LOG = LoggerFactory.getLogger(RebuildGate.class);
 
   private final Membership membership;
-  private final Transport transport;
+  private final PeerClient peers;
   private final Map<String, Member> known = new TreeMap<>();
-  private final Map<Member, ManagedChannel> channels = new HashMap<>();
 
   /**
    * Why the gate is closed.
@@ -46,7 +44,7 @@ final class RebuildGate {
 
   RebuildGate(Membership membership, Transport transport) {
     this.membership = membership;
-    this.transport = transport;
+    this.peers = new PeerClient(transport);
   }
 
   /** Adds voters that the command line may not name. */
@@ -138,21 +136,17 @@ final class RebuildGate {
         LOG.debug("the reservation of {} expires by itself", voter, e);
       }
     }
-    channels.values().forEach(ManagedChannel::shutdownNow);
-    channels.clear();
+    peers.disconnect();
   }
 
   private RebuildRule survey() {
     List<NodeStatus> statuses = new ArrayList<>();
     for (String id : List.copyOf(known.keySet())) {
-      try {
-        NodeStatus status = calls(id).status(StatusRequest.getDefaultInstance());
-        if (status.getClusterId().equals(membership.clusterId()) && status.getNodeId().equals(id)) {
-          statuses.add(status);
-          meet(voters(status));
-        }
-      } catch (StatusRuntimeException e) {
-        LOG.debug("{} does not answer", id, e);
+      Optional<NodeStatus> status =
+          PeerClient.status(id, channel(id), Limits.REPAIR_CALL_MILLIS_MAX);
+      if (status.isPresent() && PeerClient.isFrom(status.get(), membership.clusterId(), id)) {
+        statuses.add(status.get());
+        meet(voters(status.get()));
       }
     }
     return new RebuildRule(membership.nodeId(), statuses);
@@ -172,10 +166,7 @@ final class RebuildGate {
   }
 
   private ManagedChannel channel(String id) {
-    ManagedChannel channel =
-        channels.computeIfAbsent(
-            known.get(id),
-            voter -> transport.to(voter.service().toString()).directExecutor().build());
+    ManagedChannel channel = peers.channel(known.get(id));
     channel.resetConnectBackoff();
     return channel;
   }
