@@ -66,4 +66,9 @@ public final class Metrics {
     }
     return latest;
   }
+
+  /** Ends the thread; no page can be read afterwards. */
+  public void close() {
+    thread.shutdown();
+  }
 }

@@ -47,6 +47,7 @@ public final class NodeCertificates {
   private volatile PeerPolicy policy;
   private volatile NodeCredentials inUse;
   private volatile boolean isReloadFailed;
+  private volatile RenewalWatch watch;
 
   private NodeCertificates(TlsFolder folder, Collection<String> peerHosts) throws IOException {
     this.folder = folder;
@@ -92,7 +93,7 @@ public final class NodeCertificates {
 
   /**
    * Takes files that are replaced from now on, within ten seconds and for new connections, until
-   * the process ends.
+   * {@link #stopWatching}.
    *
    * @param alarm is told, a line at a time, when they cannot be used, every day from 30 days before
    *     the node's certificate ends, and once a minute at most of a refused peer
@@ -109,8 +110,16 @@ public final class NodeCertificates {
   public NodeCertificates watched(Consumer<String> alarm, Collection<String> hosts) {
     refusals = alarm;
     inUse.fault().ifPresent(alarm);
-    new RenewalWatch(folder.file(TlsFolder.NODE), () -> reload(hosts), this::end, alarm).start();
+    watch = new RenewalWatch(folder.file(TlsFolder.NODE), () -> reload(hosts), this::end, alarm);
+    watch.start();
     return this;
+  }
+
+  /** Ends the thread that {@link #watched} has started, if any. */
+  public void stopWatching() {
+    if (watch != null) {
+      watch.stop();
+    }
   }
 
   /**

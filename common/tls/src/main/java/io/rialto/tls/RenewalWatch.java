@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -24,6 +25,13 @@ final class RenewalWatch {
   private final Reload reload;
   private final Supplier<Instant> end;
   private final Consumer<String> alarm;
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(
+          task -> {
+            Thread made = new Thread(task, "rialto-certificates");
+            made.setDaemon(true);
+            return made;
+          });
   private String lastFault = "";
   private Instant alarmedAt = Instant.MIN;
 
@@ -34,15 +42,13 @@ final class RenewalWatch {
     this.alarm = alarm;
   }
 
-  /** Runs until the process ends. */
+  /** Runs until it is stopped. */
   void start() {
-    Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              Thread made = new Thread(task, "rialto-certificates");
-              made.setDaemon(true);
-              return made;
-            })
-        .scheduleWithFixedDelay(this::look, 0, LOOK_SECONDS, TimeUnit.SECONDS);
+    thread.scheduleWithFixedDelay(this::look, 0, LOOK_SECONDS, TimeUnit.SECONDS);
+  }
+
+  void stop() {
+    thread.shutdown();
   }
 
   private void look() {

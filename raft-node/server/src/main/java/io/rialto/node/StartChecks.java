@@ -1,11 +1,15 @@
 package io.rialto.node;
 
 import io.rialto.node.bootstrap.JoinRecord;
+import io.rialto.node.hosting.HostedMachine;
+import io.rialto.node.offline.JarAdoption;
+import io.rialto.node.ops.AddressException;
 import io.rialto.node.ops.Advice;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.ops.Identity.ForeignDirectoryException;
 import io.rialto.node.ops.Member;
+import io.rialto.node.ops.NodeOptions;
 import io.rialto.node.store.NativeLibrary;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,6 +49,27 @@ final class StartChecks {
           "%s holds no node, but %s is the Raft address of the member %s. If this is %s, check --data and that its disk is mounted. If its data is lost, rebuild it (docs/operating/exit-codes.md), or join with another --address"
               .formatted(directory, told.self().raft(), id, id));
     }
+  }
+
+  static void requireFreePorts(Member self, NodeOptions options) throws AddressException {
+    self.raft().requireFree("--members");
+    self.service().requireFree("--members");
+    if (options.health() != null) {
+      options.health().requireFree("--health");
+    }
+  }
+
+  /** Checks a custom state machine's jar against the directory, and records it there. */
+  static void adoptJar(Path directory, HostedMachine machine, StartKind kind) throws IOException {
+    if (machine.code().isEmpty()) {
+      return;
+    }
+    Optional<String> unfit =
+        kind instanceof StartKind.New ? machine.whyUnfitFor(machine.mark()) : Optional.empty();
+    if (unfit.isPresent()) {
+      throw new IllegalArgumentException("--machine: " + unfit.get());
+    }
+    JarAdoption.require(directory, machine);
   }
 
   static void loadDatabase(Path folder) throws IOException {

@@ -175,6 +175,11 @@ public final class Bootstrap implements AutoCloseable {
     return reason;
   }
 
+  /** Makes {@link #await} return false soon. Any thread. */
+  public void cancel() {
+    closed = true;
+  }
+
   @Override
   public void close() {
     closed = true;

@@ -31,7 +31,9 @@ public final class PublicPort {
   private static final Logger LOG = LoggerFactory.getLogger(PublicPort.class);
 
   private final IngressOptions options;
-  private final Executor callThreads = threads("rialto-call", Limits.CALL_THREADS);
+  private final ThreadPoolExecutor callThreads = threads("rialto-call", Limits.CALL_THREADS);
+  private final ThreadPoolExecutor clusterThreads =
+      threads("rialto-cluster", Limits.CLUSTER_CALL_THREADS);
   private final HealthStatusManager health = new HealthStatusManager();
   private final Refusals refusals = new Refusals();
   private Server server;
@@ -74,7 +76,7 @@ public final class PublicPort {
             .transport()
             .serving(options.listen())
             .executor(callThreads)
-            .callExecutor(new TradingCalls(threads("rialto-cluster", Limits.CLUSTER_CALL_THREADS)))
+            .callExecutor(new TradingCalls(clusterThreads))
             .maxInboundMessageSize(Limits.MESSAGE_BYTES_RECEIVED_MAX)
             .maxConcurrentCallsPerConnection(Limits.CALLS_PER_CONNECTION_MAX)
             .permitKeepAliveTime(Limits.KEEP_ALIVE_SECONDS_MIN, TimeUnit.SECONDS)
@@ -112,13 +114,16 @@ public final class PublicPort {
       Thread.currentThread().interrupt();
       server.shutdownNow();
     }
+    // Ends the idle threads. A shutdown would reject the callbacks of parts that close later.
+    callThreads.setKeepAliveTime(1, TimeUnit.MILLISECONDS);
+    clusterThreads.setKeepAliveTime(1, TimeUnit.MILLISECONDS);
   }
 
   /**
    * Threads that end by themselves when idle: connections report their end even after the server
    * has terminated, so there is no moment at which the executor could be shut down.
    */
-  private static Executor threads(String name, int count) {
+  private static ThreadPoolExecutor threads(String name, int count) {
     ThreadPoolExecutor threads =
         new ThreadPoolExecutor(
             count,

@@ -25,6 +25,7 @@ import io.rialto.node.raft.ratis.LearnerMode;
 import io.rialto.node.raft.ratis.PeerAddresses;
 import io.rialto.node.raft.ratis.RaftPort;
 import io.rialto.node.raft.ratis.RaftSafety;
+import io.rialto.node.raft.ratis.ServerClose;
 import io.rialto.node.raft.ratis.SilentPeers;
 import io.rialto.node.raft.ratis.StoredReplica;
 import io.rialto.node.raft.ratis.Submissions;
@@ -82,6 +83,7 @@ public final class RaftNode implements AutoCloseable {
   private final NodeStorage files;
   private final ReplicatedMachine machine;
   private final ScheduledExecutorService events = Schedulers.daemon("raft-events");
+  private volatile boolean isStarted;
 
   /**
    * Prepares the node; {@link #start} lets it take part.
@@ -208,6 +210,7 @@ public final class RaftNode implements AutoCloseable {
   }
 
   public void start() throws IOException {
+    isStarted = true;
     server.start();
     ThreadSwitches.shorten(division());
     catchUp.start(division());
@@ -326,17 +329,22 @@ public final class RaftNode implements AutoCloseable {
   /** Stops taking part: applies what is committed, takes a snapshot and closes. */
   @Override
   public void close() throws IOException {
+    if (monitor.isClosing()) {
+      return;
+    }
     monitor.closing();
     snapshotScheduler.close();
     host.closing();
     events.shutdown();
     fitness.close();
     silentPeers.close();
-    server.close();
+    ServerClose.evenIfUnstarted(server);
     host.close();
     safety.close();
-    if (gate.isPresent()) {
+    if (gate.isPresent() && isStarted) {
       gate.get().close(host.snapshotIndex());
+    } else if (gate.isPresent()) {
+      gate.get().closeUnused();
     }
   }
 }

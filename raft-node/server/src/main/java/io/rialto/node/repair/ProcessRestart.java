@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * that is a kill and a start: no thread or open database survives. A supervisor sees nothing, so it
  * works alike under systemd, in a container and without any supervisor.
  */
-public final class ProcessRestart {
+public final class ProcessRestart implements Restart {
   private static final Logger LOG = LoggerFactory.getLogger(ProcessRestart.class);
   private static final String VARIABLE = "RIALTO_RESTARTED_FOR";
   private static final int F_SETFD = 2;
@@ -30,7 +30,11 @@ public final class ProcessRestart {
 
   private static volatile boolean ownsProcess;
 
-  private ProcessRestart() {}
+  private final Path nativeCode;
+
+  public ProcessRestart(Path dataDirectory) {
+    nativeCode = dataDirectory.toAbsolutePath().resolve("native");
+  }
 
   /** The functions of the C library that a restart needs. */
   interface Posix extends Library {
@@ -51,16 +55,14 @@ public final class ProcessRestart {
   /**
    * What the previous JVM of this process passed to {@link #now}; empty after an ordinary start.
    */
-  public static Optional<String> purpose() {
+  @Override
+  public Optional<String> purpose() {
     return Optional.ofNullable(System.getenv(VARIABLE));
   }
 
-  /**
-   * Returns only if it cannot restart, or if the process is being stopped.
-   *
-   * @param nativeCode a directory from which native code may run
-   */
-  static synchronized void now(String purpose, Path nativeCode) {
+  /** Returns only if it cannot restart, or if the process is being stopped. */
+  @Override
+  public synchronized void now(String purpose) {
     if (!ownsProcess) {
       return;
     }

@@ -139,6 +139,10 @@ final class RebuildGate {
     peers.disconnect();
   }
 
+  void close() {
+    peers.disconnect();
+  }
+
   private RebuildRule survey() {
     List<NodeStatus> statuses = new ArrayList<>();
     for (String id : List.copyOf(known.keySet())) {

@@ -48,6 +48,7 @@ public final class RestartRepair {
   private final RepairBudget budget;
   private final Quarantine quarantine;
   private final RebuildGate gate;
+  private final Restart restart;
   private Optional<Barrier> rebuild = Optional.empty();
   private volatile String progress = "repairing damaged files";
   private volatile boolean mayReopen;
@@ -79,7 +80,9 @@ public final class RestartRepair {
       Membership membership,
       Transport transport,
       RepairOptions options,
-      DiskGuard.Thresholds thresholds) {
+      DiskGuard.Thresholds thresholds,
+      Restart restart) {
+    this.restart = restart;
     this.directory = directory;
     this.membership = membership;
     this.thresholds = thresholds;
@@ -126,7 +129,7 @@ public final class RestartRepair {
     quarantine.resumeRebuild().ifPresent(earlier -> gate.meet(earlier.voters()));
     DamageRecord damage = new DamageRecord(directory);
     if (!damage.isEmpty()) {
-      String purpose = ProcessRestart.purpose().orElse(REOPEN);
+      String purpose = restart.purpose().orElse(REOPEN);
       Optional<ExitCode> halt =
           Arrays.stream(ExitCode.values()).filter(code -> code.name().equals(purpose)).findAny();
       Optional<String> objection = budget.objection();
@@ -243,7 +246,7 @@ public final class RestartRepair {
   /** Restarts a node that could go on running. Returns only if that fails. */
   synchronized void restart() {
     LOG.warn("restarting to repair this node");
-    ProcessRestart.now(REPAIR, directory.resolve("native"));
+    restart.now(REPAIR);
   }
 
   /**
@@ -275,7 +278,7 @@ public final class RestartRepair {
         LOG.warn(
             "restarting, because this node cannot go on with the damage: {}",
             finding.get().detail());
-        ProcessRestart.now(reopens ? REOPEN : code.name(), directory.resolve("native"));
+        restart.now(reopens ? REOPEN : code.name());
       }
     } catch (IOException e) {
       LOG.error("cannot record the damage", e);
@@ -331,5 +334,10 @@ public final class RestartRepair {
           quarantine.keep());
     }
     gate.release();
+  }
+
+  /** Closes the connections to the other nodes, once the scrubber has ended. */
+  public void close() {
+    gate.close();
   }
 }

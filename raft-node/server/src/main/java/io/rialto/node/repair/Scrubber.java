@@ -1,5 +1,6 @@
 package io.rialto.node.repair;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import io.rialto.files.DurableFiles;
 import io.rialto.node.bootstrap.Barrier;
 import io.rialto.node.ops.Finding;
@@ -280,5 +281,16 @@ public final class Scrubber implements AutoCloseable {
   @Override
   public void close() {
     thread.shutdown();
+  }
+
+  /**
+   * Also waits for work in progress, after Ratis has stopped. It does not interrupt it, since a
+   * failed read could be taken for damage.
+   */
+  public void closeAndWait() {
+    close();
+    transfers.shutdown();
+    Uninterruptibles.awaitTerminationUninterruptibly(thread);
+    Uninterruptibles.awaitTerminationUninterruptibly(transfers);
   }
 }

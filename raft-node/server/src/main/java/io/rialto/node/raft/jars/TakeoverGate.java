@@ -325,4 +325,9 @@ public final class TakeoverGate {
     progress.stopped(snapshotIndex);
     progress.close();
   }
+
+  /** For a node that never started: the record of its previous stop stays as it is. */
+  public void closeUnused() throws IOException {
+    progress.close();
+  }
 }

@@ -32,7 +32,7 @@ public final class EntriesAtOnce implements GrpcServices.Customizer, ServerCallE
   private final AtomicInteger elsewhere = new AtomicInteger();
 
   /** They end by themselves when idle; calls report their end even after the node has closed. */
-  private final ExecutorService threads =
+  private static final ExecutorService THREADS =
       Executors.newCachedThreadPool(
           task -> {
             Thread thread = new Thread(task, "raft-entries");
@@ -65,7 +65,7 @@ public final class EntriesAtOnce implements GrpcServices.Customizer, ServerCallE
       task.run();
     } else {
       elsewhere.incrementAndGet();
-      threads.execute(
+      THREADS.execute(
           () -> {
             try {
               task.run();

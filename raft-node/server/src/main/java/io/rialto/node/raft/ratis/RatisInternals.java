@@ -44,6 +44,7 @@ final class RatisInternals {
       method("RoleInfo", "startFollowerState", type("RaftServerImpl"), Object.class);
   private static final Field LIFE_CYCLE = field("RaftServerImpl", "lifeCycle");
 
+  private static final Field SERVER_LIFE_CYCLE = field("RaftServerProxy", "lifeCycle");
   private static final Field SERVER_EXECUTOR = field("RaftServerImpl", "serverExecutor");
   private static final Method STATE = method("RaftServerImpl", "getState");
   private static final Method UPDATER = method("ServerState", "getStateMachineUpdater");
@@ -81,6 +82,10 @@ final class RatisInternals {
   /** The apply thread notices the new one when its current wait times out. */
   static void replaceApplySignal(RaftServer.Division server, AwaitForSignal signal) {
     set(APPLY_SIGNAL, call(UPDATER, call(STATE, server)), signal);
+  }
+
+  static LifeCycle lifeCycle(RaftServer server) {
+    return (LifeCycle) get(SERVER_LIFE_CYCLE, server);
   }
 
   static ReentrantReadWriteLock logLock(RaftLog log) {

@@ -1,0 +1,101 @@
+package io.rialto.node;
+
+import com.google.common.io.Closer;
+import io.rialto.node.bootstrap.Bootstrap;
+import io.rialto.node.bootstrap.JoinRequester;
+import io.rialto.node.bootstrap.ReplicaRequester;
+import io.rialto.node.ingress.admin.MemberProtos;
+import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.Transport;
+import io.rialto.node.raft.RaftNode;
+import io.rialto.node.raft.jars.TakeoverGate;
+import io.rialto.proto.cluster.Member;
+import java.io.IOException;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Gets a node into its cluster, and says what the node waits for meanwhile. */
+final class Admission {
+  private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
+
+  private final StartKind kind;
+  private final RaftNode raft;
+  private final Membership membership;
+  private final Bootstrap bootstrap;
+  private final JoinRequester voter;
+  private final ReplicaRequester replica;
+
+  Admission(
+      StartKind kind,
+      RaftNode raft,
+      DataDirectory directory,
+      Set<String> neverHeldData,
+      Closer resources)
+      throws IOException {
+    this.kind = kind;
+    this.raft = raft;
+    membership = directory.membership();
+    Transport transport = directory.transport();
+    Member self = MemberProtos.of(membership.self());
+    bootstrap = new Bootstrap(membership, neverHeldData, transport);
+    resources.register(bootstrap::close);
+    voter = new JoinRequester(membership, self, raft.monitor()::appliedIndex, transport);
+    resources.register(voter::close);
+    replica =
+        new ReplicaRequester(
+            directory.path(),
+            membership,
+            self,
+            transport,
+            raft.monitor()::ready,
+            raft::haltAsRemoved);
+    resources.register(replica::close);
+  }
+
+  Bootstrap bootstrap() {
+    return bootstrap;
+  }
+
+  /** Blocks until Ratis may start. Returns false if the node is stopped while it waits. */
+  boolean awaitSafeStart() throws IOException, InterruptedException {
+    return !kind.waitsForOthers() || bootstrap.await(raft.storage().voteFloor()::set);
+  }
+
+  /** To be called once Ratis runs; returns at once. */
+  void started() {
+    bootstrap.started(this::hasDataAndNoLeader);
+    switch (kind.membershipStep()) {
+      case HALT_IF_REMOVED -> raft.haltLaterIfRemoved();
+      case JOIN_AS_VOTER -> voter.start();
+      case JOIN_AS_READ_REPLICA -> replica.start();
+    }
+  }
+
+  /** Null if the node waits for nothing. Any thread. */
+  String waitsFor() {
+    return raft.machine()
+        .takeoverGate()
+        .map(TakeoverGate::waits)
+        .or(() -> raft.storage().voteFloor().waits(membership.nodeId()).map(this::withJoinReason))
+        .orElseGet(() -> bootstrap.reason() == null ? joinReason() : bootstrap.reason());
+  }
+
+  private String joinReason() {
+    return membership.isReadReplica() ? replica.reason() : voter.reason();
+  }
+
+  private String withJoinReason(String sentence) {
+    String first = joinReason();
+    return first == null ? sentence : first + ". " + sentence;
+  }
+
+  private boolean hasDataAndNoLeader() {
+    try {
+      return raft.machine().leadership().leaderId() == null && !raft.monitor().isBlank();
+    } catch (IOException | IllegalStateException stopping) {
+      LOG.debug("this node is stopping", stopping);
+      return false;
+    }
+  }
+}

@@ -1,0 +1,143 @@
+package io.rialto.node;
+
+import com.google.common.io.Closer;
+import io.rialto.node.StartChecks.DivergedException;
+import io.rialto.node.StartChecks.RemovedException;
+import io.rialto.node.bootstrap.JoinRecord;
+import io.rialto.node.ingress.IngressOptions;
+import io.rialto.node.ops.DiskGuard;
+import io.rialto.node.ops.Identity;
+import io.rialto.node.ops.Identity.ForeignDirectoryException;
+import io.rialto.node.ops.Member;
+import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.NodeClock;
+import io.rialto.node.ops.NodeOptions;
+import io.rialto.node.ops.Transport;
+import io.rialto.node.repair.Restart;
+import io.rialto.node.repair.RestartRepair;
+import io.rialto.node.store.PrivateFiles;
+import io.rialto.tls.NodeCertificates;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** A data directory that is known to be this node's, and the cluster to which it belongs. */
+record DataDirectory(
+    Path path,
+    Identity identity,
+    Membership membership,
+    Transport transport,
+    QuoteSources quotes,
+    RestartRepair repair) {
+
+  /** Writes nothing until the options, the cluster to join and the ports have been checked. */
+  static DataDirectory claim(NodeConfig config, Restart restart, Closer resources)
+      throws StartException {
+    NodeOptions options = config.options();
+    try {
+      QuoteSources quotes = QuoteSources.of(options);
+      Transport transport = config.openTransport();
+      resources.register(() -> transport.certificates().ifPresent(NodeCertificates::stopWatching));
+      Path path = options.dataDirectory().toAbsolutePath();
+      Optional<JoinRecord> joined = joined(options, path, transport);
+      Membership membership =
+          joined
+              .map(JoinRecord::membership)
+              .orElseGet(
+                  () -> new Membership(options.clusterId(), options.nodeId(), options.members()));
+      StartChecks.requireFreePorts(membership.self(), options);
+
+      PrivateFiles.createDirectory(path);
+      DiskGuard.requireRoom(options.diskThresholds(), DiskGuard.Disk.of(path));
+      boolean mayBeEmpty =
+          options.bootstrap() || joined.isPresent() || RestartRepair.isRebuilding(path);
+      Identity identity =
+          Identity.claim(path, membership.clusterId(), membership.nodeId(), mayBeEmpty);
+      if (joined.isPresent()) {
+        joined.get().keep(path);
+        quotes = quotes.withDefaults(joined.get(), path);
+      }
+      transport.trackMembers(membership, quotes.proxies());
+
+      StartChecks.refuseIfDiverged(path);
+      StartChecks.refuseIfRemoved(path);
+      StartChecks.loadDatabase(path.resolve("native"));
+      RestartRepair repair =
+          new RestartRepair(
+              path, membership, transport, config.repair(), options.diskThresholds(), restart);
+      resources.register(repair::close);
+      return new DataDirectory(path, identity, membership, transport, quotes, repair);
+    } catch (IOException
+        | ForeignDirectoryException
+        | DivergedException
+        | RemovedException
+        | RuntimeException e) {
+      throw new StartException(e);
+    }
+  }
+
+  /** What this node was told of the cluster that it joins; empty if it does not join one. */
+  private static Optional<JoinRecord> joined(
+      NodeOptions options, Path directory, Transport transport)
+      throws IOException, ForeignDirectoryException {
+    Optional<JoinRecord> before = JoinRecord.in(directory);
+    boolean wasReadReplica = before.filter(JoinRecord::isReadReplica).isPresent();
+    if (wasReadReplica && !options.isReadReplica()) {
+      throw new IllegalArgumentException(
+          directory
+              + " is a read replica's: start it with --join and --read-replica. A voter joins on an empty directory");
+    }
+    if (options.isReadReplica()
+        && !wasReadReplica
+        && (before.isPresent() || !Identity.isUnused(directory))) {
+      throw new IllegalArgumentException(
+          "--read-replica: "
+              + directory
+              + " is a voter's. A read replica joins on an empty directory");
+    }
+    if (options.join().isEmpty()) {
+      return Optional.empty();
+    }
+    if (before.isEmpty()) {
+      JoinRecord told =
+          JoinRecord.ask(options.join(), options.nodeId(), options.address(), transport);
+      StartChecks.refuseIfAtAMembersAddress(directory, told);
+      return Optional.of(options.isReadReplica() ? told.asReadReplica() : told);
+    }
+    before.get().requireAddress(options.address());
+    return before;
+  }
+
+  /**
+   * Holds the Raft port meanwhile, so that a second start of this node fails, and answers liveness
+   * probes.
+   */
+  void repairIfDue(NodeOptions options) throws IOException, InterruptedException {
+    if (!repair.isDue()) {
+      return;
+    }
+    Closeable probes = HealthReporter.serveNotReady(options, repair::progress);
+    try (probes;
+        ServerSocket port = new ServerSocket()) {
+      Member.Address raft = membership.self().raft();
+      port.bind(new InetSocketAddress(raft.host(), raft.port()));
+      repair.beforeStart();
+    }
+  }
+
+  IngressOptions ingressOptions(Optional<String> recoveryPassword) {
+    Member self = membership.self();
+    return new IngressOptions(
+        self.id(),
+        new InetSocketAddress(self.service().host(), self.service().port()),
+        membership.endpoints(),
+        NodeClock.SYSTEM,
+        identity.life(),
+        transport,
+        recoveryPassword,
+        path);
+  }
+}

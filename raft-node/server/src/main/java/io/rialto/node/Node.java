@@ -1,0 +1,275 @@
+package io.rialto.node;
+
+import com.google.common.io.Closer;
+import io.rialto.node.host.HostReader;
+import io.rialto.node.ingress.Ingress;
+import io.rialto.node.ingress.IngressOptions;
+import io.rialto.node.ingress.admin.ClusterService;
+import io.rialto.node.ingress.admin.MembershipService;
+import io.rialto.node.ops.DiskGuard;
+import io.rialto.node.ops.ExitCode;
+import io.rialto.node.ops.FailStop;
+import io.rialto.node.ops.Health;
+import io.rialto.node.ops.Identity;
+import io.rialto.node.ops.Member;
+import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.NodeOptions;
+import io.rialto.node.raft.RaftNode;
+import io.rialto.node.raft.ratis.VoteFloor;
+import io.rialto.node.repair.Restart;
+import io.rialto.node.repair.RestartRepair;
+import io.rialto.node.repair.Scrubber;
+import io.rialto.node.trading.TradingOptions;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One node of a cluster. {@link Ingress} takes the clients' commands and batches them into log
+ * entries, and {@link RaftNode} replicates and applies those. The other parts decide when the node
+ * may take part, and watch its disk.
+ *
+ * <p>The order of the steps matters: a node that may have lost entries stores its vote floor before
+ * Ratis starts (docs/concepts/vote-floor.md). Many nodes can share a JVM, since the caller decides
+ * what a halt and a restart do.
+ */
+public final class Node implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+
+  private final Closer resources;
+  private final Membership membership;
+  private final RestartRepair repair;
+  private final FailStop failStop;
+  private final StartKind kind;
+  private final RaftNode raft;
+  private final Admission admission;
+  private final ClusterService status;
+  private final Ingress ingress;
+  private final DiskGuard diskGuard;
+  private final Scrubber scrubber;
+  private final HealthReporter health;
+  private boolean isClosed;
+
+  /**
+   * Claims the data directory, repairs it if that is due, and connects the parts. Only the health
+   * port is open afterwards. A repair may wait for other nodes, until this thread is interrupted. A
+   * failure releases all that was opened.
+   */
+  public static Node open(NodeConfig config, FailStop failStop, Restart restart)
+      throws StartException, InterruptedException {
+    Closer resources = Closer.create();
+    Node node = null;
+    try {
+      DataDirectory directory = DataDirectory.claim(config, restart, resources);
+      try {
+        directory.repairIfDue(config.options());
+        node = new Node(config, directory, failStop, restart.purpose().isEmpty(), resources);
+        return node;
+      } catch (IOException | RuntimeException e) {
+        throw restartIfDamage(directory.repair(), e);
+      }
+    } finally {
+      if (node == null) {
+        release(resources);
+      }
+    }
+  }
+
+  /** Options that are meant for one start do not apply again when the node restarts itself. */
+  private Node(
+      NodeConfig config,
+      DataDirectory directory,
+      FailStop failStop,
+      boolean isFirstStart,
+      Closer resources)
+      throws IOException {
+    this.resources = resources;
+    this.failStop = failStop;
+    membership = directory.membership();
+    repair = directory.repair();
+    NodeOptions options = config.options();
+
+    kind = StartKind.of(membership, Identity.isUnused(directory.path()), repair.floor());
+    StartChecks.adoptJar(directory.path(), config.machine(), kind);
+    raft = openRaft(config, directory);
+    VoteFloor floor = raft.storage().voteFloor();
+    if (kind instanceof StartKind.Rebuilding rebuilding) {
+      floor.set(rebuilding.floor());
+    }
+    if (isFirstStart) {
+      floor.riskDataLossWithout(options.riskDataLossWithout());
+    }
+    admission = new Admission(kind, raft, directory, options.without(), resources);
+
+    status =
+        new ClusterService(
+            raft,
+            membership,
+            admission.bootstrap(),
+            admission::waitsFor,
+            new HostReader(directory.path()));
+    ingress = openIngress(options, directory, isFirstStart);
+    status.serves(ingress);
+
+    diskGuard =
+        new DiskGuard(
+            options.diskThresholds(),
+            DiskGuard.Disk.of(directory.path()),
+            raft.leader()::giveWay,
+            reason -> failStop.halt(ExitCode.DISK_FULL, reason, null));
+    resources.register(diskGuard::close);
+    ingress.sequencer().gate(diskGuard::refusal);
+    scrubber = new Scrubber(raft, directory.path(), config.repair(), repair, diskGuard::refusal);
+    resources.register(scrubber::closeAndWait);
+    health = new HealthReporter(raft, ingress, directory, this::currentHealth);
+    resources.register(health.serve(options, scrubber));
+  }
+
+  private RaftNode openRaft(NodeConfig config, DataDirectory directory) throws IOException {
+    RaftNode opened =
+        new RaftNode(
+            directory.path(),
+            membership,
+            config.raftSettings(directory.transport()),
+            config.storeOptions(),
+            config.machine(),
+            this::restartOrHalt,
+            config.received());
+    resources.register(opened::close);
+    return opened;
+  }
+
+  private Ingress openIngress(NodeOptions options, DataDirectory directory, boolean isFirstStart) {
+    QuoteSources quotes = directory.quotes();
+    MembershipService members =
+        new MembershipService(
+            raft, membership, directory.transport(), quotes.proxies(), quotes.keyFile());
+    resources.register(members::close);
+    IngressOptions serving =
+        directory.ingressOptions(isFirstStart ? options.recoveryPassword() : Optional.empty());
+    TradingOptions trading = new TradingOptions(quotes.proxies(), quotes.keys(), options.symbols());
+    Ingress opened =
+        new Ingress(
+            raft.machine(),
+            Adapters.of(raft.machine(), serving, trading),
+            serving,
+            raft.leader()::stepDown,
+            this::restartOrHalt,
+            List.of(status, members));
+    resources.register(opened::close);
+    return opened;
+  }
+
+  /**
+   * Starts Ratis and opens the client port. A node without a log blocks here until it may take
+   * part, or until it is closed. Call it once, and close the node even if it fails.
+   */
+  public synchronized void start() throws StartException, InterruptedException {
+    if (isClosed) {
+      return;
+    }
+    try {
+      if (kind.isEmpty()) {
+        // Empty nodes ask each other on this port whether the cluster is new.
+        serveClients();
+      }
+      if (!admission.awaitSafeStart()) {
+        return;
+      }
+      raft.start();
+      diskGuard.start();
+      scrubber.start();
+      status.scrubsWith(scrubber);
+      if (!kind.isEmpty()) {
+        serveClients();
+      }
+      health.start();
+      admission.started();
+    } catch (IOException | RuntimeException e) {
+      throw restartIfDamage(repair, e);
+    }
+  }
+
+  private void serveClients() throws IOException {
+    int port = ingress.start();
+    Member self = membership.self();
+    System.out.println(
+        "rialto-node " + self.id() + " serving on " + self.service().host() + ":" + port);
+    System.out.flush();
+  }
+
+  /**
+   * Ends a start that waits, stops the node, and releases its threads, ports and files. Any thread
+   * but the node's own, so not from within a halt or a restart.
+   */
+  @Override
+  public void close() {
+    admission.bootstrap().cancel();
+    synchronized (this) {
+      if (!isClosed) {
+        isClosed = true;
+        try {
+          stop();
+        } finally {
+          release(resources);
+        }
+      }
+    }
+  }
+
+  /**
+   * Hands leadership over, answers what is in flight, and takes a snapshot. That is all that an
+   * exiting process needs. It must not wait for {@link #start}, in which Ratis may call the exit.
+   */
+  void stop() {
+    HangingRuleWatch watch = new HangingRuleWatch(raft.machine().blueprint(), failStop);
+    try (watch) {
+      admission.bootstrap().close();
+      scrubber.close();
+      LeadershipTransfer.beforeStop(raft, ingress, membership.otherIds());
+      ingress.close();
+      raft.close();
+    } catch (IOException e) {
+      LOG.warn("Ratis did not close cleanly; the log is safe on disk", e);
+    }
+  }
+
+  public RaftNode raft() {
+    return raft;
+  }
+
+  public Ingress ingress() {
+    return ingress;
+  }
+
+  private Health currentHealth() {
+    return raft.monitor()
+        .health()
+        .andNotReady(admission.waitsFor())
+        .andNotReady(diskGuard.refusal());
+  }
+
+  private void restartOrHalt(ExitCode code, String reason, Throwable cause) {
+    try {
+      repair.restartIfDamage(code, cause);
+    } finally {
+      failStop.halt(code, reason, cause);
+    }
+  }
+
+  private static StartException restartIfDamage(RestartRepair repair, Exception cause) {
+    StartException failure = new StartException(cause);
+    repair.restartIfDamage(failure.code(), cause);
+    return failure;
+  }
+
+  private static void release(Closer resources) {
+    try {
+      resources.close();
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("a part of the node did not close cleanly", e);
+    }
+  }
+}

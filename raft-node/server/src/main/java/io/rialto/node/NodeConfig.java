@@ -1,0 +1,46 @@
+package io.rialto.node;
+
+import io.rialto.node.hosting.HostedMachine;
+import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.ops.NodeOptions;
+import io.rialto.node.ops.Transport;
+import io.rialto.node.raft.RaftSettings;
+import io.rialto.node.repair.RepairOptions;
+import io.rialto.node.store.StoreOptions;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.UnaryOperator;
+
+/**
+ * What a node runs, and its options, which the caller has checked.
+ *
+ * @param received sees each entry before the state machine does; the identity, except in tests
+ */
+public record NodeConfig(
+    NodeOptions options,
+    RepairOptions repair,
+    HostedMachine machine,
+    UnaryOperator<Entry> received) {
+  Transport openTransport() {
+    try {
+      return options.transport();
+    } catch (IOException e) {
+      throw new IllegalArgumentException("--tls: " + e.getMessage(), e);
+    }
+  }
+
+  RaftSettings raftSettings(Transport transport) {
+    RaftSettings standard = RaftSettings.standard();
+    return new RaftSettings(
+        Duration.ofMillis(options.electionTimeoutMillisMin()),
+        Duration.ofMillis(2 * options.electionTimeoutMillisMin()),
+        options.logEntriesKept(),
+        options.logSegmentBytes(),
+        standard.upkeep().withSnapshotEntries(options.snapshotEntries()),
+        transport);
+  }
+
+  StoreOptions storeOptions() {
+    return options.memtableBytes().map(StoreOptions::ofMemtables).orElseGet(StoreOptions::standard);
+  }
+}

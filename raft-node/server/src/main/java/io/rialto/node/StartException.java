@@ -1,0 +1,64 @@
+package io.rialto.node;
+
+import io.rialto.node.StartChecks.DivergedException;
+import io.rialto.node.StartChecks.NativeCodeException;
+import io.rialto.node.StartChecks.RemovedException;
+import io.rialto.node.offline.JarAdoption.RefusedJarException;
+import io.rialto.node.ops.AddressException;
+import io.rialto.node.ops.DiskFullException;
+import io.rialto.node.ops.ExitCode;
+import io.rialto.node.ops.Identity.ForeignDirectoryException;
+import io.rialto.node.ops.Reasons;
+import io.rialto.node.raft.LogDamagedException;
+import io.rialto.node.repair.RestartRepair;
+import io.rialto.node.store.StoreException;
+import io.rialto.ratis.Patch;
+import java.io.IOException;
+import java.net.BindException;
+import java.util.List;
+import java.util.Map;
+
+/** A node cannot start. The message is a sentence for the operator. */
+public final class StartException extends Exception {
+  private static final long serialVersionUID = 1L;
+
+  private static final List<Map.Entry<Class<?>, ExitCode>> CODES =
+      List.of(
+          Map.entry(IllegalArgumentException.class, ExitCode.USAGE),
+          Map.entry(ForeignDirectoryException.class, ExitCode.IDENTITY),
+          Map.entry(RefusedJarException.class, ExitCode.IDENTITY),
+          Map.entry(DivergedException.class, ExitCode.DIVERGED),
+          Map.entry(RemovedException.class, ExitCode.REMOVED),
+          Map.entry(LogDamagedException.class, ExitCode.LOG_DAMAGED),
+          Map.entry(Patch.MissingException.class, ExitCode.ENGINE),
+          Map.entry(StoreException.class, ExitCode.STORE),
+          Map.entry(DiskFullException.class, ExitCode.DISK_FULL),
+          Map.entry(NativeCodeException.class, ExitCode.NATIVE_CODE),
+          Map.entry(AddressException.class, ExitCode.ADDRESS));
+
+  StartException(Exception cause) {
+    super(Reasons.of(cause), cause);
+  }
+
+  /** The code with which a node's process exits for this failure. */
+  public ExitCode code() {
+    Throwable cause = getCause();
+    if (cause instanceof RestartRepair.UnrepairedException unrepaired) {
+      return unrepaired.code();
+    }
+    return CODES.stream()
+        .filter(row -> row.getKey().isInstance(cause))
+        .map(Map.Entry::getValue)
+        .findFirst()
+        .orElseGet(() -> otherCode(cause));
+  }
+
+  private static ExitCode otherCode(Throwable cause) {
+    if (!(cause instanceof IOException)) {
+      return ExitCode.UNEXPECTED;
+    }
+    // Somebody may have taken a port since it was found free.
+    boolean isTaken = cause instanceof BindException || cause.getCause() instanceof BindException;
+    return isTaken ? ExitCode.ADDRESS : ExitCode.STORE;
+  }
+}
