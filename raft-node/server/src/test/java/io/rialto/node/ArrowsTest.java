@@ -16,6 +16,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.rialto.machine.Messages;
 import io.rialto.machine.plugin.Contract;
+import io.rialto.node.ingress.Ingress;
 import io.rialto.node.ingress.adapter.PluggedAdapter;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Feature;
@@ -24,12 +25,20 @@ import io.rialto.node.machine.rows.Changes;
 import io.rialto.node.machine.rows.MergedScan;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
+import io.rialto.node.ops.FailStop;
 import io.rialto.node.plugged.MachineOption;
+import io.rialto.node.repair.ProcessRestart;
 import io.rialto.proto.shape.OrderTerms;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.server.RaftServerRpcWithProxy;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
@@ -256,11 +265,40 @@ class ArrowsTest {
     String offline = "io.rialto.node.offline..";
     noClasses()
         .that(not(resideInAnyPackage(offline)))
-        // It tries a new jar on the stopped directory.
-        .and(not(belongToAnyOf(NodeMain.class)))
+        // A start tries a new jar on the stopped directory.
+        .and(not(belongToAnyOf(StartChecks.class, StartException.class)))
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(offline)
+        .check(node);
+  }
+
+  /** Reads sources, to cover the tests of the modules that depend on this one too. */
+  @Test
+  void onlyNodeAssemblesAServingNode() throws IOException {
+    List<String> assemblers = new ArrayList<>();
+    for (String sources : List.of("src", "../tools/src", "../../chaos/system-tests/src")) {
+      try (Stream<Path> files = Files.walk(Path.of(sources))) {
+        for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
+          String code = Files.readString(file);
+          if (code.contains("new " + Ingress.class.getSimpleName() + "(")
+              && (code.contains("RaftNode") || code.contains("InProcessCluster"))) {
+            assemblers.add(file.getFileName().toString());
+          }
+        }
+      }
+    }
+    assertThat(assemblers).containsExactly("Node.java");
+  }
+
+  @Test
+  void onlyNodeMainHaltsOrRestartsTheProcess() {
+    noClasses()
+        .that(not(belongToAnyOf(NodeMain.class, ProcessRestart.class)))
+        .should()
+        .callMethod(FailStop.class, "process")
+        .orShould()
+        .dependOnClassesThat(belongToAnyOf(ProcessRestart.class))
         .check(node);
   }
 

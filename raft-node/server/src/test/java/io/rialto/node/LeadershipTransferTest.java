@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.rialto.node.ingress.TestNode;
-import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.ops.Problem;
 import io.rialto.node.ops.Problem.Cause;
-import io.rialto.node.raft.ServingCluster;
-import io.rialto.node.trading.HostedTrading;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -22,10 +19,8 @@ class LeadershipTransferTest {
 
   @Test
   void aLeaderThatStopsHandsOverUnlessNoQuorumWouldRemain(@TempDir Path work) throws Exception {
-    try (ServingCluster cluster = new ServingCluster(work, NODES.toArray(String[]::new))) {
-      for (String id : NODES) {
-        cluster.start(id, new HostedTrading(MachineLimits.standard()));
-      }
+    try (NodeCluster cluster = new NodeCluster(work, NODES.toArray(String[]::new))) {
+      cluster.startAll();
       cluster.execute(TestNode.add("alice", 1));
       String first = cluster.leader();
       await()
@@ -47,10 +42,8 @@ class LeadershipTransferTest {
   @Test
   void aDamagedLeaderHandsOverToTheVoterWithoutAProblemOfItsOwn(@TempDir Path work)
       throws Exception {
-    try (ServingCluster cluster = new ServingCluster(work, NODES.toArray(String[]::new))) {
-      for (String id : NODES) {
-        cluster.start(id, new HostedTrading(MachineLimits.standard()));
-      }
+    try (NodeCluster cluster = new NodeCluster(work, NODES.toArray(String[]::new))) {
+      cluster.startAll();
       String damaged = cluster.leader();
       String healthy = others(damaged).get(1);
       report(cluster, healthy, Cause.ARCHIVE);
@@ -64,7 +57,7 @@ class LeadershipTransferTest {
     }
   }
 
-  private static void report(ServingCluster cluster, String id, Cause cause) {
+  private static void report(NodeCluster cluster, String id, Cause cause) {
     cluster.node(id).monitor().problems().add(() -> Optional.of(new Problem(cause, "in a test")));
   }
 

@@ -3,8 +3,8 @@ package io.rialto.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
+import io.rialto.node.ingress.TestNode;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.CloseRequest;
 import io.rialto.proto.access.LogInReply;
@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Nobody is locked out for ever who can start a node. */
 @Tag("full")
@@ -27,22 +28,22 @@ class RecoverAccessIT {
   private static final String NEW = "written down this time";
 
   @Test
-  void whoeverForgetsThePasswordStartsNodesWithANewOne() throws IOException {
-    Path directory = NodeProcesses.directory("recover-access");
+  void whoeverForgetsThePasswordStartsNodesWithANewOne(@TempDir Path directory) throws IOException {
     Path file = Files.writeString(directory.resolve("password"), NEW + "\n");
-    try (NodeProcesses nodes = new NodeProcesses(directory, NodeProcesses.NO_ENVIRONMENT)) {
+    try (NodeCluster nodes = new NodeCluster(directory, "n1", "n2", "n3")) {
       nodes.startAll();
-      nodes.awaitAdded("n1", "request-1");
-      closeAs(nodes, FORGOTTEN);
+      nodes.execute(TestNode.add("alice", 1));
+      nodes.awaitReady();
+      CloseRequest close = CloseRequest.newBuilder().setUser("root").setPassword(FORGOTTEN).build();
+      assertThat(calls(nodes).close(close).getCode()).isEqualTo(ResultCode.OK);
       assertThat(logIn(nodes, NEW).getCode()).isEqualTo(ResultCode.WRONG_PASSWORD);
 
-      for (String node : NodeProcesses.IDS) {
-        nodes.process(node).destroyForcibly().onExit().join();
-        nodes.start(node, "--recover-access=" + file);
-      }
+      nodes.stopAll();
+      nodes.addOptions("--recover-access=" + file);
+      nodes.startAll();
 
       await()
-          .atMost(NodeProcesses.PATIENCE)
+          .atMost(TestNode.PATIENCE)
           .pollInterval(Duration.ofMillis(200))
           .ignoreException(StatusRuntimeException.class)
           .until(() -> logIn(nodes, NEW).getCode() == ResultCode.OK);
@@ -50,27 +51,12 @@ class RecoverAccessIT {
     }
   }
 
-  private static void closeAs(NodeProcesses nodes, String password) {
-    ManagedChannel channel = nodes.channel("n1");
-    CloseRequest close = CloseRequest.newBuilder().setUser("root").setPassword(password).build();
-    try {
-      assertThat(calls(channel).close(close).getCode()).isEqualTo(ResultCode.OK);
-    } finally {
-      channel.shutdownNow();
-    }
+  private static LogInReply logIn(NodeCluster nodes, String password) {
+    return calls(nodes)
+        .logIn(LogInRequest.newBuilder().setUser("root").setPassword(password).build());
   }
 
-  private static LogInReply logIn(NodeProcesses nodes, String password) {
-    ManagedChannel channel = nodes.channel("n1");
-    try {
-      return calls(channel)
-          .logIn(LogInRequest.newBuilder().setUser("root").setPassword(password).build());
-    } finally {
-      channel.shutdownNow();
-    }
-  }
-
-  private static AccessGrpc.AccessBlockingStub calls(ManagedChannel channel) {
-    return AccessGrpc.newBlockingStub(channel).withDeadlineAfter(30, TimeUnit.SECONDS);
+  private static AccessGrpc.AccessBlockingStub calls(NodeCluster nodes) {
+    return AccessGrpc.newBlockingStub(nodes.channel("n1")).withDeadlineAfter(30, TimeUnit.SECONDS);
   }
 }

@@ -35,6 +35,11 @@ public final class TestCa {
 
   /** Of a node at this host; its files lie in a folder of that name. */
   public Transport transport(String host) throws Exception {
+    return Transport.secured(NodeCertificates.of(new TlsFolder(issue(host))));
+  }
+
+  /** Writes a folder for {@code --tls}. */
+  public Path issue(String host) throws Exception {
     Path folder = Files.createDirectory(work.resolve(host));
     KeyPair own = pair();
     int type = IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName;
@@ -51,7 +56,7 @@ public final class TestCa {
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(true))));
     Files.copy(
         folder.resolve(TlsFolder.NODES_AUTHORITY), folder.resolve(TlsFolder.CLIENTS_AUTHORITY));
-    return Transport.secured(NodeCertificates.of(new TlsFolder(folder)));
+    return folder;
   }
 
   private static KeyPair pair() throws Exception {

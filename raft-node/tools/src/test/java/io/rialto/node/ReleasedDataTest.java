@@ -7,8 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
-import io.grpc.ManagedChannel;
-import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.Channel;
 import io.rialto.client.sdk.AccessClient;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.RialtoClient;
@@ -19,8 +18,6 @@ import io.rialto.node.backup.BackupMain;
 import io.rialto.node.bootstrap.JoinRecord;
 import io.rialto.node.bootstrap.ReplicaRequester;
 import io.rialto.node.hosting.HostedMachine;
-import io.rialto.node.ingress.Ingress;
-import io.rialto.node.ingress.IngressOptions;
 import io.rialto.node.ingress.admin.MemberProtos;
 import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.Answer;
@@ -36,7 +33,6 @@ import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
-import io.rialto.node.ops.NodeClock;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.plugged.PluggedReply;
@@ -46,20 +42,16 @@ import io.rialto.node.raft.StateView;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.StoreOptions;
 import io.rialto.node.trading.HostedTrading;
-import io.rialto.node.trading.TradingOptions;
-import io.rialto.node.trading.quotes.QuoteKeys;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.LogInRequest;
 import io.rialto.proto.archive.ArchiveGrpc;
 import io.rialto.proto.archive.ArchivePolicy;
 import io.rialto.proto.shape.MachineCalls;
-import io.rialto.proto.shape.SymbolRules;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.tls.NodeCertificates;
 import io.rialto.tls.TlsFolder;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +61,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -103,7 +94,7 @@ class ReleasedDataTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aNodeThatJoinedKeepsAccountsUsersAndMembers(boolean isReplayed) throws Exception {
-    Path directory = ReleasedData.unpack("users.zip", work);
+    Path directory = ReleasedData.unpack("users.zip", work.resolve("n1.2"));
     if (isReplayed) {
       forgetLatestState(directory);
     }
@@ -121,8 +112,9 @@ class ReleasedDataTest {
         assertThat(hex(node.monitor().hashAt(263)))
             .isEqualTo("7b89a4dd4ee5cefc4e33f4b2387dcc83518f0c18638d7c13e6b16fa4d0d54066");
       }
-      assertHoldsAccountsAndUsers(node, membership, 0);
+      assertHoldsAccountsAndUsers(node);
     }
+    assertUsersLogIn(directory);
   }
 
   @Test
@@ -141,8 +133,9 @@ class ReleasedDataTest {
     try (RaftNode node = start(directory, membership, TRADING)) {
       assertThat(hex(node.machine().withMachine(Chassis::applied).hash()))
           .isEqualTo("9d7401f6f81c4631617fc871b1b844c0dbff13948e121048e02a5cccd2bdfe73");
-      assertHoldsAccountsAndUsers(node, membership, identity.life());
+      assertHoldsAccountsAndUsers(node);
     }
+    assertUsersLogIn(directory);
   }
 
   @ParameterizedTest
@@ -234,7 +227,7 @@ class ReleasedDataTest {
   @ParameterizedTest
   @CsvSource({"FORMAT_6, false", "FORMAT_6, true", "FORMAT_7, false", "FORMAT_7, true"})
   void aVoterReadsItsArchive(StoredRelease release, boolean isReplayed) throws Exception {
-    Path directory = release.unpack("voter", work);
+    Path directory = Files.move(release.unpack("voter", work), work.resolve("n1"));
     if (isReplayed) {
       forgetLatestState(directory);
     }
@@ -248,8 +241,8 @@ class ReleasedDataTest {
             .isEqualTo(release.backup.hash());
       }
       assertHoldsAccounts(release, node);
-      assertReadsTheArchive(release, node, membership, 0);
     }
+    assertReadsTheArchive(release, directory);
   }
 
   @ParameterizedTest
@@ -273,8 +266,8 @@ class ReleasedDataTest {
       assertThat(hex(node.machine().withMachine(Chassis::applied).hash()))
           .isEqualTo(release.backup.hash());
       assertHoldsAccounts(release, node);
-      assertReadsTheArchive(release, node, membership, identity.life());
     }
+    assertReadsTheArchive(release, directory);
   }
 
   private static void assertHoldsAccounts(StoredRelease release, RaftNode node) {
@@ -291,17 +284,19 @@ class ReleasedDataTest {
     }
   }
 
-  private void assertReadsTheArchive(
-      StoredRelease release, RaftNode node, Membership membership, long life) throws IOException {
+  private void assertReadsTheArchive(StoredRelease release, Path directory) throws Exception {
     ArchivePolicy moved =
         ArchivePolicy.newBuilder()
             .setTo(release.unpack("archive", work).toString())
             .setAfterMillis(Duration.ofDays(365).toMillis())
             .build();
-    try (Ingress ingress = ingress(node, membership, life)) {
-      assertThat(ingress.archive().state().watermark()).isEqualTo(release.backup.archivedIndex());
+    try (NodeCluster cluster = NodeCluster.of(directory)) {
+      cluster.startAll();
+      String id = cluster.leader();
+      assertThat(cluster.ingress(id).archive().state().watermark())
+          .isEqualTo(release.backup.archivedIndex());
       ClientOptions options =
-          ClientOptions.of(List.of("127.0.0.1:" + ingress.start())).withDeadline(PATIENCE);
+          ClientOptions.of(List.of(cluster.endpoint(id))).withDeadline(PATIENCE);
       try (AccessClient operator = AccessClient.connect(options);
           RialtoClient client = RialtoClient.connect(options)) {
         assertThat(operator.call(ArchiveGrpc.getSetArchiveMethod(), moved).getCode())
@@ -314,6 +309,7 @@ class ReleasedDataTest {
             .contains(">100.00<", ">900.00<")
             .doesNotContain("bob");
       }
+      assertThat(cluster.halts).isEmpty();
     }
   }
 
@@ -378,8 +374,7 @@ class ReleasedDataTest {
     return node;
   }
 
-  private void assertHoldsAccountsAndUsers(RaftNode node, Membership membership, long life)
-      throws IOException {
+  private void assertHoldsAccountsAndUsers(RaftNode node) {
     try (StateView view = node.machine().view()) {
       assertThat(AccountReader.summary(view, "alice").cashCents()).isEqualTo(100_000);
       Summary bob = AccountReader.summary(view, "bob");
@@ -393,44 +388,23 @@ class ReleasedDataTest {
           .containsExactlyInAnyOrder(
               tuple("root", Role.ADMINISTRATOR, false), tuple("alice", Role.TRADER, false));
     }
-    try (Ingress ingress = ingress(node, membership, life)) {
-      ManagedChannel channel =
-          NettyChannelBuilder.forAddress("127.0.0.1", ingress.start()).usePlaintext().build();
-      try {
-        for (String user : List.of("root", "alice")) {
-          await()
-              .atMost(PATIENCE)
-              .pollInSameThread()
-              .untilAsserted(() -> assertThat(logIn(channel, user)).isEqualTo(ResultCode.OK));
-        }
-      } finally {
-        channel.shutdownNow();
+  }
+
+  private static void assertUsersLogIn(Path directory) throws Exception {
+    try (NodeCluster cluster = NodeCluster.of(directory)) {
+      cluster.startAll();
+      Channel channel = cluster.channel(cluster.leader());
+      for (String user : List.of("root", "alice")) {
+        await()
+            .atMost(PATIENCE)
+            .pollInSameThread()
+            .untilAsserted(() -> assertThat(logIn(channel, user)).isEqualTo(ResultCode.OK));
       }
+      assertThat(cluster.halts).isEmpty();
     }
   }
 
-  private Ingress ingress(RaftNode node, Membership membership, long life) {
-    TradingOptions trading = new TradingOptions(List.of(), QuoteKeys.none(), SymbolRules.COURSE);
-    IngressOptions options =
-        new IngressOptions(
-            membership.nodeId(),
-            new InetSocketAddress("127.0.0.1", 0),
-            membership.endpoints(),
-            NodeClock.SYSTEM,
-            life,
-            Transport.plainText(),
-            Optional.empty(),
-            work.resolve("ingress"));
-    return new Ingress(
-        node.machine(),
-        Adapters.of(node.machine(), options, trading),
-        options,
-        node.leader()::stepDown,
-        failStop,
-        List.of());
-  }
-
-  private static ResultCode logIn(ManagedChannel channel, String user) {
+  private static ResultCode logIn(Channel channel, String user) {
     return AccessGrpc.newBlockingStub(channel)
         .withDeadlineAfter(PATIENCE.toSeconds(), SECONDS)
         .logIn(LogInRequest.newBuilder().setUser(user).setPassword("correct horse battery").build())

@@ -8,13 +8,11 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.node.NodeCluster;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.machine.chassis.Keys;
 import io.rialto.node.machine.rows.Table;
-import io.rialto.node.machine.trading.MachineLimits;
-import io.rialto.node.raft.ServingCluster;
 import io.rialto.node.raft.StateView;
-import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.AccessReply;
 import io.rialto.proto.access.ReadLogRequest;
@@ -51,7 +49,7 @@ class ArchiveClusterTest {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private Path work;
-  private ServingCluster cluster;
+  private NodeCluster cluster;
   private long first;
   private long last;
   private String everyones;
@@ -60,10 +58,8 @@ class ArchiveClusterTest {
   @BeforeAll
   void archive(@TempDir Path directory) throws IOException {
     work = directory;
-    cluster = new ServingCluster(work, NODES.toArray(String[]::new));
-    for (String node : NODES) {
-      start(node);
-    }
+    cluster = new NodeCluster(work, NODES.toArray(String[]::new));
+    cluster.startAll();
     first = cluster.execute(TestNode.add("alice", 1)).getLogIndex();
     for (int i = 1; i <= 30; i++) {
       last = cluster.execute(TestNode.add(i % 3 == 0 ? "bob" : "alice", i)).getLogIndex();
@@ -78,10 +74,6 @@ class ArchiveClusterTest {
   void stop() {
     cluster.close();
     assertThat(cluster.halts).isEmpty();
-  }
-
-  private void start(String node) throws IOException {
-    cluster.start(node, new HostedTrading(MachineLimits.standard()));
   }
 
   private RialtoClient client(String node) {
@@ -171,7 +163,7 @@ class ArchiveClusterTest {
         .atMost(PATIENCE)
         .until(() -> cluster.ingress("n1").archive().state().confirmed().size() == 2);
     assertThat(cluster.ingress("n1").archive().state().watermark()).isLessThan(index);
-    start("n3");
+    cluster.start("n3");
     awaitDeleted(index);
 
     Path object = oldestEvents();

@@ -6,12 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.rialto.client.sdk.AccessClient;
 import io.rialto.client.sdk.ClientOptions;
+import io.rialto.node.NodeCluster;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.machine.chassis.Rows;
-import io.rialto.node.machine.trading.MachineLimits;
-import io.rialto.node.raft.ServingCluster;
 import io.rialto.node.raft.StateView;
-import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.archive.ArchiveGrpc;
 import io.rialto.proto.archive.ArchivePolicy;
 import io.rialto.proto.log.LogEntry;
@@ -29,8 +27,8 @@ class RewoundArchiveTest {
 
   @Test
   void theyAreArchivedAndCountAsOlderThanLaterEvents() throws IOException {
-    try (ServingCluster cluster = new ServingCluster(directory, "n1")) {
-      cluster.start("n1", new HostedTrading(MachineLimits.standard()));
+    try (NodeCluster cluster = new NodeCluster(directory, "n1")) {
+      cluster.start("n1");
       cluster.execute(TestNode.add("alice", 1));
       cluster
           .node("n1")
@@ -71,7 +69,7 @@ class RewoundArchiveTest {
     }
   }
 
-  private static long startOf(ServingCluster cluster, long millis) {
+  private static long startOf(NodeCluster cluster, long millis) {
     try (StateView view = cluster.node("n1").machine().view()) {
       return cluster
           .ingress("n1")

@@ -7,11 +7,11 @@ import com.google.protobuf.Message;
 import io.rialto.machine.Context;
 import io.rialto.machine.RowReader;
 import io.rialto.machine.RowWriter;
+import io.rialto.node.NodeCluster;
 import io.rialto.node.ingress.TestClock;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.plugged.BoardProto.Prefix;
-import io.rialto.node.raft.ServingCluster;
 import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.ExecuteRequest;
@@ -75,7 +75,7 @@ class HangingRuleTest {
   @ValueSource(strings = {"Pin", "timePassed"})
   void healthAndStatusNameARuleThatBlocksTheLog(String rule, @TempDir Path directory)
       throws Exception {
-    try (ServingCluster cluster = new ServingCluster(directory, "n1")) {
+    try (NodeCluster cluster = new NodeCluster(directory, "n1")) {
       cluster.start("n1", machine);
       cluster.execute(Edition.pin("a"));
       try {

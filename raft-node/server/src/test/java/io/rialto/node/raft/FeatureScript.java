@@ -188,7 +188,7 @@ final class FeatureScript {
   }
 
   /** Retries get the stored replies, with the fields that format 6 added. */
-  static void assertRetriesAnswered(LoneNode node, long nowMillis) throws Exception {
+  static void assertRetriesAnswered(InProcessCluster node, long nowMillis) throws Exception {
     List<Result> results = node.submit(nowMillis, UNKNOWN, PENDING_BUY).results();
     assertThat(results).allMatch(Result::duplicate);
     assertThat(Figures.in(results.get(0).reply()).detail()).isEqualTo(Detail.UNKNOWN_SYMBOL);

@@ -124,23 +124,23 @@ class FixtureWriter {
   private void writeDirectory(Path fixture, SampleLog log) throws Exception {
     Path directory = work.resolve("node");
     Path killed = work.resolve("killed");
-    Identity.claim(directory, LoneNode.CLUSTER, LoneNode.ID, true);
+    Identity.claim(directory, InProcessCluster.LONE_CLUSTER, InProcessCluster.LONE_ID, true);
     Expectation expected;
-    try (LoneNode node = new LoneNode(directory)) {
+    try (InProcessCluster node = InProcessCluster.lone(directory)) {
       List<Entry> entries = log.entries().subList(0, ENTRIES_IN_DIRECTORY);
       for (Entry entry : entries) {
         node.submit(entry);
       }
       FeatureScript.Log append =
           (stamp, facts, operations) ->
-              node.submit(new Entry(0, 0, LoneNode.ID, stamp, facts, operations));
+              node.submit(new Entry(0, 0, InProcessCluster.LONE_ID, stamp, facts, operations));
       FeatureScript script = new FeatureScript(append, Format7Script.prepare(append));
       Format7Script later = new Format7Script(append, script.beforeSnapshot().logTimeMillis());
       fillUntilSnapshotHas(node, later.beforeSnapshot());
       EntryResult replayed = script.afterSnapshot();
       later.afterSnapshot();
       expected = trade(node, replayed.logTimeMillis());
-      assertThat(node.status().snapshotIndex()).isLessThan(replayed.index());
+      assertThat(node.only().monitor().status().snapshotIndex()).isLessThan(replayed.index());
       Archive.copy(directory.resolve("raft"), killed.resolve("raft"));
     }
     Archive.copy(directory.resolve("live"), killed.resolve("live"));
@@ -149,17 +149,17 @@ class FixtureWriter {
     Archive.pack(killed, fixture.resolve("directory.zip"));
   }
 
-  private static void fillUntilSnapshotHas(LoneNode node, EntryResult entry) {
+  private static void fillUntilSnapshotHas(InProcessCluster node, EntryResult entry) {
     await()
         .atMost(PATIENCE)
         .until(
             () -> {
               node.submit(entry.logTimeMillis());
-              return node.status().snapshotIndex() >= entry.index();
+              return node.only().monitor().status().snapshotIndex() >= entry.index();
             });
   }
 
-  private static Expectation trade(LoneNode node, long now) throws Exception {
+  private static Expectation trade(InProcessCluster node, long now) throws Exception {
     EntryResult last = node.submit(now, new Operation.OpenSession());
     long session = last.results().get(0).reply().session();
     node.submit(now, FixturesTest.deposit(session, 1));
@@ -167,7 +167,9 @@ class FixtureWriter {
       Command add = new Command(CommandKind.ADD, FixturesTest.USER, "", 100, "", 0);
       last = node.submit(now, new Operation.RequestCommand("", "", add));
     }
-    assertThat(node.status().snapshotIndex()).isPositive().isLessThan(last.index());
+    assertThat(node.only().monitor().status().snapshotIndex())
+        .isPositive()
+        .isLessThan(last.index());
     try (StateView view = node.viewAt(last.index())) {
       FeatureScript.assertStored(view);
       Format7Script.assertStored(view);

@@ -110,14 +110,14 @@ class FixturesTest {
     Archive.unpack(version.resolve("directory.zip"), upgrading);
     long index = Expectation.read(version.resolve("directory.properties")).number("index");
     Map<String, String> upgraded;
-    Identity.claim(upgrading, LoneNode.CLUSTER, LoneNode.ID, false);
-    try (LoneNode node = new LoneNode(upgrading);
+    Identity.claim(upgrading, InProcessCluster.LONE_CLUSTER, InProcessCluster.LONE_ID, false);
+    try (InProcessCluster node = InProcessCluster.lone(upgrading);
         StateView view = node.viewAt(index)) {
       upgraded = Expectation.of(view).figures();
       copyWithoutLiveState(upgrading, killed);
     }
-    Identity.claim(killed, LoneNode.CLUSTER, LoneNode.ID, false);
-    try (LoneNode node = new LoneNode(killed);
+    Identity.claim(killed, InProcessCluster.LONE_CLUSTER, InProcessCluster.LONE_ID, false);
+    try (InProcessCluster node = InProcessCluster.lone(killed);
         StateView view = node.viewAt(index)) {
       assertThat(Expectation.of(view).figures()).isEqualTo(upgraded);
     }
@@ -140,8 +140,8 @@ class FixturesTest {
   private void assertGoesOn(Expectation expected) throws Exception {
     boolean hasScript = expected.figures().containsKey("form") && expected.number("form") >= 6;
     boolean hasFormat7 = hasScript && expected.number("form") >= 7;
-    Identity.claim(work, LoneNode.CLUSTER, LoneNode.ID, false);
-    try (LoneNode node = new LoneNode(work)) {
+    Identity.claim(work, InProcessCluster.LONE_CLUSTER, InProcessCluster.LONE_ID, false);
+    try (InProcessCluster node = InProcessCluster.lone(work)) {
       try (StateView view = node.viewAt(expected.number("index"))) {
         Map<String, String> found = Expectation.of(view).figures();
         Map<String, String> wanted = expected.comparable();
@@ -170,7 +170,7 @@ class FixturesTest {
       if (hasFormat7) {
         Format7Script.assertRepeatsAnswered(node, now);
       }
-      assertThat(node.halts).isEmpty();
+      assertThat(node.halts()).isEmpty();
     }
   }
 
@@ -193,7 +193,7 @@ class FixturesTest {
     return new Operation.SessionCommand(session, sequence, 1, 0, "", add);
   }
 
-  static long cash(LoneNode node, long index) throws Exception {
+  static long cash(InProcessCluster node, long index) throws Exception {
     try (StateView view = node.viewAt(index)) {
       return AccountReader.summary(view, USER).cashCents();
     }

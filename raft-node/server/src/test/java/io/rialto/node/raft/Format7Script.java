@@ -139,7 +139,7 @@ final class Format7Script {
   }
 
   /** A repeated client id gets the stored order or transfer, and a halt still holds. */
-  static void assertRepeatsAnswered(LoneNode node, long nowMillis) throws Exception {
+  static void assertRepeatsAnswered(InProcessCluster node, long nowMillis) throws Exception {
     List<CallReply> replies =
         node.submit(nowMillis, DEPOSIT, BUY, BID, STOP).results().stream()
             .map(result -> (CallReply) result.reply().body())

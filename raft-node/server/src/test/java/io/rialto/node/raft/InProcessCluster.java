@@ -3,16 +3,21 @@ package io.rialto.node.raft;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.awaitility.Awaitility.await;
 
+import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import io.rialto.node.FreePorts;
+import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Quote;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.raft.RaftSettings.UpkeepSettings;
+import io.rialto.node.raft.apply.EntryEncoder;
 import io.rialto.node.store.StoreOptions;
 import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.log.LogEntry;
@@ -33,13 +38,35 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.ExitUtils;
 
-/** Three real engines on loopback in one process, with their directories below one folder. */
+/**
+ * Three real engines on loopback in one process, with their directories below one folder, or a lone
+ * one. They have no sequencer and no client port, so the test writes every entry.
+ */
 public final class InProcessCluster implements AutoCloseable {
   public static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  private final Path directory;
+  public static final String LONE_CLUSTER = "lone";
+  static final String LONE_ID = "n1";
+
+  /** Snapshots often, in short files, and keeps no log behind them. */
+  private static final RaftSettings LONE_SETTINGS =
+      new RaftSettings(
+          Duration.ofMillis(300),
+          Duration.ofMillis(600),
+          0,
+          2_048,
+          UpkeepSettings.standard().withSnapshotEntries(40));
+
+  private static final MachineLimits LONE_LIMITS = new MachineLimits(100, 24, 30, 2, 0, 1_000);
+
+  private final String clusterId;
+  private final Function<String, Path> directories;
+  private final Supplier<HostedMachine> machines;
   private final RaftSettings settings;
   private final List<Member> members = new ArrayList<>();
   private final Map<String, RaftNode> nodes = new ConcurrentSkipListMap<>();
@@ -49,7 +76,7 @@ public final class InProcessCluster implements AutoCloseable {
   private final Collection<String> readReplicas = new ConcurrentLinkedQueue<>();
   private volatile String corrupted = "";
   private volatile long heldFrom;
-  private final Collection<String> halts = new ConcurrentLinkedQueue<>();
+  private final Collection<String> halts;
 
   public InProcessCluster(Path directory, RaftSettings settings) throws IOException {
     this(directory, settings, settings, List.of("n1", "n2", "n3"));
@@ -69,7 +96,10 @@ public final class InProcessCluster implements AutoCloseable {
 
   private InProcessCluster(
       Path directory, RaftSettings settings, RaftSettings initial, List<String> started) {
-    this.directory = directory;
+    clusterId = "test";
+    directories = directory::resolve;
+    machines = () -> new HostedTrading(MachineLimits.standard());
+    halts = new ConcurrentLinkedQueue<>();
     this.settings = settings;
     for (String id : List.of("n1", "n2", "n3")) {
       members.add(member(id));
@@ -77,6 +107,62 @@ public final class InProcessCluster implements AutoCloseable {
     for (String id : started) {
       start(id, initial);
     }
+  }
+
+  private InProcessCluster(
+      Path data, Collection<String> halts, RaftSettings settings, HostedMachine machine) {
+    ExitUtils.disableSystemExit();
+    clusterId = LONE_CLUSTER;
+    directories = id -> data;
+    machines = () -> machine;
+    this.halts = halts;
+    this.settings = settings;
+    members.add(member(LONE_ID));
+    start(LONE_ID);
+    leader();
+  }
+
+  /** A cluster of one node on this data directory, once it leads. */
+  static InProcessCluster lone(Path data) {
+    return lone(data, new ConcurrentLinkedQueue<>());
+  }
+
+  /** With halts that can be seen although the node does not start. */
+  static InProcessCluster lone(Path data, Collection<String> halts) {
+    return new InProcessCluster(data, halts, LONE_SETTINGS, new HostedTrading(LONE_LIMITS));
+  }
+
+  public static InProcessCluster lone(Path data, RaftSettings settings, HostedMachine machine) {
+    return new InProcessCluster(data, new ConcurrentLinkedQueue<>(), settings, machine);
+  }
+
+  /** The node of a cluster of one. */
+  public RaftNode only() {
+    return Iterables.getOnlyElement(nodes.values());
+  }
+
+  /** Puts operations into a lone node's log, as an entry of their own. */
+  EntryResult submit(long stampMillis, Operation... operations) throws Exception {
+    return submit(new Entry(0, 0, LONE_ID, stampMillis, List.of(), List.of(operations)));
+  }
+
+  /** Puts the entry's content into the log; index and term are the engine's. */
+  EntryResult submit(Entry entry) throws Exception {
+    long rowForm;
+    try (StateView view = only().machine().view()) {
+      rowForm = Math.max(Rows.formOf(view), entry.rowForm());
+    }
+    return submit(EntryEncoder.encode(entry, rowForm)).get(PATIENCE.toSeconds(), SECONDS);
+  }
+
+  CompletableFuture<EntryResult> submit(LogEntry entry) {
+    return only().machine().submit(entry);
+  }
+
+  /** What the node holds, once it has applied the entry. */
+  StateView viewAt(long index) throws Exception {
+    only().machine().whenApplied(index).get(PATIENCE.toSeconds(), SECONDS);
+    return only().machine().view();
   }
 
   public static RaftServer.Division division(RaftNode node) throws IOException {
@@ -109,11 +195,11 @@ public final class InProcessCluster implements AutoCloseable {
     try {
       RaftNode node =
           new RaftNode(
-              directory.resolve(id),
+              directories.apply(id),
               memberships.compute(id, (same, earlier) -> membership(id)),
               nodeSettings,
               StoreOptions.standard(),
-              new HostedTrading(MachineLimits.standard()),
+              machines.get(),
               (code, reason, cause) -> halts.add(id + ": " + code + " " + reason + " " + cause),
               entry -> onItsWay(id, entry));
       // What the service ports of real nodes carry.
@@ -129,11 +215,11 @@ public final class InProcessCluster implements AutoCloseable {
 
   private Membership membership(String id) {
     if (readReplicas.contains(id)) {
-      return Membership.ofReadReplica("test", newcomers.get(id), members);
+      return Membership.ofReadReplica(clusterId, newcomers.get(id), members);
     }
     return newcomers.containsKey(id)
-        ? Membership.ofNewcomer("test", newcomers.get(id), members)
-        : new Membership("test", id, members);
+        ? Membership.ofNewcomer(clusterId, newcomers.get(id), members)
+        : new Membership(clusterId, id, members);
   }
 
   /** From now on the node's machine gets other money than the log says. */
@@ -232,7 +318,7 @@ public final class InProcessCluster implements AutoCloseable {
   }
 
   public Path directoryOf(String id) {
-    return directory.resolve(id);
+    return directories.apply(id);
   }
 
   public RaftNode node(String id) {

@@ -97,7 +97,7 @@ class NewerFormatsTest {
   void anEntryOfAnotherRevisionIsRefusedByTheNodeAndByReplay(@TempDir Path scratch)
       throws IOException {
     String reason = "has revision " + (Rows.REVISION + 1);
-    try (LoneNode node = new LoneNode(work, halts)) {
+    try (InProcessCluster node = InProcessCluster.lone(work, halts)) {
       var unused =
           node.submit(
               LogEntry.newBuilder()
@@ -106,7 +106,7 @@ class NewerFormatsTest {
                   .build());
       await().atMost(Duration.ofMinutes(1)).until(() -> !halts.isEmpty());
     }
-    assertThat(halts).first().asString().startsWith("IDENTITY entry").contains(reason);
+    assertThat(halts).first().asString().startsWith("n1: IDENTITY entry").contains(reason);
 
     History history = NodeDisk.read(work, scratch).orElseThrow().history();
     assertThatThrownBy(
@@ -117,7 +117,8 @@ class NewerFormatsTest {
   }
 
   private void assertRefused(String reason) {
-    assertThatThrownBy(() -> new LoneNode(work, halts).close()).isInstanceOf(Exception.class);
+    assertThatThrownBy(() -> InProcessCluster.lone(work, halts).close())
+        .isInstanceOf(Exception.class);
     assertThat(halts).anySatisfy(halt -> assertThat(halt).contains(reason));
   }
 

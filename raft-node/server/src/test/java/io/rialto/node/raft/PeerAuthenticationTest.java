@@ -13,18 +13,19 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.rialto.node.TestCa;
 import io.rialto.node.bootstrap.JoinRecord;
+import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Origin;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.RaftSettings.UpkeepSettings;
+import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.cluster.IntroduceRequest;
 import io.rialto.proto.cluster.MembershipGrpc;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -58,9 +59,10 @@ class PeerAuthenticationTest {
     RaftSettings settings =
         new RaftSettings(
             timeout, timeout.multipliedBy(2), 0, 2_048, UpkeepSettings.standard(), node);
-    try (LoneNode lone =
-        new LoneNode(work.resolve("data"), new ConcurrentLinkedQueue<>(), settings)) {
-      String port = lone.division().getPeer().getAddress();
+    try (InProcessCluster lone =
+        InProcessCluster.lone(
+            work.resolve("data"), settings, new HostedTrading(MachineLimits.standard()))) {
+      String port = lone.only().division().getPeer().getAddress();
 
       assertThat(call(node, port)).isEqualTo(Status.Code.UNIMPLEMENTED);
       assertThat(call(ca.transport("proxy.example"), port)).isEqualTo(Status.Code.UNIMPLEMENTED);

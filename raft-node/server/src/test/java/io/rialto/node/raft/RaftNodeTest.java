@@ -68,7 +68,7 @@ class RaftNodeTest {
   @Tag("P7")
   @Test
   void anOversizedEntryIsRefusedAndTheLeaderStays() throws Exception {
-    try (LoneNode node = new LoneNode(directory)) {
+    try (InProcessCluster node = InProcessCluster.lone(directory)) {
       long term = node.submit(1).term();
       Entry oversized = new Entry(0, 0, "n".repeat(1_500_000), 2, List.of(), List.of());
 
@@ -86,21 +86,22 @@ class RaftNodeTest {
 
   @Test
   void aRaftClientCanNeitherSubmitAnEntryNorChangeTheConfiguration() throws Exception {
-    try (LoneNode node = new LoneNode(directory);
+    try (InProcessCluster node = InProcessCluster.lone(directory);
         RaftClient client =
             RaftClient.newBuilder()
                 .setProperties(new RaftProperties())
                 .setRaftGroup(
                     RaftGroup.valueOf(
-                        StoredReplica.groupId(LoneNode.CLUSTER),
+                        StoredReplica.groupId(InProcessCluster.LONE_CLUSTER),
                         RaftPeer.newBuilder()
-                            .setId(LoneNode.ID)
-                            .setAddress(node.division().getPeer().getAddress())
+                            .setId(InProcessCluster.LONE_ID)
+                            .setAddress(node.only().division().getPeer().getAddress())
                             .build()))
                 .setRetryPolicy(RetryPolicies.noRetry())
                 .build()) {
       long index = node.submit(1).index();
-      RaftPeer changed = RaftPeer.newBuilder(node.division().getPeer()).setPriority(1).build();
+      RaftPeer changed =
+          RaftPeer.newBuilder(node.only().division().getPeer()).setPriority(1).build();
 
       assertThatThrownBy(() -> client.io().send(Message.valueOf("no entry")))
           .hasStackTraceContaining("UNIMPLEMENTED");
@@ -108,18 +109,18 @@ class RaftNodeTest {
           .hasStackTraceContaining("UNIMPLEMENTED");
 
       assertThat(node.submit(2).index()).isEqualTo(index + 1);
-      assertThat(node.halts).isEmpty();
+      assertThat(node.halts()).isEmpty();
     }
   }
 
   @Tag("P7")
   @Test
   void aNodeHaltsWhenRatisClosesUnasked() throws Exception {
-    try (LoneNode node = new LoneNode(directory)) {
-      node.division().close();
+    try (InProcessCluster node = InProcessCluster.lone(directory)) {
+      node.only().division().close();
 
-      await().until(() -> !node.halts.isEmpty());
-      assertThat(node.halts).first().asString().startsWith(ExitCode.ENGINE.toString());
+      await().until(() -> !node.halts().isEmpty());
+      assertThat(node.halts()).first().asString().startsWith("n1: " + ExitCode.ENGINE);
     }
   }
 
@@ -162,10 +163,10 @@ class RaftNodeTest {
 
   @Test
   void notEvenForceRemovesTheOnlyMember() throws Exception {
-    try (LoneNode node = new LoneNode(directory)) {
-      Removal removal = node.members().checkRemoval(LoneNode.ID, true).get();
+    try (InProcessCluster node = InProcessCluster.lone(directory)) {
+      Removal removal = node.only().members().checkRemoval(InProcessCluster.LONE_ID, true).get();
 
-      assertThatThrownBy(() -> node.members().remove(removal).get())
+      assertThatThrownBy(() -> node.only().members().remove(removal).get())
           .hasMessageContaining("is the only member");
     }
   }

@@ -5,11 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.node.NodeCluster;
 import io.rialto.node.ingress.TestNode;
-import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.offline.TestDisk;
-import io.rialto.node.raft.ServingCluster;
-import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.archive.ArchiveGrpc;
 import io.rialto.proto.archive.ArchivePolicy;
 import io.rialto.proto.trading.ResultCode;
@@ -32,8 +30,8 @@ class ArchivedBackupTest {
 
   @Test
   void aBackupWhoseArchivedObjectIsGoneFailsVerification() throws IOException {
-    try (ServingCluster cluster = new ServingCluster(work, "n1")) {
-      cluster.start("n1", new HostedTrading(MachineLimits.standard()));
+    try (NodeCluster cluster = new NodeCluster(work, "n1")) {
+      cluster.start("n1");
       long added = cluster.execute(TestNode.add("alice", 1)).getLogIndex();
       startArchiving(cluster.endpoint("n1"));
       await()

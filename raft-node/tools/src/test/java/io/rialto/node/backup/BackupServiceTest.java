@@ -4,44 +4,23 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.rialto.node.Adapters;
-import io.rialto.node.FreePorts;
 import io.rialto.node.InMemoryTempDir;
+import io.rialto.node.NodeCluster;
 import io.rialto.node.ReleasedData;
-import io.rialto.node.bootstrap.Bootstrap;
-import io.rialto.node.host.HostReader;
-import io.rialto.node.ingress.Ingress;
-import io.rialto.node.ingress.IngressOptions;
-import io.rialto.node.ingress.admin.ClusterService;
 import io.rialto.node.machine.chassis.Chassis;
-import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Identity;
-import io.rialto.node.ops.Member;
-import io.rialto.node.ops.Membership;
-import io.rialto.node.ops.NodeClock;
-import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.RaftNode;
-import io.rialto.node.raft.RaftSettings;
 import io.rialto.node.store.Directories;
-import io.rialto.node.store.StoreOptions;
-import io.rialto.node.trading.TradingOptions;
-import io.rialto.node.trading.quotes.QuoteKeys;
-import io.rialto.proto.shape.SymbolRules;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -58,14 +37,13 @@ import picocli.CommandLine;
 @Tag("full")
 class BackupServiceTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
-  private static final Collection<String> HALTS = new ConcurrentLinkedQueue<>();
 
   @TempDir(factory = InMemoryTempDir.class)
   static Path work;
 
   private static Path released;
   private static RaftNode node;
-  private static Ingress ingress;
+  private static NodeCluster cluster;
   private static String endpoint;
 
   private final StringWriter output = new StringWriter();
@@ -77,48 +55,10 @@ class BackupServiceTest {
         .fill(new TestFolder(released).restoration(), Moment.LATEST);
     Path directory = work.resolve("data/n1.2");
     Identity identity = Identity.in(directory).orElseThrow();
-    int port = FreePorts.next();
-    endpoint = "127.0.0.1:" + port;
-    Member self =
-        new Member(
-            identity.nodeId(),
-            new Member.Address("127.0.0.1", FreePorts.next()),
-            new Member.Address("127.0.0.1", port));
-    Membership membership = new Membership(identity.clusterId(), self.id(), List.of(self));
-    FailStop failStop = (code, reason, cause) -> HALTS.add(code + " " + reason + " " + cause);
-    node =
-        new RaftNode(
-            directory,
-            membership,
-            RaftSettings.standard(),
-            StoreOptions.standard(),
-            RecordedCluster.TRADING,
-            failStop,
-            UnaryOperator.identity());
-    Bootstrap bootstrap = new Bootstrap(membership, Set.of(), Transport.plainText());
-    ClusterService cluster =
-        new ClusterService(node, membership, bootstrap, () -> null, new HostReader(directory));
-    TradingOptions trading = new TradingOptions(List.of(), QuoteKeys.none(), SymbolRules.COURSE);
-    IngressOptions options =
-        new IngressOptions(
-            self.id(),
-            new InetSocketAddress("127.0.0.1", port),
-            membership.endpoints(),
-            NodeClock.SYSTEM,
-            identity.life());
-    ingress =
-        new Ingress(
-            node.machine(),
-            Adapters.of(node.machine(), options, trading),
-            options,
-            node.leader()::stepDown,
-            failStop,
-            List.of(cluster));
-    cluster.serves(ingress);
-    cluster.serves(ingress);
-    node.start();
-    ingress.start();
-    bootstrap.started(() -> false);
+    cluster = NodeCluster.of(directory);
+    cluster.start(identity.nodeId(), RecordedCluster.TRADING);
+    node = cluster.node(identity.nodeId());
+    endpoint = cluster.endpoint(identity.nodeId());
     await()
         .atMost(PATIENCE)
         .until(
@@ -129,9 +69,8 @@ class BackupServiceTest {
 
   @AfterAll
   static void stop() throws Exception {
-    ingress.close();
-    node.close();
-    assertThat(HALTS).isEmpty();
+    cluster.close();
+    assertThat(cluster.halts).isEmpty();
   }
 
   private int run(Map<String, String> environment, Path folder, String... options) {

@@ -7,9 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.rialto.client.sdk.ClientOptions;
+import io.rialto.node.NodeCluster;
+import io.rialto.node.ops.Identity;
 import io.rialto.node.plugged.Edition;
 import io.rialto.node.plugged.Plugged;
-import io.rialto.node.raft.ServingCluster;
+import io.rialto.node.raft.InProcessCluster;
+import io.rialto.node.raft.RaftSettings;
 import io.rialto.proto.log.ClusterLife;
 import io.rialto.proto.log.LogEntry;
 import java.io.IOException;
@@ -33,16 +36,23 @@ class ChangedJarBackupTest {
 
   @Test
   void backupsGoOnAfterACleanStopAndNameTheJar() throws Exception {
-    try (ServingCluster cluster = new ServingCluster(directory, "n1")) {
-      cluster.start(
-          "n1",
-          FIRST,
-          LogEntry.newBuilder()
-              .setFormatVersion(2)
-              .setLife(ClusterLife.newBuilder().setId(7).setFirstSession(1L << 40))
-              .setMachine("board")
-              .setMachineVersion(1)
-              .build());
+    Path data = directory.resolve("n1");
+    Identity.claim(data, InProcessCluster.LONE_CLUSTER, "n1", true);
+    try (InProcessCluster format5 = InProcessCluster.lone(data, RaftSettings.standard(), FIRST)) {
+      format5
+          .only()
+          .machine()
+          .submit(
+              LogEntry.newBuilder()
+                  .setFormatVersion(2)
+                  .setLife(ClusterLife.newBuilder().setId(7).setFirstSession(1L << 40))
+                  .setMachine("board")
+                  .setMachineVersion(1)
+                  .build())
+          .join();
+    }
+    try (NodeCluster cluster = NodeCluster.of(data)) {
+      cluster.start("n1", FIRST);
       backUp(cluster, FIRST);
       cluster.execute(pin("old sale"));
       cluster.stop("n1");
@@ -58,7 +68,7 @@ class ChangedJarBackupTest {
     }
   }
 
-  private void backUp(ServingCluster cluster, Plugged machine) throws IOException {
+  private void backUp(NodeCluster cluster, Plugged machine) throws IOException {
     await().atMost(PATIENCE).until(() -> cluster.node("n1").monitor().ready());
     try (Nodes nodes = new Nodes(ClientOptions.of(List.of(cluster.endpoint("n1"))))) {
       BackupFolder folder = new BackupFolder(directory.resolve("backup"));

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.rialto.client.sdk.ClientOptions;
+import io.rialto.node.NodeCluster;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Rows;
-import io.rialto.node.raft.ServingCluster;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.trading.Reply;
 import java.io.IOException;
@@ -32,7 +32,7 @@ class WrongTimeBackupTest {
   @Test
   void noBackupIsPrunedAndNoTimeSilentlyOmitsCommands() throws IOException {
     TestFolder folder = new TestFolder(directory.resolve("backup"));
-    try (ServingCluster cluster = new ServingCluster(directory, "n1")) {
+    try (NodeCluster cluster = new NodeCluster(directory, "n1")) {
       cluster.start("n1", RecordedCluster.TRADING);
       deposit(cluster);
       backUp(cluster, folder, Duration.ZERO);
@@ -78,11 +78,11 @@ class WrongTimeBackupTest {
     return new Moment(Long.MAX_VALUE, millis);
   }
 
-  private static Reply deposit(ServingCluster cluster) {
+  private static Reply deposit(NodeCluster cluster) {
     return cluster.execute(TestNode.add("alice", 1));
   }
 
-  private static void backUp(ServingCluster cluster, TestFolder folder, Duration clockError)
+  private static void backUp(NodeCluster cluster, TestFolder folder, Duration clockError)
       throws IOException {
     await().atMost(PATIENCE).until(() -> cluster.node("n1").monitor().ready());
     try (Nodes nodes = new Nodes(ClientOptions.of(List.of(cluster.endpoint("n1"))))) {

@@ -28,13 +28,13 @@ import io.rialto.client.sdk.AccessClient;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.Commands;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.node.NodeCluster;
 import io.rialto.node.access.Token;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.ingress.TestStream;
 import io.rialto.node.ingress.policy.Policy.Audience;
 import io.rialto.node.machine.trading.TestCallRules;
 import io.rialto.node.ops.NodeClock;
-import io.rialto.node.raft.ServingCluster;
 import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.access.ApiKey;
 import io.rialto.proto.access.ApiKeysGrpc;
@@ -83,14 +83,14 @@ import org.junit.jupiter.api.io.TempDir;
 class ApiKeysTest {
   private static final HostedTrading TRADING = new HostedTrading(TestCallRules.TRADING);
 
-  private static ServingCluster cluster;
+  private static NodeCluster cluster;
   private static ManagedChannel connection;
   private static Callers callers;
   private static Channel alice;
 
   @BeforeAll
   static void start(@TempDir Path directory) throws IOException {
-    cluster = new ServingCluster(directory, "n1");
+    cluster = new NodeCluster(directory, "n1");
     cluster.start("n1", TRADING);
     cluster.execute(add("alice", 1));
     // A small window keeps a scan open while it is not read.

@@ -16,14 +16,11 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.rialto.node.NodeCluster;
 import io.rialto.node.TestCa;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.machine.chassis.Operation;
-import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.ops.Transport;
-import io.rialto.node.raft.ServingCluster;
-import io.rialto.node.trading.HostedTrading;
-import io.rialto.node.trading.quotes.QuoteKeys;
 import io.rialto.node.trading.quotes.ScriptedQuoteProxy;
 import io.rialto.proto.access.ListUsersRequest;
 import io.rialto.proto.access.PutUserRequest;
@@ -77,7 +74,7 @@ class EveryRpcPropertyTest {
   @TempDir private Path work;
   private final List<ManagedChannel> connections = new ArrayList<>();
   private ScriptedQuoteProxy proxy;
-  private ServingCluster cluster;
+  private NodeCluster cluster;
   private Channel leader;
   private Channel follower;
   private long heapBeforeNodes;
@@ -89,16 +86,10 @@ class EveryRpcPropertyTest {
     proxy = new ScriptedQuoteProxy("key1", transport);
     Path keys = work.resolve("quote-keys");
     proxy.writeKeys(keys);
-    cluster =
-        new ServingCluster(
-            work,
-            transport,
-            List.of(proxy.endpoint()),
-            QuoteKeys.ofFile(keys),
-            NODES.toArray(String[]::new));
-    for (String id : NODES) {
-      cluster.start(id, new HostedTrading(MachineLimits.standard()));
-    }
+    cluster = new NodeCluster(work, NODES.toArray(String[]::new));
+    cluster.useTls(work.resolve("127.0.0.1"));
+    cluster.addOptions("--quote-proxy=" + proxy.endpoint(), "--quote-keys=" + keys);
+    cluster.startAll();
     assertThat(cluster.execute(TestNode.add("alice", 1_000_00)).getCode()).isEqualTo(ResultCode.OK);
     String leading = cluster.leader();
     leader = connect(leading);

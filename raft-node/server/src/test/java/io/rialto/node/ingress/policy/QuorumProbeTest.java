@@ -7,14 +7,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
+import io.rialto.node.NodeCluster;
 import io.rialto.node.TestCa;
 import io.rialto.node.ingress.TestNode;
-import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.ops.QuorumProbe;
-import io.rialto.node.ops.Transport;
-import io.rialto.node.raft.ServingCluster;
-import io.rialto.node.trading.HostedTrading;
-import io.rialto.node.trading.quotes.QuoteKeys;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummaryReply;
 import io.rialto.tls.TlsFolder;
@@ -31,17 +27,16 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class QuorumProbeTest {
   @TempDir private Path work;
-  private ServingCluster cluster;
+  private NodeCluster cluster;
   private String leader;
   private String follower;
   private ManagedChannel stranger;
 
   @BeforeEach
   void start() throws Exception {
-    Transport transport = new TestCa(work).transport("127.0.0.1");
-    cluster = new ServingCluster(work, transport, List.of(), QuoteKeys.none(), "n1", "n2");
-    cluster.start("n1", new HostedTrading(MachineLimits.standard()));
-    cluster.start("n2", new HostedTrading(MachineLimits.standard()));
+    cluster = new NodeCluster(work, "n1", "n2");
+    cluster.useTls(new TestCa(work).issue("127.0.0.1"));
+    cluster.startAll();
     assertThat(cluster.execute(TestNode.add("nobody", 1)).getCode()).isEqualTo(ResultCode.OK);
     leader = cluster.leader();
     follower = leader.equals("n1") ? "n2" : "n1";

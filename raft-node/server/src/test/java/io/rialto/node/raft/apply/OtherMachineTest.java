@@ -3,9 +3,9 @@ package io.rialto.node.raft.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.rialto.node.NodeCluster;
 import io.rialto.node.plugged.Board;
 import io.rialto.node.plugged.Edition;
-import io.rialto.node.raft.ServingCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -19,7 +19,7 @@ class OtherMachineTest {
   @Test
   void aNodeWithTooOldAStateMachineHaltsWithoutAStackTrace(@TempDir Path directory)
       throws IOException {
-    try (ServingCluster cluster = new ServingCluster(directory, "n1")) {
+    try (NodeCluster cluster = new NodeCluster(directory, "n1")) {
       cluster.start("n1", Board.plugged(2));
       cluster.execute(Edition.pin("a"));
       cluster.stop("n1");

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.rialto.node.NodeCluster;
 import io.rialto.node.backup.BackupMain;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.offline.History;
@@ -15,7 +16,6 @@ import io.rialto.node.offline.TestDisk;
 import io.rialto.node.plugged.BoardProto.Notes;
 import io.rialto.node.plugged.Edition;
 import io.rialto.node.plugged.Plugged;
-import io.rialto.node.raft.ServingCluster;
 import io.rialto.node.store.Directories;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.Reply;
@@ -39,7 +39,7 @@ class TakeoverTest {
 
   @Test
   void nothingAcknowledgedIsUndoneAndEveryReplayAgrees() throws Exception {
-    try (ServingCluster cluster = new ServingCluster(directory, "n1", "n2", "n3")) {
+    try (NodeCluster cluster = new NodeCluster(directory, "n1", "n2", "n3")) {
       for (String id : IDS) {
         cluster.start(id, Plugged.of(FIRST));
       }
@@ -100,7 +100,7 @@ class TakeoverTest {
     }
   }
 
-  private void aDamagedJarInTheBackupIsRefusedAndFetchedAgain(ServingCluster cluster)
+  private void aDamagedJarInTheBackupIsRefusedAndFetchedAgain(NodeCluster cluster)
       throws IOException {
     Path backup = directory.resolve("backup");
     Path kept = Files.write(backup.resolve("files/" + TIGHTER.digest()), FIRST.bytes());
@@ -123,7 +123,7 @@ class TakeoverTest {
   }
 
   /** Nobody names a jar. */
-  private void backUp(ServingCluster cluster) {
+  private void backUp(NodeCluster cluster) {
     await()
         .atMost(PATIENCE)
         .until(() -> IDS.stream().allMatch(id -> cluster.node(id).monitor().ready()));
