@@ -43,29 +43,10 @@ public final class BuiltPrograms {
     }
   }
 
-  /** The launcher's, but for nodes a fuller one if the server's tests have listed its classes. */
+  /** The launcher's. CI starts so many nodes that it pays to record a fuller one for them. */
   private static Path archives() throws IOException, InterruptedException {
     Path launchers = LinkedCheckout.archivesOfThisJava();
-    Path jar = root().resolve("raft-node/server/target/raft-node.jar");
-    Path classes = jar.resolveSibling("node-for-tests-" + Runtime.version() + ".classlist");
-    if (classes.toFile().lastModified() <= jar.toFile().lastModified()) {
-      return launchers;
-    }
-    Path folder = Files.createTempDirectory(launchers.getParent(), "linked-");
-    dump(classes, folder.resolve("raft-node.jsa"));
-    for (String name : List.of("console.jsa", "quote-proxy.jsa", "rialto.jsa")) {
-      Files.createSymbolicLink(folder.resolve(name), launchers.resolve(name));
-    }
-    return folder;
-  }
-
-  /** An archive fits only the jar files that it was made of, and no copy of them. */
-  private static void dump(Path classes, Path archive) throws IOException, InterruptedException {
-    java(
-        "raft-node",
-        "-Xshare:dump",
-        "-XX:SharedClassListFile=" + classes,
-        "-XX:SharedArchiveFile=" + archive);
+    return everythingIsInstalled() ? NodeArchive.addTo(launchers) : launchers;
   }
 
   /** Runs this Java with a program's class path and flags; returns its output if it succeeds. */

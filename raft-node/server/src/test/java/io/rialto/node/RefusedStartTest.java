@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rialto.node.ops.ExitCode;
+import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 class RefusedStartTest {
   @TempDir Path directory;
+  private String classPath = System.getProperty("java.class.path");
 
   private record End(int exitCode, List<String> lines) {
     String lastLine() {
@@ -39,7 +41,7 @@ class RefusedStartTest {
                 "-Xmx128m",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                System.getProperty("java.class.path"),
+                classPath,
                 NodeMain.class.getName(),
                 "--id=n1",
                 "--bootstrap"));
@@ -52,7 +54,7 @@ class RefusedStartTest {
     Process process =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     try {
-      assertThat(process.waitFor(NodeProcesses.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+      assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
     } finally {
       process.destroyForcibly().waitFor();
     }
@@ -99,6 +101,21 @@ class RefusedStartTest {
 
     assertThat(end.exitCode()).isEqualTo(ExitCode.STORE.number());
     assertThat(end.lastLine()).contains("(STORE): ", file.toString());
+  }
+
+  /** The check is in RaftNode's constructor, so it covers every way to start a node. */
+  @Tag("P1")
+  @Test
+  void aNodeRefusesToStartIfUnpatchedRatisComesFirstOnTheClassPath() throws Exception {
+    Path released = ReleasedData.unpatchedRatis();
+    assertThat(released).exists();
+    classPath = released + File.pathSeparator + classPath;
+
+    End end = start("--data=" + directory.resolve("data"), alone());
+
+    assertThat(end.exitCode()).isEqualTo(ExitCode.ENGINE.number());
+    assertThat(end.lines())
+        .anyMatch(line -> line.contains(released.getFileName() + " lacks a safety patch"));
   }
 
   @Test

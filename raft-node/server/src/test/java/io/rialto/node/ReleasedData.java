@@ -1,21 +1,34 @@
 package io.rialto.node;
 
 import io.rialto.node.raft.Archive;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /** The files that a release wrote, by default 9b0dc7b; a README beside them says how. */
 public final class ReleasedData {
+  /** Valid in each module that uses the server's test support. */
+  public static final Path FOLDER =
+      Path.of("../../raft-node/server/src/test/resources/released").toAbsolutePath().normalize();
+
   private ReleasedData() {}
+
+  /** Ratis' server as released. Maven keeps it beside the other Ratis artifacts. */
+  public static Path unpatchedRatis() {
+    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        .filter(entry -> entry.contains("ratis-grpc"))
+        .map(entry -> Path.of(entry.replace("ratis-grpc", "ratis-server")))
+        .findAny()
+        .orElseThrow();
+  }
 
   public static Path file(String name) throws IOException {
     return file("9b0dc7b", name);
   }
 
   static Path file(String release, String name) throws IOException {
-    return NodeClasses.MODULE
-        .resolve("src/test/resources/released/" + release + "/" + name)
-        .toRealPath();
+    return FOLDER.resolve(release).resolve(name).toRealPath();
   }
 
   /** Unpacks an archive into a directory, and returns that directory. */

@@ -1,7 +1,13 @@
 package io.rialto.chaos.promises;
 
+import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.AbstractStub;
+import io.rialto.proto.cluster.ClusterGrpc;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.StatusRequest;
+import io.rialto.proto.cluster.TakeSnapshotRequest;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.EndSessionRequest;
@@ -18,12 +24,13 @@ import io.rialto.proto.trading.TradingGrpc;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Calls one node by the bare contract: nothing is sent twice by itself, and every reply is shown as
  * it came. Without an answer the calls throw {@link io.grpc.StatusRuntimeException}.
  */
-final class NodeCalls implements AutoCloseable {
+public final class NodeCalls implements AutoCloseable {
 
   /** Longer than any wait of a node's own. */
   private static final int CALL_SECONDS_MAX = 30;
@@ -44,7 +51,7 @@ final class NodeCalls implements AutoCloseable {
         .getCode();
   }
 
-  Reply execute(String requestId, Command command) {
+  public Reply execute(String requestId, Command command) {
     return blocking().execute(request(requestId, command));
   }
 
@@ -98,11 +105,27 @@ final class NodeCalls implements AutoCloseable {
     }
   }
 
-  private TradingGrpc.TradingBlockingStub blocking() {
+  public NodeStatus status() {
+    return admin().status(StatusRequest.getDefaultInstance());
+  }
+
+  public void takeSnapshot() {
+    admin().takeSnapshot(TakeSnapshotRequest.getDefaultInstance());
+  }
+
+  public ClusterGrpc.ClusterBlockingStub admin() {
+    return service(ClusterGrpc::newBlockingStub);
+  }
+
+  /** A stub of any service, for one call. */
+  public <S extends AbstractStub<S>> S service(Function<Channel, S> newStub) {
     // The node may be back long before the channel would look again.
     channel.resetConnectBackoff();
-    return TradingGrpc.newBlockingStub(channel)
-        .withDeadlineAfter(CALL_SECONDS_MAX, TimeUnit.SECONDS);
+    return newStub.apply(channel).withDeadlineAfter(CALL_SECONDS_MAX, TimeUnit.SECONDS);
+  }
+
+  private TradingGrpc.TradingBlockingStub blocking() {
+    return service(TradingGrpc::newBlockingStub);
   }
 
   private TradingGrpc.TradingStub stub() {

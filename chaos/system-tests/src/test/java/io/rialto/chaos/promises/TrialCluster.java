@@ -6,11 +6,14 @@ import static org.awaitility.Awaitility.await;
 import io.grpc.StatusRuntimeException;
 import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.ClusterPlan;
+import io.rialto.admin.cluster.HealthPorts;
 import io.rialto.admin.cluster.NodeOrders;
 import io.rialto.admin.cluster.NodeRuntime;
 import io.rialto.admin.cluster.NodeStatuses;
 import io.rialto.admin.cluster.Ports;
 import io.rialto.admin.cluster.ProcessCluster;
+import io.rialto.admin.cluster.Programs;
+import io.rialto.admin.cluster.StoredCluster;
 import io.rialto.chaos.BuiltPrograms;
 import io.rialto.chaos.audit.AuditEvent;
 import io.rialto.chaos.audit.AuditLogReader;
@@ -30,6 +33,7 @@ import io.rialto.proto.trading.SummaryReply;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,19 +44,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 
 /**
- * Three node processes, with what tests do to them and ask of them. The quote proxy and simulator
- * run only once a test asks for them.
+ * Node processes, with what tests do to them and ask of them. The quote proxy and simulator run
+ * only once a test asks for them.
  */
-final class TrialCluster implements AutoCloseable {
+public final class TrialCluster implements AutoCloseable {
 
   /** Cold programs on a slow and busy machine. */
-  static final Duration PATIENCE = Duration.ofSeconds(120);
+  public static final Duration PATIENCE = Duration.ofSeconds(120);
 
   /** So that a node that was away needs a snapshot. */
   static final List<String> SHORT_LOG =
@@ -66,9 +71,14 @@ final class TrialCluster implements AutoCloseable {
 
   private static final int HEAP_MEGABYTES = 256;
   private static final int ENTRIES_AT_A_TIME = 100;
+  private static final int EXIT_KILLED = 137;
+
+  /** Unique across clusters: a restored one remembers the request ids of its predecessor. */
+  private static final AtomicInteger REQUESTS = new AtomicInteger();
 
   private final ProcessCluster processes;
   private final Map<String, NodeCalls> calls = new TreeMap<>();
+  private final AtomicInteger deposits = new AtomicInteger();
   private NodeStatuses statuses;
 
   private TrialCluster(ProcessCluster processes) {
@@ -101,8 +111,7 @@ final class TrialCluster implements AutoCloseable {
    */
   static TrialCluster start(String name, boolean linked, List<String> options)
       throws IOException, InterruptedException {
-    Files.createDirectories(Path.of("target"));
-    Path folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), name + "-");
+    Path folder = newDirectory(name);
     List<String> all = Stream.concat(STEADY_LEADER.stream(), options.stream()).toList();
     ClusterPlan plan =
         new ClusterPlan(folder, folder, 3, 0, 1, true, new NodeRuntime(HEAP_MEGABYTES, true, all));
@@ -121,6 +130,96 @@ final class TrialCluster implements AutoCloseable {
     return cluster;
   }
 
+  /** Lays out a cluster below target, with health ports, and starts nothing. */
+  public static TrialCluster create(String name, int nodes, String... options) throws IOException {
+    return create(BuiltPrograms.find(), name, nodes, options);
+  }
+
+  public static TrialCluster create(Programs programs, String name, int nodes, String... options)
+      throws IOException {
+    Path folder = newDirectory(name);
+    new HealthPorts(folder).open();
+    return new TrialCluster(
+        ProcessCluster.create(plan(folder, nodes, options), programs, line -> {}));
+  }
+
+  /**
+   * Lays out a cluster for the data that a restore or a recovery has written, and starts nothing.
+   */
+  public static TrialCluster around(Path data) throws IOException {
+    StoredCluster stored = StoredCluster.orphaned(data, data).orElseThrow();
+    return new TrialCluster(
+        ProcessCluster.create(
+            plan(data, stored.nodes().size()), stored, BuiltPrograms.find(), line -> {}));
+  }
+
+  private static ClusterPlan plan(Path folder, int nodes, String... options) {
+    NodeRuntime runtime = new NodeRuntime(HEAP_MEGABYTES, false, List.of(options));
+    return new ClusterPlan(folder, folder, nodes, 0, 1, true, runtime);
+  }
+
+  /** Creates a directory below target, where it outlasts a failure. */
+  public static Path newDirectory(String name) throws IOException {
+    Path target = Files.createDirectories(Path.of("target").toAbsolutePath());
+    return Files.createTempDirectory(target, name + "-");
+  }
+
+  /** Starts a node with {@code --bootstrap} and these options, and does not wait for it. */
+  public void launch(String node, String... options) throws ClusterException {
+    processes.setNodeOptions(List.of(options));
+    processes.launchBlank(node);
+    processes.setNodeOptions(List.of());
+  }
+
+  /** The same from another build, which the node keeps for later starts. */
+  public void launch(Programs build, String node) throws ClusterException {
+    processes.setPrograms(node, build);
+    launch(node);
+  }
+
+  public void launchAll() throws ClusterException {
+    for (String node : nodes()) {
+      launch(node);
+    }
+  }
+
+  public void kill(String... nodes) throws ClusterException {
+    for (String node : nodes) {
+      processes.kill(node);
+    }
+  }
+
+  public void terminate(String node) throws ClusterException {
+    processes.terminate(node);
+    assertThat(awaitExitCode(node)).as("ends by SIGTERM").isNotEqualTo(EXIT_KILLED);
+  }
+
+  public int awaitExitCode(String node) {
+    return soon().until(() -> processes.exitCode(node), Optional::isPresent).get();
+  }
+
+  /** Fails with the node's output if its process has ended. */
+  public void requireRunning(String node) throws IOException {
+    Optional<Integer> exitCode = processes.exitCode(node);
+    if (exitCode.isPresent()) {
+      throw new AssertionError(node + " exited with " + exitCode.get() + ":\n" + log(node));
+    }
+  }
+
+  /** What all of a node's processes printed. */
+  public String log(String node) throws IOException {
+    return Files.readString(processes.log(node), StandardCharsets.ISO_8859_1);
+  }
+
+  /** Holds each node's data directory, named after the node. */
+  public Path directory() {
+    return processes.directory();
+  }
+
+  public String endpoint(String node) {
+    return processes.file().node(node).endpoint();
+  }
+
   /** Starts the quote proxy and the simulator, unless they run. */
   void startQuotes() throws ClusterException, InterruptedException {
     processes.start();
@@ -129,15 +228,15 @@ final class TrialCluster implements AutoCloseable {
     soon().until(() -> Ports.answers(file.quoteProxy().endpoint()));
   }
 
-  ProcessCluster processes() {
+  public ProcessCluster processes() {
     return processes;
   }
 
-  NodeCalls node(String id) {
+  public NodeCalls node(String id) {
     return calls.get(id);
   }
 
-  List<String> nodes() {
+  public List<String> nodes() {
     return List.copyOf(calls.keySet());
   }
 
@@ -149,7 +248,7 @@ final class TrialCluster implements AutoCloseable {
   // Who leads, and what is done to it.
 
   /** The node that leads; waits until one does. */
-  String leader() {
+  public String leader() {
     return soon().until(statuses::readyLeader, Optional::isPresent).get();
   }
 
@@ -161,13 +260,13 @@ final class TrialCluster implements AutoCloseable {
   }
 
   /** One that follows. */
-  String follower() {
+  public String follower() {
     String leader = leader();
     return nodes().stream().filter(id -> !id.equals(leader)).findFirst().orElseThrow();
   }
 
-  NodeStatus status(String node) throws InterruptedException {
-    return soon().until(() -> statuses.all().get(node), status -> status != null);
+  public NodeStatus status(String node) {
+    return soon().until(node(node)::status, status -> true);
   }
 
   void killAndRestart(String node) throws ClusterException, InterruptedException {
@@ -222,7 +321,7 @@ final class TrialCluster implements AutoCloseable {
   }
 
   /** Has the leader hand over to this node. Ratis abandons a transfer that takes over 3 s. */
-  void makeLead(String node) throws ClusterException {
+  public void makeLead(String node) throws ClusterException {
     try (NodeOrders orders = new NodeOrders(processes.file())) {
       soon()
           .ignoreException(ClusterException.class)
@@ -258,15 +357,36 @@ final class TrialCluster implements AutoCloseable {
   }
 
   /** Waits until all nodes have applied what is in the log now, and compares what they hold. */
-  void awaitSameHash() throws ClusterException, InterruptedException {
+  public void awaitSameHash() {
     long index = status(leader()).getAppliedLogIndex();
-    assertThat(processes.awaitHashes(statuses, index).agrees()).isTrue();
+    soon()
+        .until(
+            () -> processes.awaitHashes(statuses, index),
+            all -> all.agrees() && all.hashes().size() == nodes().size());
+  }
+
+  /** Adds 100 cents through one node, and retries under one request id until it is acknowledged. */
+  public void deposit(String node) {
+    String requestId = "deposit-" + REQUESTS.getAndIncrement();
+    soon()
+        .until(
+            () -> node(node).execute(requestId, Orders.add("depositor", 100)),
+            reply -> reply.getCode() == ResultCode.OK);
+    deposits.incrementAndGet();
+  }
+
+  /** The sum of all deposits, by a linearizable read through one node. */
+  public long depositedCents(String node) {
+    return strictRead("depositor", () -> node).getSummary().getCashCents();
+  }
+
+  public void assertNothingLost(String node) {
+    assertThat(depositedCents(node)).isEqualTo(100L * deposits.get());
   }
 
   long openSession() {
     OpenSessionReply reply =
         soon()
-            .ignoreException(StatusRuntimeException.class)
             .until(() -> node(leader()).openSession(), opened -> opened.getCode() == ResultCode.OK);
     return reply.getSession();
   }
@@ -285,8 +405,12 @@ final class TrialCluster implements AutoCloseable {
         .iterator();
   }
 
-  private static ConditionFactory soon() {
-    return await().atMost(PATIENCE).pollDelay(Duration.ZERO);
+  /** Waits for a condition, which may call a node that does not answer yet. */
+  public static ConditionFactory soon() {
+    return await()
+        .atMost(PATIENCE)
+        .pollDelay(Duration.ZERO)
+        .ignoreException(StatusRuntimeException.class);
   }
 
   private static boolean isWithoutAnswer(Throwable failure) {
@@ -300,7 +424,6 @@ final class TrialCluster implements AutoCloseable {
   /** Reads until one of the nodes that are asked in turn answers. */
   private SummaryReply strictRead(String user, Supplier<String> turns) {
     return soon()
-        .ignoreException(StatusRuntimeException.class)
         .until(
             () -> node(turns.get()).read(user, Consistency.STRICT, 0),
             read -> read.getCodeValue() / 1000 < 8);

@@ -1,13 +1,11 @@
 package io.rialto.chaos.run;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-
 import io.rialto.admin.cluster.ClusterPlan;
 import io.rialto.admin.cluster.NodeRuntime;
 import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.Programs;
 import io.rialto.chaos.BuiltPrograms;
+import io.rialto.chaos.Releases;
 import io.rialto.chaos.cluster.Cleanup;
 import io.rialto.chaos.cluster.ClusterKind;
 import io.rialto.chaos.cluster.LinkedSite;
@@ -15,7 +13,6 @@ import io.rialto.chaos.fault.Offer;
 import io.rialto.chaos.report.RunReport;
 import io.rialto.machine.plugin.MachineJar;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +28,6 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 @Tag("P3")
 class ReleaseUpgradeIT {
-  private static final int EXIT_NO_HISTORY = 3;
   private static final int SECONDS_MAX = 600;
   private static final long SEED = 1;
 
@@ -40,52 +36,40 @@ class ReleaseUpgradeIT {
 
   @Test
   void tradingSurvivesUpgradeRollbackAndUpgradeFrom16ac20f() throws Exception {
-    requirePass(release("16ac20f"), Optional.empty());
+    requirePass(Releases.build("16ac20f"), Optional.empty());
   }
 
   @Tag("extended")
   @Test
   void theBookstoreSurvivesUpgradeRollbackAndUpgradeFrom16ac20f() throws Exception {
-    Programs release = release("16ac20f");
+    Programs release = Releases.build("16ac20f");
     requirePass(release, Optional.of(release.machine("bookstore")));
   }
 
   @Tag("extended")
   @Test
   void tradingSurvivesUpgradeRollbackAndUpgradeFrom7d54067() throws Exception {
-    requirePass(release("7d54067"), Optional.empty());
+    requirePass(Releases.build("7d54067"), Optional.empty());
   }
 
   @Tag("extended")
   @Test
   void theBookstoreSurvivesUpgradeRollbackAndUpgradeFrom7d54067() throws Exception {
-    Programs release = release("7d54067");
+    Programs release = Releases.build("7d54067");
     requirePass(release, Optional.of(release.machine("bookstore")));
   }
 
   @Tag("extended")
   @Test
   void tradingSurvivesUpgradeRollbackAndUpgradeFrom9b0dc7b() throws Exception {
-    requirePass(release("9b0dc7b"), Optional.empty());
+    requirePass(Releases.build("9b0dc7b"), Optional.empty());
   }
 
   @Tag("extended")
   @Test
   void theBookstoreSurvivesUpgradeRollbackAndUpgradeFrom9b0dc7b() throws Exception {
-    Programs release = release("9b0dc7b");
+    Programs release = Releases.build("9b0dc7b");
     requirePass(release, Optional.of(release.machine("bookstore")));
-  }
-
-  private static Programs release(String commit) throws IOException, InterruptedException {
-    Path root = BuiltPrograms.root();
-    Process build =
-        new ProcessBuilder(root.resolve(".ci/build-release").toString(), commit)
-            .redirectErrorStream(true)
-            .start();
-    String output = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assumeFalse(build.waitFor() == EXIT_NO_HISTORY, output);
-    assertThat(build.exitValue()).as(output).isZero();
-    return Programs.below(root.resolve("target/releases").resolve(commit));
   }
 
   @SuppressWarnings("try") // The login is used through its file.

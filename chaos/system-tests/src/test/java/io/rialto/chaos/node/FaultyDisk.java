@@ -1,8 +1,9 @@
-package io.rialto.node;
+package io.rialto.chaos.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rialto.chaos.promises.TrialCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,21 +15,20 @@ final class FaultyDisk {
   private static final Path SOURCE =
       Path.of("../../chaos/faults/src/main/resources/io/rialto/chaos/fault/disk_faults.c");
 
-  private final Path directory;
+  private final TrialCluster cluster;
   private final Path library;
-  private String pathPart = "";
 
-  private FaultyDisk(Path directory, Path library) {
-    this.directory = directory;
+  private FaultyDisk(TrialCluster cluster, Path library) {
+    this.cluster = cluster;
     this.library = library;
   }
 
   /** Skips the test, with a line that says why, where such a disk cannot be made. */
-  static FaultyDisk in(Path directory) throws IOException, InterruptedException {
+  static FaultyDisk in(TrialCluster cluster) throws IOException, InterruptedException {
     assumeTrue(
         Files.isDirectory(Path.of("/proc/self/fd")), "skipped: a faulty disk is made on Linux");
-    Path library = directory.resolve("faulty_disk.so");
-    Path output = directory.resolve("gcc.log");
+    Path library = cluster.directory().resolve("faulty_disk.so");
+    Path output = cluster.directory().resolve("gcc.log");
     ProcessBuilder gcc =
         new ProcessBuilder(
             "gcc", "-shared", "-fPIC", "-o", library.toString(), SOURCE.toString(), "-ldl");
@@ -40,29 +40,31 @@ final class FaultyDisk {
       throw absent;
     }
     assertThat(compiler.waitFor()).as(Files.readString(output)).isZero();
-    return new FaultyDisk(directory, library);
+    return new FaultyDisk(cluster, library);
   }
 
   /** From a node's next start on, its faults concern files whose path contains the part. */
-  void concern(String part) {
-    pathPart = part;
+  void concern(String part) throws IOException {
+    for (String node : cluster.nodes()) {
+      cluster.processes().setEnvironment(node, environment(node, part));
+    }
   }
 
   /** What a node's process needs in its environment. */
-  Map<String, String> environment(String node) {
+  private Map<String, String> environment(String node, String pathPart) {
     return Map.of(
         "LD_PRELOAD",
         library.toString(),
         "RIALTO_DISK_FAULT",
         faultOf(node).toString(),
         "RIALTO_DISK",
-        directory.resolve(node) + "/",
+        cluster.directory().resolve(node) + "/",
         "RIALTO_DISK_PATH",
         pathPart);
   }
 
   private Path faultOf(String node) {
-    return directory.resolve("fault-" + node);
+    return cluster.directory().resolve("fault-" + node);
   }
 
   /** From now on the node cannot sync these files. */
@@ -81,7 +83,7 @@ final class FaultyDisk {
   }
 
   private void set(String node, String fault) throws IOException {
-    Path written = Files.writeString(directory.resolve("fault-written"), fault);
+    Path written = Files.writeString(cluster.directory().resolve("fault-written"), fault);
     Files.move(written, faultOf(node), StandardCopyOption.ATOMIC_MOVE);
   }
 

@@ -1,7 +1,8 @@
-package io.rialto.node;
+package io.rialto.chaos.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.chaos.promises.TrialCluster;
 import io.rialto.node.machine.rows.Table;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.store.LiveDirectory;
@@ -12,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -24,62 +24,47 @@ import org.junit.jupiter.api.Test;
 class DivergedReplicaIT {
   private static final String CHANGED = "n3";
 
-  private Path directory;
-  private NodeProcesses nodes;
+  private TrialCluster cluster;
 
   @AfterEach
-  void stop() {
-    if (nodes != null) {
-      nodes.close();
+  void stop() throws IOException {
+    if (cluster != null) {
+      cluster.close();
     }
   }
 
   @Test
   void aReplicaWithOtherStateHaltsStaysOutAndIsBroughtBackByTheOthers() throws Exception {
-    directory = NodeProcesses.directory("diverged");
-    nodes = new NodeProcesses(directory, NodeProcesses.NO_ENVIRONMENT);
-    nodes.startAll();
-    nodes.awaitAdded("n1", "first");
-    nodes.awaitSameHash();
-    endBySignal(nodes.process(CHANGED));
+    cluster = TrialCluster.create("diverged", 3);
+    cluster.launchAll();
+    cluster.deposit("n1");
+    cluster.awaitSameHash();
+    cluster.terminate(CHANGED);
 
     changeAnAccount();
-    nodes.start(CHANGED);
-    nodes.awaitAdded("n1", "meets-the-change");
+    cluster.launch(CHANGED);
+    cluster.deposit("n1");
 
-    Process halted = nodes.process(CHANGED);
-    assertThat(halted.waitFor(NodeProcesses.PATIENCE.toSeconds(), TimeUnit.SECONDS))
-        .as("halts")
-        .isTrue();
-    assertThat(halted.exitValue())
-        .as(Files.readString(nodes.log(CHANGED)))
+    assertThat(cluster.awaitExitCode(CHANGED))
+        .as(cluster.log(CHANGED))
         .isEqualTo(ExitCode.DIVERGED.number());
-    nodes.awaitAdded("n1", "without-it");
+    cluster.deposit("n1");
 
-    nodes.start(CHANGED);
-    Process again = nodes.process(CHANGED);
-    assertThat(again.waitFor(NodeProcesses.PATIENCE.toSeconds(), TimeUnit.SECONDS))
+    cluster.launch(CHANGED);
+    assertThat(cluster.awaitExitCode(CHANGED))
         .as("stays out")
-        .isTrue();
-    assertThat(again.exitValue()).isEqualTo(ExitCode.DIVERGED.number());
+        .isEqualTo(ExitCode.DIVERGED.number());
 
-    Files.move(directory.resolve(CHANGED), directory.resolve("kept"));
-    nodes.start(CHANGED);
-    nodes.awaitAdded(CHANGED, "back");
-    nodes.awaitSameHash();
-  }
-
-  private static void endBySignal(Process process) throws InterruptedException {
-    process.destroy();
-    assertThat(process.waitFor(NodeProcesses.PATIENCE.toSeconds(), TimeUnit.SECONDS))
-        .as("ends by SIGTERM")
-        .isTrue();
+    Files.move(cluster.directory().resolve(CHANGED), cluster.directory().resolve("kept"));
+    cluster.launch(CHANGED);
+    cluster.deposit(CHANGED);
+    cluster.awaitSameHash();
   }
 
   /** What no entry of the log has done: the account's row gets another byte. */
   private void changeAnAccount() throws IOException {
     Path live;
-    try (Stream<Path> groups = Files.list(directory.resolve(CHANGED).resolve("live"))) {
+    try (Stream<Path> groups = Files.list(cluster.directory().resolve(CHANGED).resolve("live"))) {
       live = new LiveDirectory(groups.findAny().orElseThrow()).current();
     }
     try (StateStore store = StateStore.open(live, StoreOptions.standard())) {

@@ -1,8 +1,11 @@
-package io.rialto.node;
+package io.rialto.chaos.node;
 
-import static io.rialto.node.DamagedCluster.soon;
+import static io.rialto.chaos.promises.TrialCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.chaos.promises.TrialCluster;
+import io.rialto.node.FileFault;
+import io.rialto.node.Share;
 import io.rialto.node.ops.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("full")
 class DamageMatrixIT {
   private static final int KEPT_ENTRIES = 50;
-  private static DamagedCluster cluster;
+  private static TrialCluster cluster;
 
   /** A kind of file, and whether a running node's scrub must notice every fault in it. */
   enum Kind {
@@ -67,13 +70,13 @@ class DamageMatrixIT {
 
   @BeforeAll
   static void start() throws IOException {
-    cluster = new DamagedCluster(KEPT_ENTRIES);
-    cluster.nodes.startAll();
+    cluster = Damage.newCluster(3, KEPT_ENTRIES);
+    cluster.launchAll();
     cluster.deposit("n1");
   }
 
   @AfterAll
-  static void stop() {
+  static void stop() throws IOException {
     cluster.close();
   }
 
@@ -130,7 +133,7 @@ class DamageMatrixIT {
 
   private Outcome outcome(Kind kind, FileFault fault, boolean onLeader, boolean isRunning)
       throws IOException {
-    String node = onLeader ? cluster.nodes.leader() : cluster.followers().get(0);
+    String node = onLeader ? cluster.leader() : cluster.follower();
     prepare(node, kind);
     int logged = cluster.log(node).length();
     if (!isRunning) {
@@ -143,11 +146,11 @@ class DamageMatrixIT {
     }
     boolean isRefused = !isRunning && !starts(node);
     if (isRefused) {
-      assertThat(cluster.nodes.process(node).exitValue()).isEqualTo(ExitCode.IDENTITY.number());
+      assertThat(cluster.awaitExitCode(node)).isEqualTo(ExitCode.IDENTITY.number());
       Files.write(files.get(0), intact);
-      cluster.nodes.start(node);
+      cluster.launch(node);
     }
-    cluster.awaitWhole(node);
+    Damage.awaitWhole(cluster, node);
     String log = cluster.log(node).substring(logged);
     if (isRefused || log.contains("rebuilding this node")) {
       return isRefused ? Outcome.REFUSED : Outcome.REBUILT;
@@ -160,12 +163,12 @@ class DamageMatrixIT {
   /** The segments are tiny: the open one must be neither empty nor about to be renamed. */
   private static void prepare(String node, Kind kind) {
     if (kind == Kind.CLOSED_SEGMENT || kind == Kind.OPEN_SEGMENT) {
-      List<Path> before = cluster.files(node, Kind.CLOSED_SEGMENT.glob);
+      List<Path> before = Damage.files(cluster, node, Kind.CLOSED_SEGMENT.glob);
       soon()
           .until(
               () -> {
                 cluster.deposit(node);
-                return !before.containsAll(cluster.files(node, Kind.CLOSED_SEGMENT.glob));
+                return !before.containsAll(Damage.files(cluster, node, Kind.CLOSED_SEGMENT.glob));
               });
     }
     if (kind == Kind.SST) {
@@ -174,17 +177,17 @@ class DamageMatrixIT {
           .until(
               () -> {
                 cluster.deposit(node);
-                return cluster.nodes.status(node).getAppliedLogIndex() > 2 * KEPT_ENTRIES;
+                return cluster.status(node).getAppliedLogIndex() > 2 * KEPT_ENTRIES;
               });
     }
     if (kind == Kind.OLD_SNAPSHOT_READY) {
-      cluster.snapshot(node);
+      Damage.snapshot(cluster, node);
     }
-    cluster.snapshot(node);
+    Damage.snapshot(cluster, node);
   }
 
   private static List<Path> victims(String node, Kind kind, FileFault fault) {
-    List<Path> files = cluster.files(node, kind.glob);
+    List<Path> files = Damage.files(cluster, node, kind.glob);
 
     if (kind == Kind.SST) {
       // Hard links share their name, and a second flip would undo the first.
@@ -209,10 +212,10 @@ class DamageMatrixIT {
   }
 
   private static boolean starts(String node) throws IOException {
-    cluster.nodes.start(node);
+    cluster.launch(node);
     soon()
         .until(
-            () -> !cluster.nodes.process(node).isAlive() || cluster.nodes.status(node).getReady());
-    return cluster.nodes.process(node).isAlive();
+            () -> !cluster.processes().isRunning(node) || cluster.node(node).status().getReady());
+    return cluster.processes().isRunning(node);
   }
 }

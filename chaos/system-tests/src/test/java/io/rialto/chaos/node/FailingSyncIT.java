@@ -1,12 +1,10 @@
-package io.rialto.node;
+package io.rialto.chaos.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.chaos.promises.TrialCluster;
 import io.rialto.node.ops.ExitCode;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -40,46 +38,42 @@ class FailingSyncIT {
   }
 
   private FaultyDisk disk;
-  private NodeProcesses nodes;
+  private TrialCluster cluster;
 
   @BeforeAll
   void start() throws IOException, InterruptedException {
-    Path directory = NodeProcesses.directory("failing-sync");
-    disk = FaultyDisk.in(directory);
     // An idle node writes an entry a second: flushes and snapshots come by themselves.
-    nodes = new NodeProcesses(directory, disk::environment, "--snapshot-entries=5");
-    nodes.startAll();
+    cluster = TrialCluster.create("failing-sync", 3, "--snapshot-entries=5");
+    disk = FaultyDisk.in(cluster);
+    cluster.launchAll();
   }
 
   @AfterAll
-  void stop() {
-    if (nodes != null) {
-      nodes.close();
+  void stop() throws IOException {
+    if (cluster != null) {
+      cluster.close();
     }
   }
 
   @ParameterizedTest
   @EnumSource
   void aNodeThatCannotSyncHaltsTheOthersGoOnAndItComesBack(Synced broken) throws Exception {
-    nodes.process(BROKEN).destroyForcibly().waitFor();
+    cluster.kill(BROKEN);
     disk.concern(broken.pathPart);
-    nodes.start(BROKEN);
-    nodes.awaitAdded(BROKEN, "before-" + broken);
+    cluster.launch(BROKEN);
+    cluster.deposit(BROKEN);
 
     disk.fail(BROKEN);
 
-    Process process = nodes.process(BROKEN);
-    assertThat(process.waitFor(NodeProcesses.PATIENCE.toSeconds(), TimeUnit.SECONDS))
-        .as("halts")
-        .isTrue();
-    String log = Files.readString(nodes.log(BROKEN));
-    assertThat(process.exitValue()).as(log).isEqualTo(broken.exitCode.number());
+    int exitCode = cluster.awaitExitCode(BROKEN);
+    String log = cluster.log(BROKEN);
+    assertThat(exitCode).as(log).isEqualTo(broken.exitCode.number());
     assertThat(log).contains("halting with exit code " + broken.exitCode.number());
-    nodes.awaitAdded("n1", "without-" + broken);
-    nodes.awaitAdded("n2", "without-too-" + broken);
+    cluster.deposit("n1");
+    cluster.deposit("n2");
 
     disk.heal(BROKEN);
-    nodes.start(BROKEN);
-    nodes.awaitAdded(BROKEN, "back-" + broken);
+    cluster.launch(BROKEN);
+    cluster.deposit(BROKEN);
   }
 }

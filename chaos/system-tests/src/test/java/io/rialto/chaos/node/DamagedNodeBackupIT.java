@@ -1,8 +1,10 @@
-package io.rialto.node;
+package io.rialto.chaos.node;
 
-import static io.rialto.node.DamagedCluster.soon;
+import static io.rialto.chaos.promises.TrialCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.chaos.promises.TrialCluster;
+import io.rialto.node.FileFault;
 import io.rialto.node.backup.BackupMain;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -20,24 +22,24 @@ import org.junit.jupiter.api.Test;
 class DamagedNodeBackupIT {
   private static final int KEPT_ENTRIES = 50;
 
-  private DamagedCluster cluster;
+  private TrialCluster cluster;
 
   @BeforeEach
   void start() throws IOException {
-    cluster = new DamagedCluster(KEPT_ENTRIES);
-    cluster.nodes.startAll();
+    cluster = Damage.newCluster(3, KEPT_ENTRIES);
+    cluster.launchAll();
     cluster.deposit("n1");
   }
 
   @AfterEach
-  void stop() {
+  void stop() throws IOException {
     cluster.close();
   }
 
   @Test
   void aBackupNamesADamagedNodeUsesAnotherAndHasTheFirstRepaired() throws IOException {
-    String node = cluster.followers().get(0);
-    cluster.snapshot(node);
+    String node = cluster.follower();
+    Damage.snapshot(cluster, node);
     FileFault.FLIP.hit(newest(node, "MANIFEST-*[0-9]"));
     int logged = cluster.log(node).length();
 
@@ -49,7 +51,7 @@ class DamagedNodeBackupIT {
     assertThat(backUp(node, "second")).contains("skipped " + node).doesNotContain("rialto-work");
 
     soon().until(() -> cluster.log(node).substring(logged).contains("the repair is verified"));
-    cluster.awaitWhole(node);
+    Damage.awaitWhole(cluster, node);
   }
 
   private String backUp(String node, String folder) {
@@ -60,14 +62,14 @@ class DamagedNodeBackupIT {
             .setErr(new PrintWriter(said))
             .execute(
                 "backup",
-                cluster.directory.resolve(folder).toString(),
-                "--endpoints=" + cluster.nodes.serviceAddress(node));
+                cluster.directory().resolve(folder).toString(),
+                "--endpoints=" + cluster.endpoint(node));
     assertThat(exitCode).as(said.toString()).isZero();
     return said.toString();
   }
 
   private Path newest(String node, String snapshotFile) {
-    List<Path> files = cluster.files(node, "raft/*/sm/*/" + snapshotFile);
+    List<Path> files = Damage.files(cluster, node, "raft/*/sm/*/" + snapshotFile);
     return files.get(files.size() - 1);
   }
 }

@@ -1,7 +1,8 @@
-package io.rialto.node;
+package io.rialto.chaos.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.chaos.promises.TrialCluster;
 import io.rialto.node.backup.BackupMain;
 import io.rialto.node.store.Directories;
 import java.io.IOException;
@@ -23,7 +24,6 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class BackupIT {
   private static final Pattern INDEX = Pattern.compile("log index (\\d+)");
-  private static final Pattern CLUSTER = Pattern.compile("cluster id (\\S+),");
 
   private Path directory;
   private Path folder;
@@ -32,35 +32,31 @@ class BackupIT {
 
   @BeforeEach
   void prepare() throws IOException {
-    directory = NodeProcesses.directory("backup");
+    directory = TrialCluster.newDirectory("backup");
     folder = directory.resolve("backups");
   }
 
   @Test
   void anyMomentOfTheBackupComesBackAsANewLifeOfTheCluster() throws Exception {
-    Path former = Files.createDirectory(directory.resolve("former"));
+    Path former;
     long formerLife;
     String formerGroup;
     long first;
-    try (NodeProcesses nodes =
-        new NodeProcesses(former, NodeProcesses.NO_ENVIRONMENT, "--log-entries-kept=0")) {
-      nodes.startAll();
-      nodes.awaitAdded("n1", "one");
+    try (TrialCluster cluster = TrialCluster.create("backed-up", 3, "--log-entries-kept=0")) {
+      former = cluster.directory();
+      cluster.launchAll();
+      cluster.deposit("n1");
       assertThat(Files.getPosixFilePermissions(former.resolve("n1")))
           .isEqualTo(PosixFilePermissions.fromString("rwx------"));
-      formerLife = nodes.status("n1").getClusterLife();
-      formerGroup = nodes.status("n1").getGroupId();
-      first = index(backUp(nodes));
-      nodes.awaitAdded("n1", "two");
-      for (String node : NodeProcesses.IDS) {
-        nodes.ask(
-            node,
-            calls ->
-                calls.takeSnapshot(
-                    io.rialto.proto.cluster.TakeSnapshotRequest.getDefaultInstance()));
+      formerLife = cluster.status("n1").getClusterLife();
+      formerGroup = cluster.status("n1").getGroupId();
+      first = index(backUp(cluster));
+      cluster.deposit("n1");
+      for (String node : cluster.nodes()) {
+        cluster.node(node).takeSnapshot();
       }
-      nodes.awaitAdded("n1", "three");
-      assertThat(index(backUp(nodes))).isGreaterThan(first);
+      cluster.deposit("n1");
+      assertThat(index(backUp(cluster))).isGreaterThan(first);
     }
     Directories.deleteFully(former);
 
@@ -71,32 +67,33 @@ class BackupIT {
     assertThat(earlier.exitCode()).as(earlier.text()).isZero();
 
     assertThat(cashCents(directory.resolve("latest"), latest)).isEqualTo(300);
-    try (NodeProcesses nodes = nodes(directory.resolve("restored"), earlier)) {
-      nodes.startAll();
-      assertThat(nodes.awaitCashCents("n1")).isEqualTo(100);
-      nodes.awaitAdded("n2", "after");
-      nodes.awaitSameHash();
-      assertThat(nodes.status("n1").getClusterLife()).isNotZero().isNotEqualTo(formerLife);
-      assertThat(nodes.status("n1").getGroupId()).isNotEqualTo(formerGroup);
+    try (TrialCluster cluster = restored(directory.resolve("restored"), earlier)) {
+      cluster.launchAll();
+      assertThat(cluster.depositedCents("n1")).isEqualTo(100);
+      cluster.deposit("n2");
+      cluster.awaitSameHash();
+      assertThat(cluster.status("n1").getClusterLife()).isNotZero().isNotEqualTo(formerLife);
+      assertThat(cluster.status("n1").getGroupId()).isNotEqualTo(formerGroup);
     }
   }
 
   private static long cashCents(Path data, Said restored) throws Exception {
-    try (NodeProcesses nodes = nodes(data, restored)) {
-      nodes.startAll();
-      return nodes.awaitCashCents("n1");
+    try (TrialCluster cluster = restored(data, restored)) {
+      cluster.launchAll();
+      return cluster.depositedCents("n1");
     }
   }
 
-  private static NodeProcesses nodes(Path data, Said restored) throws IOException {
-    Matcher cluster = CLUSTER.matcher(restored.text());
-    assertThat(cluster.find()).as(restored.text()).isTrue();
-    return new NodeProcesses(
-        data, NodeProcesses.NO_ENVIRONMENT, "--cluster-id=" + cluster.group(1));
+  private static TrialCluster restored(Path data, Said restored) throws IOException {
+    TrialCluster cluster = TrialCluster.around(data);
+    assertThat(restored.text())
+        .contains("cluster id " + cluster.processes().file().clusterId() + ",");
+    assertThat(cluster.nodes()).containsExactly("n1", "n2", "n3");
+    return cluster;
   }
 
-  private Said backUp(NodeProcesses nodes) {
-    Said said = run("backup", folder.toString(), "--endpoints=" + nodes.serviceAddress("n2"));
+  private Said backUp(TrialCluster cluster) {
+    Said said = run("backup", folder.toString(), "--endpoints=" + cluster.endpoint("n2"));
     assertThat(said.exitCode()).as(said.text()).isZero();
     return said;
   }

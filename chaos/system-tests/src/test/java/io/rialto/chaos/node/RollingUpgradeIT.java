@@ -1,11 +1,13 @@
-package io.rialto.node;
+package io.rialto.chaos.node;
 
+import static io.rialto.chaos.promises.TrialCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
-import io.grpc.ManagedChannel;
-import io.grpc.StatusRuntimeException;
+import io.rialto.admin.cluster.Programs;
+import io.rialto.chaos.BuiltPrograms;
+import io.rialto.chaos.Releases;
+import io.rialto.chaos.promises.TrialCluster;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.Commands;
 import io.rialto.client.sdk.RialtoClient;
@@ -13,10 +15,8 @@ import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.UpgradeRowsReply;
 import io.rialto.proto.cluster.UpgradeRowsRequest;
 import io.rialto.proto.trading.Command;
-import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
-import io.rialto.proto.trading.TradingGrpc;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -39,30 +39,32 @@ class RollingUpgradeIT {
 
   private final AtomicBoolean stopping = new AtomicBoolean();
   private final AtomicInteger added = new AtomicInteger();
-  private NodeProcesses nodes;
+  private Programs release;
+  private TrialCluster cluster;
   private CompletableFuture<Void> load;
 
   @BeforeEach
   void startTheFirstRelease() throws IOException {
-    nodes = new NodeProcesses(NodeProcesses.directory("upgrade"), NodeProcesses.NO_ENVIRONMENT);
-    for (String node : NodeProcesses.IDS) {
-      nodes.startReleased(node);
+    release = Releases.firstWithCurrentLibraries();
+    cluster = TrialCluster.create("upgrade", 3);
+    for (String node : cluster.nodes()) {
+      cluster.launch(release, node);
     }
-    nodes.awaitAdded("n1", "request-0");
+    cluster.deposit("n1");
     load = CompletableFuture.runAsync(this::add, task -> new Thread(task, "load").start());
   }
 
   @AfterEach
-  void stop() {
+  void stop() throws IOException {
     stopping.set(true);
-    nodes.close();
+    cluster.close();
   }
 
   /** One after the other, each acknowledged, through whichever node answers. */
   private void add() {
     while (!stopping.get()) {
       int number = added.get() + 1;
-      nodes.awaitAdded(NodeProcesses.IDS.get(number % 3), "request-" + number);
+      cluster.deposit(cluster.nodes().get(number % 3));
       added.set(number);
     }
   }
@@ -70,82 +72,66 @@ class RollingUpgradeIT {
   @Test
   void nothingIsLostWhileNodesGetThisVersionOneIsTakenBackAndRowsAreUpgraded() throws Exception {
     replace("n1", true);
-    assertThat(nodes.status("n1").getRowForm()).isEqualTo(4);
+    assertThat(cluster.status("n1").getRowForm()).isEqualTo(4);
     assertNoOrderIdReachesTheOldLeader();
     replace("n2", true);
     replace("n2", false);
     replace("n2", true);
-    nodes.handOver("n3", "n1");
+    cluster.makeLead("n1");
     assertThatThrownBy(() -> upgrade())
         .hasMessageContaining("n3 has a version that does not support");
     replace("n3", true);
-    nodes.awaitSameHash();
+    cluster.awaitSameHash();
 
-    UpgradeRowsReply upgraded =
-        await()
-            .atMost(NodeProcesses.PATIENCE)
-            .ignoreException(StatusRuntimeException.class)
-            .until(this::upgrade, reply -> true);
+    UpgradeRowsReply upgraded = soon().until(this::upgrade, reply -> true);
 
     assertThat(upgraded.getLogIndex()).isPositive();
     awaitMore();
     stopping.set(true);
-    load.get(NodeProcesses.PATIENCE.toSeconds(), TimeUnit.SECONDS);
-    nodes.awaitSameHash();
-    for (String node : NodeProcesses.IDS) {
-      NodeStatus status = nodes.status(node);
+    load.get(TrialCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    cluster.awaitSameHash();
+    for (String node : cluster.nodes()) {
+      NodeStatus status = cluster.status(node);
       assertThat(status.getRowForm()).isEqualTo(7);
       assertThat(status.getClusterLife()).isPositive();
     }
-    assertThat(nodes.awaitCashCents("n1")).isEqualTo((added.get() + 1L) * ADDED_CENTS);
+    assertThat(cluster.depositedCents("n1")).isEqualTo((added.get() + 1L) * ADDED_CENTS);
   }
 
   /** It would drop the id, and answer with NO_PENDING_BUY from its log. */
-  private void assertNoOrderIdReachesTheOldLeader() {
-    if (nodes.leader().equals("n1")) {
-      nodes.handOver("n1", "n2");
+  private void assertNoOrderIdReachesTheOldLeader() throws IOException {
+    if (cluster.leader().equals("n1")) {
+      cluster.makeLead("n2");
     }
     Command named = Commands.commitBuy("alice", 7);
-    ManagedChannel channel = nodes.channel("n1");
     try (RialtoClient client =
-        RialtoClient.connect(ClientOptions.of(List.of(nodes.serviceAddress(nodes.leader()))))) {
-      Reply forwarded =
-          TradingGrpc.newBlockingStub(channel)
-              .execute(ExecuteRequest.newBuilder().setCommand(named).build());
+        RialtoClient.connect(ClientOptions.of(List.of(cluster.endpoint(cluster.leader()))))) {
+      Reply forwarded = cluster.node("n1").execute("", named);
       assertThat(List.of(forwarded, client.execute(named).reply()))
           .allMatch(
               reply ->
                   reply.getCode() == ResultCode.UNAVAILABLE
                       && reply.getMessage().contains("cluster upgrade"));
-    } finally {
-      channel.shutdownNow();
     }
   }
 
   private UpgradeRowsReply upgrade() {
-    return nodes.ask(
-        nodes.leader(), calls -> calls.upgradeRows(UpgradeRowsRequest.getDefaultInstance()));
+    return cluster
+        .node(cluster.leader())
+        .admin()
+        .upgradeRows(UpgradeRowsRequest.getDefaultInstance());
   }
 
   private void replace(String node, boolean byThisVersion) throws Exception {
-    Process before = nodes.process(node);
-    before.destroy();
-    assertThat(before.waitFor(NodeProcesses.PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
-    if (byThisVersion) {
-      nodes.start(node);
-    } else {
-      nodes.startReleased(node);
-    }
-    await()
-        .atMost(NodeProcesses.PATIENCE)
-        .ignoreException(StatusRuntimeException.class)
-        .until(() -> nodes.status(node).getReady());
+    cluster.terminate(node);
+    cluster.launch(byThisVersion ? BuiltPrograms.find() : release, node);
+    soon().until(() -> cluster.status(node).getReady());
     awaitMore();
-    nodes.awaitSameHash();
+    cluster.awaitSameHash();
   }
 
   private void awaitMore() {
     int before = added.get();
-    await().atMost(NodeProcesses.PATIENCE).until(() -> added.get() >= before + 5);
+    soon().until(() -> added.get() >= before + 5);
   }
 }

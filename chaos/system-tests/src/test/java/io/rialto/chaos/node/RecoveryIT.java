@@ -1,8 +1,8 @@
-package io.rialto.node;
+package io.rialto.chaos.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import io.rialto.chaos.promises.TrialCluster;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.recovery.RecoverMain;
 import java.io.IOException;
@@ -31,19 +31,20 @@ class RecoveryIT {
 
   @BeforeEach
   void prepare() throws IOException {
-    directory = NodeProcesses.directory("recovery");
+    directory = TrialCluster.newDirectory("recovery");
     lost = Files.createDirectory(directory.resolve("lost"));
   }
 
   @Test
   void theBestDiskThatIsLeftBeginsANewLifeThatOldNodesAndOldSessionsCannotEnter() throws Exception {
-    Path former = Files.createDirectory(directory.resolve("former"));
+    Path former;
     long formerLife;
-    try (NodeProcesses nodes = new NodeProcesses(former, NodeProcesses.NO_ENVIRONMENT)) {
-      nodes.startAll();
-      nodes.awaitAdded("n1", "before");
-      nodes.awaitSameHash();
-      formerLife = nodes.status("n3").getClusterLife();
+    try (TrialCluster cluster = TrialCluster.create("former", 3)) {
+      former = cluster.directory();
+      cluster.launchAll();
+      cluster.deposit("n1");
+      cluster.awaitSameHash();
+      formerLife = cluster.status("n3").getClusterLife();
       assertThat(recover(former, "n3").text()).contains("a node is at work on it");
     }
     assertThat(recover(former, "n1", "n2", "n3"))
@@ -58,20 +59,20 @@ class RecoveryIT {
     assertThat(said.text())
         .contains("n1: holds no node's data", "n3: log index ", "n3's data", "is missing", NEXT);
     assertThat(recover(former, "n3").text()).contains("is not empty");
-    try (NodeProcesses nodes =
-        new NodeProcesses(recovered(), NodeProcesses.NO_ENVIRONMENT, "--cluster-id=" + NEXT)) {
-      nodes.startAll();
-      assertThat(nodes.awaitCashCents("n1")).isEqualTo(100);
-      nodes.awaitAdded("n2", "after");
-      nodes.awaitSameHash();
-      assertThat(nodes.status("n1").getClusterLife()).isNotZero().isNotEqualTo(formerLife);
+    try (TrialCluster cluster = TrialCluster.around(recovered())) {
+      assertThat(cluster.processes().file().clusterId()).isEqualTo(NEXT);
+      assertThat(cluster.nodes()).containsExactly("n1", "n2", "n3");
+      cluster.launchAll();
+      assertThat(cluster.depositedCents("n1")).isEqualTo(100);
+      cluster.deposit("n2");
+      cluster.awaitSameHash();
+      assertThat(cluster.status("n1").getClusterLife()).isNotZero().isNotEqualTo(formerLife);
 
-      nodes.process("n1").destroyForcibly().waitFor();
+      cluster.kill("n1");
       Files.move(recovered().resolve("n1"), directory.resolve("n1-of-this-life"));
       Files.move(lost.resolve("n1"), recovered().resolve("n1"));
-      nodes.start("n1");
-      await().atMost(NodeProcesses.PATIENCE).until(() -> !nodes.process("n1").isAlive());
-      assertThat(nodes.process("n1").exitValue()).isEqualTo(ExitCode.IDENTITY.number());
+      cluster.launch("n1");
+      assertThat(cluster.awaitExitCode("n1")).isEqualTo(ExitCode.IDENTITY.number());
     }
   }
 
@@ -79,11 +80,11 @@ class RecoveryIT {
     return directory.resolve("recovered");
   }
 
-  private Said recover(Path data, String... nodes) {
+  private Said recover(Path data, String... ids) {
     List<String> arguments =
         new ArrayList<>(List.of("--cluster-id", NEXT, "--to", recovered().toString(), "--from"));
     arguments.addAll(
-        List.of(nodes).stream()
+        List.of(ids).stream()
             .map(node -> data.resolve(node).toString())
             .collect(Collectors.toList()));
     StringWriter said = new StringWriter();
