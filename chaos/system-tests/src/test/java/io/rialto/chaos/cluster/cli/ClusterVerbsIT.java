@@ -1,10 +1,14 @@
 package io.rialto.chaos.cluster.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.admin.cluster.ClusterException;
+import io.rialto.admin.cluster.ClusterPlan;
 import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.cli.ClusterVerb;
 import io.rialto.chaos.BuiltPrograms;
@@ -12,6 +16,11 @@ import io.rialto.chaos.check.CheckVerb;
 import io.rialto.chaos.demo.DemoVerb;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.cli.CurrentCluster;
+import io.rialto.client.sdk.CommandResult;
+import io.rialto.client.sdk.Commands;
+import io.rialto.client.sdk.RialtoClient;
+import io.rialto.node.store.Directories;
+import io.rialto.proto.trading.Consistency;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -110,7 +119,7 @@ class ClusterVerbsIT {
   }
 
   @Test
-  void aClusterGoesUpIsHurtAndGoesDown() throws IOException {
+  void aClusterGoesUpIsHurtAndGoesDown() throws IOException, InterruptedException {
     linkPrograms();
     Path data = root.resolve("data");
     JsonNode up =
@@ -119,6 +128,10 @@ class ClusterVerbsIT {
     assertThat(up.get("leader").asText()).startsWith("n");
     assertThat(up.get("directory").asText()).isEqualTo(data.toString());
     assertThat(CurrentCluster.file(root).nodes()).hasSize(3);
+    try (RialtoClient client = RialtoClient.connect(ClusterFile.load(data).clientOptions())) {
+      assertThat(client.execute(Commands.add("alice", 100)).kind())
+          .isEqualTo(CommandResult.Kind.DONE);
+    }
 
     Said again = run("cluster", "up", "--data", data.toString());
     assertThat(again.exitCode()).isEqualTo(1);
@@ -131,9 +144,12 @@ class ClusterVerbsIT {
     assertThat(hurt.out()).contains("DOWN");
     assertThat(run("cluster", "kill", "n2").error()).contains("n2 is not running");
     assertThat(ok("cluster", "pause", "3").error()).contains("n2 is down").contains("no majority");
+    ProcessCluster launcher = launcher(data);
+    await().until(() -> launcher.isPaused("n3"));
     assertThat(ok("cluster", "resume", "3").error()).isEmpty();
     assertThat(run("cluster", "kill", "7").error()).contains("no 7 in this cluster");
 
+    aNodeWithoutItsDataDoesNotJoinSilently(data);
     ok("cluster", "restart", "2");
     allServeMetricsWhereTheyDidAtFirst(up.get("health"));
     JsonNode whole = ok("cluster", "status", "--json").json();
@@ -155,6 +171,7 @@ class ClusterVerbsIT {
     assertThat(distant.get("nodes")).hasSize(3);
     nobodyGoesForANewcomerThatNeverComes(endpoint);
 
+    twoLaunchersAtOnceKeepEachOthersProcesses(data);
     whatStopsOneClusterNamesTheOther(data);
     setTheClockBack(data);
     assertThat(ok("cluster", "down", "--cluster", data.toString()).out())
@@ -165,6 +182,52 @@ class ClusterVerbsIT {
     whatCannotBeMadeCurrentIsStopped(data);
     ok("cluster", "up", "--data", data.toString());
     assertThat(ok("cluster", "status").out()).contains("hold identical state");
+    try (RialtoClient client = RialtoClient.connect(ClusterFile.load(data).clientOptions())) {
+      assertThat(client.summary("alice", Consistency.STRICT).join().getSummary().getCashCents())
+          .isEqualTo(100);
+    }
+  }
+
+  private void aNodeWithoutItsDataDoesNotJoinSilently(Path data) throws IOException {
+    Path disk = data.resolve("n2");
+    Path away = Files.move(disk, root.resolve("taken-away"));
+
+    assertThat(run("cluster", "restart", "2").error())
+        .contains("n2 ended while waiting", "exit code 20 (IDENTITY)");
+
+    Directories.deleteFully(disk);
+    Files.move(away, disk);
+  }
+
+  /** Each works with what it read before the other began. */
+  private static void twoLaunchersAtOnceKeepEachOthersProcesses(Path data)
+      throws IOException, InterruptedException {
+    List<String> endpoints = ClusterFile.load(data).endpoints();
+    ProcessCluster first = launcher(data);
+    first.kill("n1");
+    first.kill("n2");
+
+    launcher(data).launch("n1");
+    first.launch("n2");
+
+    assertThat(launcher(data).running())
+        .containsExactly("n1", "n2", "n3", "quote-proxy", "quote-simulator");
+    first.start();
+    assertThat(first.file().endpoints()).isEqualTo(endpoints);
+  }
+
+  private static ProcessCluster launcher(Path data) throws IOException {
+    return ProcessCluster.open(data, BuiltPrograms.find(), line -> {});
+  }
+
+  @Test
+  void dataOfAnotherClusterIsNotTakenOver() throws IOException {
+    Files.createDirectory(root.resolve("n1"));
+    ClusterPlan plan = new ClusterPlan(root.resolve("elsewhere"), root, 3, 0, 1, false);
+
+    assertThatThrownBy(() -> ProcessCluster.create(plan, BuiltPrograms.find(), line -> {}))
+        .isInstanceOf(ClusterException.class)
+        .hasMessageContaining("holds the data of another cluster");
   }
 
   private static void allServeMetricsWhereTheyDidAtFirst(JsonNode health) throws IOException {
@@ -233,7 +296,7 @@ class ClusterVerbsIT {
 
     assertThat(said.exitCode()).isEqualTo(1);
     assertThat(said.error()).contains("leads and answers").contains(inTheWay.toString());
-    assertThat(ProcessCluster.open(data, BuiltPrograms.find(), line -> {}).running()).isEmpty();
+    assertThat(launcher(data).running()).isEmpty();
     Files.delete(inTheWay);
   }
 
