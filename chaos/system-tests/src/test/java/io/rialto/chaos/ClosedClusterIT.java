@@ -16,13 +16,14 @@ class ClosedClusterIT {
   private static String password;
   private static LinkedCheckout checkout;
   private static InProcessCli cli;
+  private static CheckoutCluster cluster;
 
   @BeforeAll
-  static void closeACluster() throws IOException, InterruptedException {
+  static void closeACluster() throws Exception {
     checkout = LinkedCheckout.make();
     cli = new InProcessCli(checkout);
     password = checkout.write("password.txt", "nobody guesses this\n").toString();
-    checkout.ok("rialto", "cluster", "up", "--no-console");
+    cluster = CheckoutCluster.start(checkout);
     cli.ok("add", "bob", "50");
     cli.ok("access", "close", "root", "--password-file", password);
     assertThat(cli.run("add", "bob", "50").words()).contains("NOT_LOGGED_IN");
@@ -30,8 +31,8 @@ class ClosedClusterIT {
   }
 
   @AfterAll
-  static void stopCluster() throws IOException, InterruptedException {
-    checkout.ok("rialto", "cluster", "down");
+  static void stopCluster() throws IOException {
+    cluster.close();
   }
 
   @Test
@@ -50,15 +51,18 @@ class ClosedClusterIT {
     cli.ok("dumplog", checkout.path("all.xml").toString(), "--as", "root");
 
     cli.ok("login", "root", "--password-file", password);
-    cli.ok("cluster", "lead", "n2");
-    cli.ok("cluster", "kill", "n2");
+    String n1 = "--endpoints=" + cluster.nodes().endpoint("n1");
+    cli.ok("login", "root", "--password-file", password, n1);
+    cli.ok("cluster", "lead", "n2", n1);
+    cluster.nodes().stop("n2");
     cli.ok("users", "change", "alice", "--role", "viewer", "--premium");
     cli.ok("users", "change", "alice", "--disable");
     assertThat(cli.ok("users", "list")).containsPattern("alice +viewer +premium +disabled");
     assertThat(cli.run("add", "alice", "1", "--as", "alice").words()).contains("NOT_LOGGED_IN");
     assertThat(cli.run("login", "alice", "--password-file", password).words())
         .contains("WRONG_PASSWORD");
-    cli.ok("cluster", "restart", "n2");
+    cluster.nodes().start("n2");
+    cluster.nodes().awaitReady();
     assertThat(cli.ok("users", "log")).contains("1 wrong passwords for alice");
     cli.ok("cluster", "status");
   }

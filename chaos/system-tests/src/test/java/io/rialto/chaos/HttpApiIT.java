@@ -44,6 +44,7 @@ class HttpApiIT {
 
   private static LinkedCheckout checkout;
   private static InProcessCli cli;
+  private static CheckoutCluster cluster;
   private static Path directory;
   private static ConsoleServer first;
   private static ConsoleServer second;
@@ -51,10 +52,10 @@ class HttpApiIT {
   private static ValidatedApi other;
 
   @BeforeAll
-  static void start() throws IOException, InterruptedException {
+  static void start() throws Exception {
     checkout = LinkedCheckout.make();
     cli = new InProcessCli(checkout);
-    checkout.ok("rialto", "cluster", "up", "--no-console", "--delay-scale", "0");
+    cluster = CheckoutCluster.start(checkout);
     directory = checkout.path("cluster");
     ClientOptions nodes = ClusterFile.load(directory).clientOptions();
     first = new ConsoleServer(nodes, ConsoleOptions.onLoopback(0, checkout.path("keys")));
@@ -64,10 +65,10 @@ class HttpApiIT {
   }
 
   @AfterAll
-  static void stop() throws IOException, InterruptedException {
+  static void stop() throws IOException {
     first.close();
     second.close();
-    checkout.ok("rialto", "cluster", "down");
+    cluster.close();
   }
 
   @Test
