@@ -21,8 +21,8 @@
     <module>common/metrics</module>
     <module>common/net</module>
     <module>common/subprocess</module>
-    <module>raft-node/api</module>
-    <module>raft-node/parent</module>
+    <module>common/machine</module>
+    <module>common/machine-parent</module>
     <module>raft-node/ratis</module>
     <module>raft-node/runtime</module>
     <module>raft-node/trading</module>
@@ -34,7 +34,7 @@
     <module>workloads</module>
     <module>chaos</module>
     <module>distribution</module>
-    <module>client/junit</module>
+    <module>distribution/junit</module>
     <module>chaos/fuzz</module>
     <module>chaos/system-tests</module>
     <module>chaos/mutants</module>

@@ -119,7 +119,7 @@ build_if_needed() {
 check_simulation() {
   newer="first use"
   if [ -f .rialto/simulation-built ]; then
-    newer=$(find pom.xml proto/src/main client/sdk/src/main raft-node/*/pom.xml raft-node/*/src \
+    newer=$(find pom.xml proto/src/main common/*/src/main client/sdk/src/main raft-node/*/pom.xml raft-node/*/src \
       -newer .rialto/simulation-built -print 2>/dev/null) || true
   fi
 }

@@ -7,7 +7,7 @@
     <groupId>io.rialto</groupId>
     <artifactId>machine-parent</artifactId>
     <version>0.2.0</version>
-    <relativePath>../../raft-node/parent/pom.xml</relativePath>
+    <relativePath>../../common/machine-parent/pom.xml</relativePath>
   </parent>
 
   <artifactId>bookstore</artifactId>

@@ -31,7 +31,7 @@
     <relocate artifact="tls"/>
     <relocate artifact="workloads"/>
     <!-- Maven follows no relocation to a parent, so this one is a copy. -->
-    <copy file="raft-node/parent/pom.xml" tofile="${repository}/io/rialto/machine-parent/${former}/machine-parent-${former}.pom"
+    <copy file="common/machine-parent/pom.xml" tofile="${repository}/io/rialto/machine-parent/${former}/machine-parent-${former}.pom"
           overwrite="true" encoding="UTF-8">
       <filterchain>
         <replacestring from="&lt;packaging&gt;" to="&lt;version&gt;${former}&lt;/version&gt;&lt;packaging&gt;"/>

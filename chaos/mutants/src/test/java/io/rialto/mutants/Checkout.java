@@ -24,7 +24,7 @@ final class Checkout {
           "common/tls",
           "common/metrics",
           "common/net",
-          "raft-node/api",
+          "common/machine",
           "raft-node/ratis",
           "raft-node/runtime",
           "raft-node/trading",

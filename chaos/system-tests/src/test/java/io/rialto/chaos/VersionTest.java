@@ -17,7 +17,7 @@ class VersionTest {
       delimiter = '|',
       textBlock =
           """
-          raft-node/parent/pom.xml            | <rialto.version>(.*)<
+          common/machine-parent/pom.xml       | <rialto.version>(.*)<
           client/python/pyproject.toml        | ^version = "(.*)"
           distribution/helm/rialto/Chart.yaml | ^version: (.*)
           distribution/helm/rialto/Chart.yaml | ^appVersion: "(.*)"

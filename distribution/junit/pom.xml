@@ -4,8 +4,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>io.rialto</groupId>
-    <artifactId>client-parts</artifactId>
+    <artifactId>rialto</artifactId>
     <version>0.2.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>junit</artifactId>
   <name>junit</name>
@@ -53,7 +54,7 @@
             </goals>
             <configuration>
               <target>
-                <property name="from" location="${project.basedir}/../../distribution/target"/>
+                <property name="from" location="${project.basedir}/../target"/>
                 <property name="to" location="${project.build.outputDirectory}/io/rialto/junit"/>
                 <copy file="${from}/rialto-${project.version}.tar.gz" tofile="${to}/programs.tar.gz"/>
                 <copy file="${from}/programs/build" tofile="${to}/build"/>
