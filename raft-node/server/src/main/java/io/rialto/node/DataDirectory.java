@@ -75,7 +75,7 @@ record DataDirectory(
         | DivergedException
         | RemovedException
         | RuntimeException e) {
-      throw new StartException(e);
+      throw StartException.of(e);
     }
   }
 

@@ -260,7 +260,7 @@ public final class Node implements AutoCloseable {
   }
 
   private static StartException restartIfDamage(RestartRepair repair, Exception cause) {
-    StartException failure = new StartException(cause);
+    StartException failure = StartException.of(cause);
     repair.restartIfDamage(failure.code(), cause);
     return failure;
   }

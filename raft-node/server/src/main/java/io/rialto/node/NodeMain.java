@@ -75,7 +75,7 @@ public final class NodeMain implements Callable<Integer> {
     } catch (StartException e) {
       return refuse(e);
     } catch (RuntimeException e) {
-      return refuse(new StartException(e));
+      return refuse(StartException.of(e));
     }
   }
 
@@ -99,9 +99,6 @@ public final class NodeMain implements Callable<Integer> {
   /** In a sentence, which is the last line: where it was thrown is for those who look for it. */
   private static int refuse(StartException failure) {
     ExitCode code = failure.code();
-    if (code == ExitCode.UNEXPECTED) {
-      LOG.error("unexpected error", failure.getCause());
-    }
     LOG.debug("the start failed", failure.getCause());
     LOG.error("cannot start, exit code {} ({}): {}", code.number(), code, failure.getMessage());
     return code.number();

@@ -17,10 +17,13 @@ import java.io.IOException;
 import java.net.BindException;
 import java.util.List;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A node cannot start. The message is a sentence for the operator. */
 public final class StartException extends Exception {
   private static final long serialVersionUID = 1L;
+  private static final Logger LOG = LoggerFactory.getLogger(StartException.class);
 
   private static final List<Map.Entry<Class<?>, ExitCode>> CODES =
       List.of(
@@ -36,8 +39,17 @@ public final class StartException extends Exception {
           Map.entry(NativeCodeException.class, ExitCode.NATIVE_CODE),
           Map.entry(AddressException.class, ExitCode.ADDRESS));
 
-  StartException(Exception cause) {
+  private StartException(Exception cause) {
     super(Reasons.of(cause), cause);
+  }
+
+  /** Logs an unexpected cause at once, since the node may restart before the caller sees it. */
+  static StartException of(Exception cause) {
+    StartException failure = new StartException(cause);
+    if (failure.code() == ExitCode.UNEXPECTED) {
+      LOG.error("unexpected error", cause);
+    }
+    return failure;
   }
 
   /** The code with which a node's process exits for this failure. */
