@@ -25,8 +25,9 @@ class ProcessRestartTest {
   /** Holds a port, and has RocksDB start threads all the time, as a scrub does. */
   public static void main(String[] arguments) throws Exception {
     Path directory = Path.of(arguments[0]);
-    int restarts = Integer.parseInt(ProcessRestart.purpose().orElse("0"));
-    NativeLibrary.load(directory);
+    Restart restart = new ProcessRestart(directory);
+    int restarts = Integer.parseInt(restart.purpose().orElse("0"));
+    NativeLibrary.load(directory.resolve("native"));
     StateStore store = StateStore.open(directory.resolve("db"), StoreOptions.standard());
     Path checkpoint = directory.resolve("checkpoint-" + restarts);
     store.checkpoint(checkpoint);
@@ -43,7 +44,7 @@ class ProcessRestartTest {
       System.out.println(ProcessHandle.current().pid() + " " + arguments[2].equals(ARGUMENT));
       if (restarts < RESTARTS) {
         ProcessRestart.allow();
-        ProcessRestart.now(Integer.toString(restarts + 1), directory);
+        restart.now(Integer.toString(restarts + 1));
       }
     }
     Runtime.getRuntime().halt(0);
