@@ -31,7 +31,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class NodeCloseTest {
   /** Pools that all nodes of a JVM share, and the test's own. */
   private static final String SHARED =
-      "(grpc-|ForkJoinPool|CompletableFuture|globalEventExecutor|process reaper|timer|awaitility|raft-(replies|entries)).*";
+      "(grpc-|ForkJoinPool|CompletableFuture|globalEventExecutor|process reaper|timer|junit-|awaitility|raft-(replies|entries)).*";
 
   private final Set<Thread> before = Thread.getAllStackTraces().keySet();
   private final Member.Address health = new Member.Address("127.0.0.1", FreePorts.next());

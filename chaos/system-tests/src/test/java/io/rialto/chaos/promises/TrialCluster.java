@@ -57,7 +57,7 @@ import org.awaitility.core.ConditionFactory;
 public final class TrialCluster implements AutoCloseable {
 
   /** Cold programs on a slow and busy machine. */
-  public static final Duration PATIENCE = Duration.ofSeconds(120);
+  public static final Duration PATIENCE = Duration.ofMinutes(2);
 
   /** So that a node that was away needs a snapshot. */
   static final List<String> SHORT_LOG =
