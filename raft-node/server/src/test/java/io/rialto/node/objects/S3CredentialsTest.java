@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * on loopback plays S3 and all of Amazon's token services.
  */
 @Tag("full")
+@Tag("suite-repair")
 final class S3CredentialsTest {
   private static final String ROLE = "arn:aws:iam::123456789012:role/rialto";
   private static final String TOKEN = "eyJhbGciOiJub25lIn0.eyJzdWIiOiJyaWFsdG8ifQ.c2ln";

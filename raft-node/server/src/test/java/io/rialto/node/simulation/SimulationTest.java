@@ -119,6 +119,7 @@ final class SimulationTest {
     assertEquals(inMemory.traceHash(), onDisk.traceHash());
   }
 
+  @Tag("suite-repair")
   @Tag("full")
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
