@@ -4,6 +4,7 @@ import io.rialto.client.cli.Subcommands;
 import io.rialto.node.NodeMain;
 import io.rialto.quoteproxy.QuoteProxyMain;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -22,11 +23,38 @@ public final class HelpMain {
   public static void main(String[] arguments) {
     CommandLine all = allSubcommands();
     if (arguments[0].equals("help")) {
-      System.out.print(
-          List.of(arguments).contains("--all") ? Overview.full(all) : Overview.brief(all));
+      printHelp(all, List.of(arguments).subList(1, arguments.length));
     } else {
       System.exit(all.execute(arguments));
     }
+  }
+
+  /**
+   * Prints the help of the named subcommand, or else the overview. An unknown name is no error,
+   * because it may belong to a custom state machine.
+   */
+  static void printHelp(CommandLine all, List<String> arguments) {
+    List<String> names = arguments.stream().filter(word -> !word.startsWith("-")).toList();
+    Optional<CommandLine> named = names.isEmpty() ? Optional.empty() : find(all, names);
+    if (named.isPresent()) {
+      named.get().usage(all.getOut());
+      return;
+    }
+    all.getOut().print(arguments.contains("--all") ? Overview.full(all) : Overview.brief(all));
+    all.getOut().flush();
+    if (!names.isEmpty()) {
+      all.getErr()
+          .printf("help: no entry for '%1$s'; try ./rialto %1$s --help%n", String.join(" ", names));
+    }
+  }
+
+  /** Finds no scripted subcommand, since its options are not known here. */
+  private static Optional<CommandLine> find(CommandLine all, List<String> names) {
+    Optional<CommandLine> found = Optional.of(all);
+    for (String name : names) {
+      found = found.map(parent -> parent.getSubcommands().get(name));
+    }
+    return found.filter(line -> !line.getCommandSpec().options().isEmpty());
   }
 
   /** Everything that the launcher accepts, whichever program runs it. */

@@ -71,6 +71,32 @@ class HelpTest {
   }
 
   @Test
+  void noSummaryEndsWithAColon() {
+    assertThat(Overview.full(ALL).lines()).noneMatch(line -> line.endsWith(":"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"access, access", "orders place, orders place", "access enable, access close"})
+  void helpWithANameShowsThatSubcommand(String typed, String shown) {
+    assertThat(help(typed)).contains("rialto " + shown).doesNotContain("SUBCOMMAND [OPTIONS]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ordrs", "access enabel", "simulate"})
+  void helpWithoutAnEntrySaysSoAfterTheOverview(String typed) {
+    assertThat(help(typed))
+        .startsWith(Overview.brief(ALL))
+        .endsWith("try ./rialto " + typed + " --help\n");
+  }
+
+  private static String help(String typed) {
+    StringWriter printed = new StringWriter();
+    PrintWriter writer = new PrintWriter(printed);
+    HelpMain.printHelp(ALL.setOut(writer).setErr(writer), List.of(typed.split(" ")));
+    return printed.toString();
+  }
+
+  @Test
   void theOverviewListsEverySubcommandThatIsNotHidden() {
     String overview = Overview.full(ALL);
 

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
     sortOptions = false,
     description = {
       "Measures what the quote cache saves, where a command's time goes and what each"
-          + " process consumes:",
+          + " process consumes. The experiments are:",
       "  a  one user's commands with and without a quote cache",
       "  b  response times of QUOTE and BUY, broken down by stage",
       "  c  response times with a cached quote and after it has expired",
