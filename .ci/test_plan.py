@@ -63,6 +63,19 @@ def test_a_mistyped_name_is_refused(arguments):
     assert "'consol' is none of" in refusal.value.stderr
 
 
+def test_a_suite_line_that_is_no_trailer_is_reported():
+    commit("Change the page\n\nSuite: console\n\nSigned-off-by: test <test@example.com>")
+    ended = subprocess.run([sys.executable, CI / "plan"], text=True, capture_output=True, check=True)
+    assert "Suite: is ignored" in ended.stderr
+
+
+def test_the_arguments_of_a_run_cannot_move_the_rotation():
+    before = plan("--")
+    with pytest.raises(subprocess.CalledProcessError) as refusal:
+        plan("--", "--passed", "3")
+    assert (refusal.value.returncode, plan()) == (2, before)
+
+
 def test_all_runs_every_part_and_whole_matrices():
     planned = plan("--all")
     assert set(planned["parts"].split()) == SUITES | {"gate", "extended", "trials"}
