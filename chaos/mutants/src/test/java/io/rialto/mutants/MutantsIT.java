@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Each mutant is caught by every test that its patch names; without mutants those tests are green.
@@ -43,6 +44,7 @@ class MutantsIT {
   }
 
   @Test
+  @Timeout(2 * TestReport.SECONDS_MAX)
   void withoutMutantsTheirTestsAreGreen() throws Exception {
     List<String> tests =
         mutants.stream().flatMap(mutant -> mutant.tests().stream()).distinct().toList();

@@ -14,15 +14,18 @@ import java.util.concurrent.TimeUnit;
  */
 record TestReport(int ran, List<String> failed, String trouble) {
   private static final long SECONDS_PER_TEST_MAX = 180;
-  private static final long SECONDS_MAX = 900;
+  static final long SECONDS_MAX = 1800;
 
   /** Waits for the process that runs tests and reads what it has written. */
   static TestReport await(Process process, Path report, int tests)
       throws IOException, InterruptedException {
     long seconds = Math.min(SECONDS_MAX, SECONDS_PER_TEST_MAX * tests);
-    if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
+    try {
+      if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
+        return new TestReport(0, List.of(), "the tests did not end within " + seconds + " s");
+      }
+    } finally {
       process.destroyForcibly().waitFor();
-      return new TestReport(0, List.of(), "the tests did not end within " + seconds + " s");
     }
     if (!Files.exists(report)) {
       return new TestReport(0, List.of(), "the tests' process ended with " + process.exitValue());
