@@ -3,6 +3,7 @@ package io.rialto.chaos.audit;
 import io.rialto.chaos.audit.Discrepancy.Kind;
 import io.rialto.proto.trading.Reply;
 import io.rialto.workloads.FinishedCommand;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
  * stand there. For a cluster that has seen no other commands. Not thread-safe.
  */
 public final class ReplyCheck {
+  private static final Duration SDK_DEADLINE = Duration.ofSeconds(60);
 
   private final Findings findings;
   private final ReplyComparison comparison;
@@ -40,6 +42,9 @@ public final class ReplyCheck {
     AuditEvent.UserCommand command = replayed.command();
     entries.computeIfAbsent(command.number(), n -> new ArrayList<>()).add(replayed);
     inLogOrder.add(command.number());
+    if (answers.getOrDefault(command.number(), List.of()).stream().anyMatch(this::wasOvertaken)) {
+      return;
+    }
     Long previous = latestOfUser.put(command.user(), command.number());
     if (previous != null && previous > command.number()) {
       findings.add(
@@ -47,6 +52,18 @@ public final class ReplyCheck {
           command.number(),
           "command " + command.number() + " of " + command.user() + " appears after " + previous);
     }
+  }
+
+  /**
+   * The SDK keeps a user's commands in order only until it gives one up. A replay then submits that
+   * line again, behind those that were in flight.
+   */
+  private boolean wasOvertaken(FinishedCommand late) {
+    long previous = latestOfUser.getOrDefault(late.command().getUser(), 0L);
+    return previous > late.lineNumber()
+        && late.endNanos() - late.startNanos() >= SDK_DEADLINE.toNanos()
+        && answers.getOrDefault(previous, List.of()).stream()
+            .anyMatch(earlier -> earlier.result().sequence() < late.result().sequence());
   }
 
   /**

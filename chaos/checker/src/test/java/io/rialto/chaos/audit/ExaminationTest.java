@@ -16,6 +16,8 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A run of five commands of one user, in whose replies, log or balance one thing is made wrong. */
 @Tag("P5")
@@ -210,6 +212,26 @@ class ExaminationTest {
     Findings findings = conclude(balance(80_000).build());
 
     assertThat(texts(findings, Kind.ORDER)).contains("command 4 of alice appears after 5");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, 61, 0", "6, 1, 1", "4, 61, 1"})
+  void onlyALineThatWasSubmittedAgainAfterItsDeadlineMayBeOvertaken(
+      long sequence, long seconds, long violations) {
+    Reply reply = Reply.getDefaultInstance();
+    answer(5, CommandResult.Kind.DONE, reply);
+    examination.answered(
+        new FinishedCommand(
+            4,
+            sent(4),
+            new CommandResult(CommandResult.Kind.REJECTED, reply, 1, sequence, 1),
+            0,
+            seconds * 1_000_000_000L));
+    writeLogUpToCommit();
+    log.command(5, "DISPLAY_SUMMARY", "username", "alice");
+    reject(TOO_MUCH);
+
+    assertThat(conclude(balance(80_000).build()).count(Kind.ORDER)).isEqualTo(violations);
   }
 
   @Test
