@@ -5,12 +5,15 @@ import io.rialto.node.bootstrap.Bootstrap;
 import io.rialto.node.bootstrap.JoinRequester;
 import io.rialto.node.bootstrap.ReplicaRequester;
 import io.rialto.node.ingress.admin.MemberProtos;
+import io.rialto.node.ops.DirectoryMark;
+import io.rialto.node.ops.Identity.ForeignDirectoryException;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.jars.TakeoverGate;
 import io.rialto.proto.cluster.Member;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +24,7 @@ final class Admission {
 
   private final StartKind kind;
   private final RaftNode raft;
+  private final Path path;
   private final Membership membership;
   private final Bootstrap bootstrap;
   private final JoinRequester voter;
@@ -35,6 +39,7 @@ final class Admission {
       throws IOException {
     this.kind = kind;
     this.raft = raft;
+    path = directory.path();
     membership = directory.membership();
     Transport transport = directory.transport();
     Member self = MemberProtos.of(membership.self());
@@ -58,8 +63,20 @@ final class Admission {
   }
 
   /** Blocks until Ratis may start. Returns false if the node is stopped while it waits. */
-  boolean awaitSafeStart() throws IOException, InterruptedException {
-    return !kind.waitsForOthers() || bootstrap.await(raft.storage().voteFloor()::set);
+  boolean awaitSafeStart() throws IOException, InterruptedException, ForeignDirectoryException {
+    if (kind.waitsForOthers() && !bootstrap.await(raft.storage().voteFloor()::set)) {
+      return false;
+    }
+    DirectoryMark joining = DirectoryMark.joining(path);
+    if (joining.reason() != null) {
+      // The member that was asked first may have missed the join of a voter at this address, and
+      // have offered that voter's id. The voter's real directory would lack what this one stores.
+      if (membership.isNewcomer()) {
+        StartChecks.refuseIfAtAMembersAddress(path, membership.self(), bootstrap.voters());
+      }
+      joining.clear();
+    }
+    return true;
   }
 
   /** To be called once Ratis runs; returns at once. */

@@ -5,6 +5,7 @@ import io.rialto.node.StartChecks.DivergedException;
 import io.rialto.node.StartChecks.RemovedException;
 import io.rialto.node.bootstrap.JoinRecord;
 import io.rialto.node.ingress.IngressOptions;
+import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.DiskGuard;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.ops.Identity.ForeignDirectoryException;
@@ -57,6 +58,9 @@ record DataDirectory(
       Identity identity =
           Identity.claim(path, membership.clusterId(), membership.nodeId(), mayBeEmpty);
       if (joined.isPresent()) {
+        if (JoinRecord.in(path).isEmpty()) {
+          DirectoryMark.joining(path).set("this directory has never held a log");
+        }
         joined.get().keep(path);
         quotes = quotes.withDefaults(joined.get(), path);
       }

@@ -11,6 +11,7 @@ import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Health;
 import io.rialto.node.ops.Identity;
+import io.rialto.node.ops.Identity.ForeignDirectoryException;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.NodeOptions;
@@ -187,7 +188,7 @@ public final class Node implements AutoCloseable {
       }
       health.start();
       admission.started();
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | ForeignDirectoryException | RuntimeException e) {
       throw restartIfDamage(repair, e);
     }
   }

@@ -12,8 +12,10 @@ import io.rialto.node.ops.Member;
 import io.rialto.node.ops.NodeOptions;
 import io.rialto.node.store.NativeLibrary;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** What keeps a node from starting on a data directory. */
@@ -42,12 +44,25 @@ final class StartChecks {
   /** The likely cause is a member that starts without its volume. */
   static void refuseIfAtAMembersAddress(Path directory, JoinRecord told)
       throws IOException, ForeignDirectoryException {
-    Optional<Member> member = told.memberAtOwnAddress();
-    if (member.isPresent() && Identity.in(directory).isEmpty()) {
+    if (Identity.in(directory).isEmpty()) {
+      refuseIfAtAMembersAddress(directory, told.self(), told.members());
+    }
+  }
+
+  /** Compares addresses by name, and by what the name resolves to. Blocks. */
+  static void refuseIfAtAMembersAddress(Path directory, Member self, List<Member> members)
+      throws ForeignDirectoryException {
+    InetSocketAddress own = new InetSocketAddress(self.raft().host(), self.raft().port());
+    Optional<Member> member =
+        members.stream()
+            .filter(other -> other.raft().port() == own.getPort())
+            .filter(other -> own.equals(new InetSocketAddress(other.raft().host(), own.getPort())))
+            .findFirst();
+    if (member.isPresent()) {
       String id = member.get().id();
       throw new ForeignDirectoryException(
-          "%s holds no node, but %s is the Raft address of the member %s. If this is %s, check --data and that its disk is mounted. If its data is lost, rebuild it (docs/operating/exit-codes.md), or join with another --address"
-              .formatted(directory, told.self().raft(), id, id));
+          "%s holds no node, but %s is the Raft address of the member %s. If this is %s, check --data and that its disk is mounted. If its data is lost, rebuild it (docs/operating/exit-codes.md), or join with another --address, on an empty directory"
+              .formatted(directory, self.raft(), id, id));
     }
   }
 

@@ -3,6 +3,7 @@ package io.rialto.node.bootstrap;
 import io.rialto.node.bootstrap.MemberSurvey.Disk;
 import io.rialto.node.ops.Floor;
 import io.rialto.node.ops.Limits;
+import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Transport;
 import io.rialto.proto.cluster.NodeStatus;
@@ -47,6 +48,7 @@ public final class Bootstrap implements AutoCloseable {
   private volatile boolean closed;
   private volatile String reason;
   private String logged;
+  private List<Member> voters = List.of();
 
   /** Stores a floor durably. */
   public interface FloorStore {
@@ -100,9 +102,15 @@ public final class Bootstrap implements AutoCloseable {
     if (isNewcomer) {
       holders.addAll(survey.members(Disk.OTHERS_ONLY));
     }
-    Optional<Floor> floor =
-        only.flatMap(OtherVoter::floor)
-            .or(() -> peers.commitBarrier(of(holders, statuses)).map(Barrier::floor));
+    Optional<Floor> floor = only.flatMap(OtherVoter::floor);
+    if (floor.isPresent()) {
+      voters =
+          only.orElseThrow().status().getMembersList().stream().map(JoinRecord::member).toList();
+    } else {
+      Optional<Barrier> barrier = peers.commitBarrier(of(holders, statuses));
+      voters = barrier.map(Barrier::voters).orElse(List.of());
+      floor = barrier.map(Barrier::floor);
+    }
     if (floor.isPresent()) {
       floors.set(floor.get());
       LOG.info(
@@ -112,6 +120,11 @@ public final class Bootstrap implements AutoCloseable {
           floor.get().term());
     }
     return floor.isPresent();
+  }
+
+  /** The voters at the floor that {@link #await} has set, for the thread that called it. */
+  public List<Member> voters() {
+    return voters;
   }
 
   private static List<NodeStatus> of(List<String> ids, Map<String, Optional<NodeStatus>> statuses) {

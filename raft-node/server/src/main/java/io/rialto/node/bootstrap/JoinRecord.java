@@ -88,17 +88,6 @@ public record JoinRecord(
     }
   }
 
-  /**
-   * The member that has this node's Raft address, by name or by what the name resolves to. Blocks.
-   */
-  public Optional<Member> memberAtOwnAddress() {
-    InetSocketAddress own = new InetSocketAddress(self.raft().host(), self.raft().port());
-    return members.stream()
-        .filter(member -> member.raft().port() == own.getPort())
-        .filter(member -> own.equals(new InetSocketAddress(member.raft().host(), own.getPort())))
-        .findFirst();
-  }
-
   /** Where the quote proxies' public keys are, as {@link #keep} has written them. */
   public static Path quoteKeys(Path directory) {
     return directory.resolve(QUOTE_KEYS);

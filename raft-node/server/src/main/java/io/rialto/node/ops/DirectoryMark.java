@@ -40,6 +40,11 @@ public final class DirectoryMark {
     return new DirectoryMark(dataDirectory.resolve("STATE_COPIED"));
   }
 
+  /** Of a node that began to join on an empty directory, and has not started Ratis yet. */
+  public static DirectoryMark joining(Path dataDirectory) {
+    return new DirectoryMark(dataDirectory.resolve("JOINING"));
+  }
+
   public void clear() throws IOException {
     DurableFiles.delete(file);
   }
