@@ -36,6 +36,7 @@
     <module>distribution</module>
     <module>distribution/junit</module>
     <module>chaos/fuzz</module>
+    <module>chaos/raft-search</module>
     <module>chaos/system-tests</module>
     <module>chaos/mutants</module>
   </modules>

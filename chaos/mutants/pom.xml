@@ -45,6 +45,14 @@
       <artifactId>browser</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Only so that its tests are compiled first. -->
+    <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>raft-search</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
     <!-- Runs clusters of broken nodes. -->
     <dependency>
       <groupId>io.rialto</groupId>

@@ -181,7 +181,8 @@ final class Checkout {
   /** The classes, all tests, and what this process has of libraries and of its own. */
   private String classPath(List<Path> classes) {
     Stream<Path> tests =
-        MODULES.stream().map(module -> root.resolve(module).resolve("target/test-classes"));
+        Stream.concat(MODULES.stream(), Stream.of("chaos/raft-search"))
+            .map(module -> root.resolve(module).resolve("target/test-classes"));
     Stream<Path> libraries =
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
             .map(Path::of)

@@ -137,7 +137,8 @@ public final class Node implements AutoCloseable {
             config.storeOptions(),
             config.machine(),
             this::restartOrHalt,
-            config.received());
+            config.hooks().received(),
+            config.hooks().raftPort());
     resources.register(opened::close);
     return opened;
   }

@@ -1,7 +1,6 @@
 package io.rialto.node;
 
 import io.rialto.node.hosting.HostedMachine;
-import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.ops.NodeOptions;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.RaftSettings;
@@ -9,21 +8,13 @@ import io.rialto.node.repair.RepairOptions;
 import io.rialto.node.store.StoreOptions;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.function.UnaryOperator;
 
-/**
- * What a node runs, and its options, which the caller has checked.
- *
- * @param received sees each entry before the state machine does; the identity, except in tests
- */
+/** What a node runs, and its options, which the caller has checked. */
 public record NodeConfig(
-    NodeOptions options,
-    RepairOptions repair,
-    HostedMachine machine,
-    UnaryOperator<Entry> received) {
+    NodeOptions options, RepairOptions repair, HostedMachine machine, NodeHooks hooks) {
   Transport openTransport() {
     try {
-      return options.transport();
+      return hooks.transport().apply(options.transport());
     } catch (IOException e) {
       throw new IllegalArgumentException("--tls: " + e.getMessage(), e);
     }

@@ -12,7 +12,6 @@ import io.rialto.proto.shape.SavedText;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -82,8 +81,7 @@ public final class NodeMain implements Callable<Integer> {
   private void serve() throws StartException, InterruptedException {
     options.check();
     repairOptions.check();
-    NodeConfig config =
-        new NodeConfig(options, repairOptions, machine.blueprint(), UnaryOperator.identity());
+    NodeConfig config = new NodeConfig(options, repairOptions, machine.blueprint(), NodeHooks.NONE);
     Node node = Node.open(config, FailStop.process(), new ProcessRestart(options.dataDirectory()));
     CountDownLatch stopped = new CountDownLatch(1);
     Runnable stop =

@@ -277,7 +277,9 @@ class ArrowsTest {
   @Test
   void onlyNodeAssemblesAServingNode() throws IOException {
     List<String> assemblers = new ArrayList<>();
-    for (String sources : List.of("src", "../tools/src", "../../chaos/system-tests/src")) {
+    for (String sources :
+        List.of(
+            "src", "../tools/src", "../../chaos/system-tests/src", "../../chaos/raft-search/src")) {
       try (Stream<Path> files = Files.walk(Path.of(sources))) {
         for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
           String code = Files.readString(file);

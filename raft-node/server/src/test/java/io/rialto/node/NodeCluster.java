@@ -185,21 +185,25 @@ public final class NodeCluster implements AutoCloseable {
             "--members=" + all,
             "--bootstrap",
             "--disk-free-percent-min=0");
+    return config(
+        Stream.concat(own, options.stream()),
+        machine,
+        NodeHooks.watching(
+            entry -> {
+              applied.add(entry);
+              return entry;
+            }));
+  }
+
+  /** From the options of {@code rialto node}. */
+  public static NodeConfig config(
+      Stream<String> arguments, HostedMachine machine, NodeHooks hooks) {
     NodeOptions node = new NodeOptions();
     RepairOptions repair = new RepairOptions();
-    new CommandLine(node)
-        .addMixin("repair", repair)
-        .parseArgs(Stream.concat(own, options.stream()).toArray(String[]::new));
+    new CommandLine(node).addMixin("repair", repair).parseArgs(arguments.toArray(String[]::new));
     node.check();
     repair.check();
-    return new NodeConfig(
-        node,
-        repair,
-        machine,
-        entry -> {
-          applied.add(entry);
-          return entry;
-        });
+    return new NodeConfig(node, repair, machine, hooks);
   }
 
   public String clusterId() {

@@ -1,7 +1,9 @@
 package io.rialto.node.ops;
 
 import io.grpc.ChannelCredentials;
+import io.grpc.ClientInterceptor;
 import io.grpc.InsecureChannelCredentials;
+import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
@@ -24,8 +26,20 @@ public final class Transport {
 
   private final boolean staysHere;
   private final ChannelCredentials toNodes;
+  private final List<ClientInterceptor> outbound;
+  private final List<ServerInterceptor> inbound;
 
   private Transport(NodeCertificates certificates, boolean staysHere) {
+    this(certificates, staysHere, List.of(), List.of());
+  }
+
+  private Transport(
+      NodeCertificates certificates,
+      boolean staysHere,
+      List<ClientInterceptor> outbound,
+      List<ServerInterceptor> inbound) {
+    this.outbound = outbound;
+    this.inbound = inbound;
     this.certificates = certificates;
     this.staysHere = staysHere;
     this.toNodes =
@@ -46,6 +60,11 @@ public final class Transport {
 
   public static Transport secured(NodeCertificates certificates) {
     return new Transport(certificates, false);
+  }
+
+  /** The same with interceptors of all calls, through which tests inject faults. */
+  public Transport intercepted(ClientInterceptor made, ServerInterceptor served) {
+    return new Transport(certificates, staysHere, List.of(made), List.of(served));
   }
 
   /** Whether nobody on another machine can read what is said. */
@@ -94,6 +113,7 @@ public final class Transport {
    */
   public NettyChannelBuilder to(String endpoint) {
     return NettyChannelBuilder.forTarget(endpoint, toNodes)
+        .intercept(outbound)
         // An HTTP proxy that is set for all programs of a machine leads out of it, not to a node.
         .proxyDetector(address -> null)
         // Left alone, the system asks in ever longer intervals, and after a long cut the next
@@ -109,6 +129,7 @@ public final class Transport {
         certificates == null
             ? NettyServerBuilder.forAddress(address)
             : NettyServerBuilder.forAddress(address, certificates.forEverybody());
+    inbound.forEach(port::intercept);
     return port.addTransportFilter(Origin.finder(certificates));
   }
 }

@@ -1,0 +1,325 @@
+package io.rialto.node.raft.safety;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
+
+/**
+ * Judges messages by what the {@link Disk}s durably hold, never by Ratis' own indexes. Thread-safe.
+ *
+ * <ol>
+ *   <li>Acknowledged entries, snapshots, terms and votes are durable.
+ *   <li>A term has one leader, and one vote per node.
+ *   <li>No node acknowledges an entry and votes in a later term for a log behind it, in either
+ *       order, unless a leader truncated it.
+ *   <li>A committed entry was durable on a quorum, and never changes.
+ *   <li>Between requests, the configuration is the newest of log and snapshot.
+ *   <li>Every crash image starts ({@link Host}) and accepts the next entry (the end of a run).
+ * </ol>
+ */
+final class Invariants {
+  private final Trace trace;
+  private final boolean seesAllDisks;
+  private final Map<String, History> nodes = new HashMap<>();
+  private final Map<Long, String> leaders = new HashMap<>();
+  private final NavigableMap<Long, Long> committedTerms = new TreeMap<>();
+  private final Map<TermIndex, RaftConfigurationProto> configurations = new HashMap<>();
+
+  private static final class History {
+    DurableState durable = DurableState.EMPTY;
+    boolean isBeingDamaged;
+    boolean mayLoseData;
+    final Set<TermIndex> everDurable = new HashSet<>();
+    final Set<String> everDurableVotes = new HashSet<>();
+    final Set<TermIndex> received = new HashSet<>();
+    TermIndex lastReceived = TermIndex.INITIAL_VALUE;
+
+    /** With the latest term in which each was acknowledged. */
+    final Map<TermIndex, Long> acknowledged = new HashMap<>();
+
+    final Map<Long, RequestVoteRequestProto> votes = new HashMap<>();
+  }
+
+  Invariants(Trace trace, boolean seesAllDisks) {
+    this.trace = trace;
+    this.seesAllDisks = seesAllDisks;
+  }
+
+  private History history(String id) {
+    return nodes.computeIfAbsent(id, any -> new History());
+  }
+
+  synchronized DurableState durable(String id) {
+    return history(id).durable;
+  }
+
+  synchronized void synced(String id, DurableState now) {
+    History node = history(id);
+    if (node.mayLoseData) {
+      if (now.term() < node.durable.term() || !now.holds(node.durable.last())) {
+        release(id);
+      }
+    } else if (!node.isBeingDamaged) {
+      checkLosses(id, node, now);
+    }
+    DurableState before = node.durable;
+    node.durable = now;
+    node.everDurableVotes.add(now.term() + " " + now.vote());
+    for (LogEntryProto entry : now.entriesNotIn(before)) {
+      if (node.everDurable.add(TermIndex.valueOf(entry))
+          && entry.hasConfigurationEntry()
+          && configurations.put(TermIndex.valueOf(entry), entry.getConfigurationEntry()) == null
+          && entry.getConfigurationEntry().getOldPeersCount() > 0) {
+        trace.reach(RareState.JOINT_CONFIGURATION);
+      }
+    }
+    // A later leader's log supersedes what damage has taken.
+    node.acknowledged
+        .entrySet()
+        .removeIf(old -> now.last().getTerm() > old.getValue() && !now.holds(old.getKey()));
+  }
+
+  private void checkLosses(String id, History node, DurableState now) {
+    trace.require(
+        now.term() >= node.durable.term(),
+        () -> "1: the term of " + id + " goes back to " + now.term());
+    List<TermIndex> lost =
+        Stream.concat(
+                (now.snapshot().equals(node.durable.snapshot())
+                        ? node.durable.entriesNotIn(now)
+                        : node.durable.log().values())
+                    .stream().map(TermIndex::valueOf),
+                Stream.of(node.durable.snapshot()))
+            .filter(entry -> node.durable.holds(entry) && !now.holds(entry))
+            .toList();
+    if (!lost.isEmpty()) {
+      trace.add(id + " drops " + lost);
+      trace.reach(RareState.TRUNCATION);
+    }
+    for (TermIndex entry : lost) {
+      Long term = node.acknowledged.remove(entry);
+      trace.require(
+          term == null || term < now.term(),
+          () -> "1: " + id + " drops " + entry + " without a later leader");
+      trace.require(
+          !Objects.equals(committedTerms.get(entry.getIndex()), entry.getTerm()),
+          () -> "4: " + id + " drops the committed " + entry);
+    }
+  }
+
+  /** The loss is not the node's fault, but it still must not vote against what it acknowledged. */
+  synchronized void setBeingDamaged(String id, boolean isBeingDamaged) {
+    history(id).isBeingDamaged = isBeingDamaged;
+  }
+
+  /** For a damaged node, whose repair may discard files at any time. */
+  synchronized void setMayLoseData(String id, boolean mayLoseData) {
+    history(id).mayLoseData = mayLoseData;
+  }
+
+  /** The newest configuration that is known to be committed, and is not a joint one. */
+  synchronized RaftConfigurationProto members() {
+    return configurations.entrySet().stream()
+        .filter(each -> each.getValue().getOldPeersCount() == 0 && isCommitted(each.getKey()))
+        .max(Map.Entry.comparingByKey())
+        .map(Map.Entry::getValue)
+        .orElse(RaftConfigurationProto.getDefaultInstance());
+  }
+
+  private boolean isCommitted(TermIndex entry) {
+    Map.Entry<Long, Long> next = committedTerms.ceilingEntry(entry.getIndex());
+    return next != null && next.getValue() == entry.getTerm();
+  }
+
+  /** For a node that may learn from the others that its promises do not matter any more. */
+  synchronized void release(String id) {
+    history(id).acknowledged.clear();
+    history(id).votes.clear();
+  }
+
+  synchronized void request(String id, Object request) {
+    History node = history(id);
+    if (request instanceof AppendEntriesRequestProto append) {
+      leads(Messages.sender(request), append.getLeaderTerm());
+      if (append.getEntriesCount() > 0) {
+        node.lastReceived = Messages.lastEntry(append);
+        if (!node.received.add(node.lastReceived) && !node.durable.holds(node.lastReceived)) {
+          trace.reach(RareState.DUPLICATE_OF_UNSYNCED_ENTRY);
+        }
+      }
+      Stream.concat(
+              Stream.of(TermIndex.valueOf(append.getPreviousLog())),
+              append.getEntriesList().stream().map(TermIndex::valueOf))
+          .filter(entry -> entry.getTerm() > 0 && entry.getIndex() <= append.getLeaderCommit())
+          .forEach(this::committed);
+    } else if (request instanceof InstallSnapshotRequestProto install) {
+      leads(Messages.sender(request), install.getLeaderTerm());
+      if (seesAllDisks && install.hasLastRaftConfigurationLogEntryProto()) {
+        committed(TermIndex.valueOf(install.getLastRaftConfigurationLogEntryProto()));
+      }
+    } else if (request instanceof RequestVoteRequestProto vote && !vote.getPreVote()) {
+      if (!node.durable.holds(node.lastReceived)) {
+        trace.reach(RareState.VOTE_WITH_UNSYNCED_ENTRY);
+      }
+      if (seesAllDisks) {
+        requireDurableVote(Messages.sender(request), vote);
+      }
+    } else if (request instanceof StartLeaderElectionRequestProto) {
+      trace.reach(RareState.LEADERSHIP_TRANSFER);
+    }
+  }
+
+  private void leads(String id, long term) {
+    String first = leaders.computeIfAbsent(term, any -> id);
+    trace.require(
+        first.equals(id), () -> "2: " + first + " and " + id + " both lead in term " + term);
+  }
+
+  synchronized void reply(String id, Object request, Object reply) {
+    History node = history(id);
+    if (request instanceof AppendEntriesRequestProto append && Messages.isSuccess(reply)) {
+      requireDurableTerm(id, append.getLeaderTerm());
+      if (append.getEntriesCount() > 0) {
+        acknowledges(id, Messages.lastEntry(append), append.getLeaderTerm());
+      }
+    } else if (request instanceof InstallSnapshotRequestProto install) {
+      answersChunk(id, install, (InstallSnapshotReplyProto) reply);
+    } else if (request instanceof RequestVoteRequestProto vote
+        && !vote.getPreVote()
+        && Messages.isSuccess(reply)) {
+      requireDurableVote(id, vote);
+      String first =
+          Messages.sender(node.votes.computeIfAbsent(vote.getCandidateTerm(), any -> vote));
+      trace.require(
+          first.equals(Messages.sender(vote)),
+          () -> "2: " + id + " votes twice in term " + vote.getCandidateTerm());
+      node.acknowledged.forEach((entry, term) -> requireCompatible(id, entry, term, vote));
+    }
+  }
+
+  private void answersChunk(
+      String id, InstallSnapshotRequestProto install, InstallSnapshotReplyProto reply) {
+    if (reply.getResult() == InstallSnapshotResult.NOT_LEADER) {
+      trace.reach(RareState.CHUNK_OF_DEPOSED_LEADER);
+    } else if (install.getSnapshotChunk().getDone() && Messages.isSuccess(reply)) {
+      trace.reach(
+          reply.getResult() == InstallSnapshotResult.SUCCESS
+              ? RareState.SNAPSHOT_INSTALLED
+              : RareState.SNAPSHOT_SKIPPED);
+      requireDurableTerm(id, install.getLeaderTerm());
+      acknowledges(
+          id,
+          TermIndex.valueOf(install.getSnapshotChunk().getTermIndex()),
+          install.getLeaderTerm());
+    }
+  }
+
+  private void acknowledges(String id, TermIndex entry, long term) {
+    History node = history(id);
+    if (node.durable.holds(entry)) {
+      node.acknowledged.merge(entry, term, Math::max);
+      node.votes.values().forEach(vote -> requireCompatible(id, entry, term, vote));
+    } else {
+      // A later leader may have truncated the entry while the reply was on its way out.
+      trace.require(
+          node.durable.term() > term && node.everDurable.contains(entry),
+          () -> "1: " + id + " acknowledges " + entry + ", but its disk has " + node.durable);
+    }
+  }
+
+  private void requireCompatible(
+      String id, TermIndex entry, long term, RequestVoteRequestProto vote) {
+    trace.require(
+        vote.getCandidateTerm() <= term
+            || TermIndex.valueOf(vote.getCandidateLastEntry()).compareTo(entry) >= 0,
+        () ->
+            "3: "
+                + id
+                + " acknowledges "
+                + entry
+                + " in term "
+                + term
+                + ", and grants "
+                + Messages.describe(vote));
+  }
+
+  private void requireDurableTerm(String id, long term) {
+    trace.require(
+        durable(id).term() >= term,
+        () -> "1: " + id + " answers in term " + term + ", but its disk has " + durable(id));
+  }
+
+  private void requireDurableVote(String id, RequestVoteRequestProto vote) {
+    trace.require(
+        history(id)
+            .everDurableVotes
+            .contains(vote.getCandidateTerm() + " " + Messages.sender(vote)),
+        () ->
+            "1: "
+                + id
+                + " grants "
+                + Messages.describe(vote)
+                + ", but its disk has "
+                + durable(id));
+  }
+
+  synchronized long committedTerm(long index) {
+    return committedTerms.get(index);
+  }
+
+  /** A leader has said so, or a node has applied the entry. */
+  synchronized void committed(TermIndex entry) {
+    Long before = committedTerms.putIfAbsent(entry.getIndex(), entry.getTerm());
+    if (before != null) {
+      trace.require(
+          before == entry.getTerm(),
+          () -> "4: " + entry + " replaces a committed entry of term " + before);
+    } else if (seesAllDisks) {
+      // Each leader begins with a configuration, so the one that committed it is among these.
+      trace.require(
+          configurations.entrySet().stream()
+              .filter(configuration -> configuration.getKey().getTerm() >= entry.getTerm())
+              .map(Map.Entry::getValue)
+              .anyMatch(
+                  voters ->
+                      isOnMajority(entry, voters.getPeersList())
+                          && isOnMajority(entry, voters.getOldPeersList())),
+          () -> "4: " + entry + " is committed, but was never durable on a quorum");
+    }
+  }
+
+  private boolean isOnMajority(TermIndex entry, List<RaftPeerProto> voters) {
+    return voters.isEmpty()
+        || voters.stream()
+                .filter(voter -> history(voter.getId().toStringUtf8()).everDurable.contains(entry))
+                .count()
+            > voters.size() / 2;
+  }
+
+  /** Invariant 5, which holds once the node has no request and no write in flight. */
+  boolean usesNewestConfiguration(String id, RaftConfiguration used) {
+    return durable(id)
+        .configuration()
+        .map(LogProtoUtils::toRaftConfiguration)
+        .map(used::equals)
+        .orElse(used.getLogEntryIndex() < 0);
+  }
+}

@@ -1,0 +1,325 @@
+package io.rialto.node.raft.safety;
+
+import io.rialto.client.sdk.RialtoClient;
+import io.rialto.node.bootstrap.JoinRecord;
+import io.rialto.node.ops.ExitCode;
+import io.rialto.proto.cluster.ScrubReply;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.ratis.util.JavaUtils;
+
+/**
+ * Follows the manual in docs/operating: restarts nodes, changes the members, and brings a damaged
+ * node back. No method blocks. A procedure goes on with each call of {@link #tend}, so that faults
+ * and other procedures overlap with it.
+ */
+final class Operator {
+  private static final Set<ExitCode> REMOVED = Set.of(ExitCode.REMOVED, ExitCode.ENGINE);
+  private static final Set<ExitCode> DAMAGED =
+      Set.of(ExitCode.LOG_DAMAGED, ExitCode.STORE, ExitCode.SNAPSHOT);
+  private static final String BOOTSTRAP = "--bootstrap";
+  private static final Pattern OVERRIDE =
+      Pattern.compile("(--risk-data-loss-without) (\\S+), which");
+  private static final Duration SCRUB_DEADLINE = Duration.ofSeconds(10);
+
+  final FaultBudget budget;
+
+  /** Stopped, and not restarted for now. */
+  final Set<WholeNode> asleep = new CopyOnWriteArraySet<>();
+
+  /** Where removed nodes were. */
+  final Queue<Address> vacated = new ArrayDeque<>();
+
+  private final WholeCluster cluster;
+  private final Trace trace;
+  private final RialtoClient admin;
+  private final Set<WholeNode> bootstrapping = new HashSet<>();
+  private final Set<WholeNode> joining = new LinkedHashSet<>();
+  private final List<WholeNode> leaving = new ArrayList<>();
+  private final Map<WholeNode, WholeNode> successors = new HashMap<>();
+  private CompletableFuture<?> removal = CompletableFuture.completedFuture(null);
+  private CompletableFuture<ScrubReply> scrub;
+
+  /** A node with {@code --join} that has lost its directory, and cannot be started. */
+  private WholeNode lost;
+
+  /** Starts the founders. */
+  Operator(WholeCluster cluster, RialtoClient admin) {
+    this.cluster = cluster;
+    this.admin = admin;
+    trace = cluster.testbed.trace;
+    budget = new FaultBudget(cluster, leaving);
+    bootstrapping.addAll(cluster.nodes);
+    cluster.nodes.forEach(this::start);
+  }
+
+  private void start(WholeNode node, String... more) {
+    List<String> options = new ArrayList<>(cluster.commandLine(node));
+    if (bootstrapping.contains(node)) {
+      options.add(BOOTSTRAP);
+    } else if (node.role == WholeNode.Role.LISTED) {
+      // The manual asks for no change of --members, so the list may be outdated.
+      options.set(0, node.options().get(0));
+    }
+    options.addAll(List.of(more));
+    node.start(options);
+  }
+
+  WholeNode join(Address address, WholeNode.Role role) {
+    WholeNode node = cluster.add(address, role);
+    trace.add(node + " is to join");
+    joining.add(node);
+    // A member may not have heard yet that the previous node at this address was removed.
+    node.expectHalts(Set.of(ExitCode.IDENTITY), true);
+    start(node);
+    return node;
+  }
+
+  /** The members that are not being removed. */
+  List<WholeNode> staying() {
+    return cluster.members().stream().filter(node -> !leaving.contains(node)).toList();
+  }
+
+  void remove(WholeNode node) {
+    trace.add(node + " is to be removed");
+    node.expectHalts(REMOVED, true);
+    leaving.add(node);
+  }
+
+  void replace(WholeNode node, Address address) {
+    successors.put(node, join(address, roleAfter(node)));
+    remove(node);
+  }
+
+  private static WholeNode.Role roleAfter(WholeNode node) {
+    return node.role == WholeNode.Role.LISTED ? WholeNode.Role.JOINED : node.role;
+  }
+
+  void putToSleep(WholeNode node) {
+    trace.add(node + " sleeps");
+    asleep.add(node);
+    node.stop();
+  }
+
+  void wake(WholeNode node) {
+    if (asleep.remove(node) && !cluster.members().contains(node)) {
+      trace.reach(RareState.REMOVED_NODE_RETURNS);
+    }
+  }
+
+  /** Comes before the damage. */
+  void expectRepair(WholeNode node) {
+    budget.spendOn(node);
+    node.expectHalts(DAMAGED, true);
+    // Ratis stops if it cannot read an entry that it is to apply.
+    node.expectHalts(Set.of(ExitCode.ENGINE), true);
+    scrub = null;
+  }
+
+  /** "Bringing a node back" in exit-codes.md. */
+  void rebuildByHand(WholeNode node) {
+    expectRepair(node);
+    node.wipe();
+    if (node.role == WholeNode.Role.LISTED) {
+      bootstrapping.add(node);
+    } else {
+      lost = node;
+    }
+  }
+
+  /** What is not finished yet. */
+  List<String> pending() {
+    return Stream.of(
+            joining.stream().map(node -> "the join of " + node),
+            leaving.stream().map(node -> "the removal of " + node),
+            bootstrapping.stream().map(node -> "the bootstrap of " + node),
+            budget.damaged().stream().map(node -> "the repair of " + node))
+        .flatMap(tasks -> tasks)
+        .toList();
+  }
+
+  /**
+   * Takes each procedure one step further.
+   *
+   * @param probability that a node which is down or stalled comes back now
+   */
+  void tend(Random random, double probability) {
+    for (WholeNode member : cluster.members()) {
+      if (joining.remove(member)) {
+        member.expectHalts(Set.of(ExitCode.IDENTITY), false);
+      }
+    }
+    bootstrapping.removeIf(WholeNode::isReady);
+    continueRemovals(random);
+    budget.damaged().ifPresent(node -> continueRepair(node, random));
+    for (WholeNode node : cluster.nodes) {
+      if (!asleep.contains(node)
+          && !node.equals(lost)
+          && (node.wantsRestart() || random.nextDouble() < probability)) {
+        node.disk.resume();
+        supervise(node, random);
+      }
+    }
+  }
+
+  private void supervise(WholeNode node, Random random) {
+    if (node.isUp()) {
+      followStatus(node);
+    } else if (node.exitedWith(
+        cluster.members().contains(node) ? Set.of(ExitCode.REMOVED) : REMOVED)) {
+      if (!leaving.contains(node)) {
+        retire(node);
+      }
+    } else if (node.exitedWith(DAMAGED)) {
+      rebuildByHand(node);
+    } else {
+      if (!node.exitedWith(Set.of(ExitCode.OK))) {
+        node.crash(random);
+      }
+      start(node);
+    }
+  }
+
+  private void followStatus(WholeNode node) {
+    Matcher advice = OVERRIDE.matcher(node.waits().orElse(""));
+    if (bootstrapping.contains(node)
+        && node.raft().isEmpty()
+        && !node.options().containsAll(cluster.commandLine(node))) {
+      node.kill();
+      start(node);
+    } else if (advice.find()
+        && !budget.isDamaged(node)
+        && !node.options().contains(advice.group(2))
+        && cluster.leader().isEmpty()
+        && Stream.of(advice.group(2).split(",", -1)).allMatch(this::hasNoData)) {
+      node.kill();
+      start(node, advice.group(1), advice.group(2));
+    }
+  }
+
+  private boolean hasNoData(String id) {
+    return cluster
+        .named(id)
+        .map(node -> budget.isDamaged(node) && node.raft().isEmpty())
+        .orElse(true);
+  }
+
+  private void continueRemovals(Random random) {
+    for (WholeNode node : List.copyOf(leaving)) {
+      if (!cluster.members().contains(node)) {
+        trace.add(node + " has been removed");
+        leaving.remove(node);
+        if (budget.isDamaged(node)) {
+          retire(node);
+        }
+      }
+    }
+    List<WholeNode> due =
+        leaving.stream()
+            .filter(
+                node ->
+                    !joining.contains(successors.get(node))
+                        && (!successors.containsKey(node) || budget.canDoWithout(node)))
+            .toList();
+    Optional<WholeNode> leader = cluster.leader();
+    if (removal.isDone() && !due.isEmpty() && leader.isPresent()) {
+      removal = admin.removeMember(leader.get().endpoint(), Testbed.any(due, random).id, true);
+    }
+  }
+
+  private void retire(WholeNode node) {
+    trace.add(node + " is taken out of service");
+    node.stop();
+    cluster.nodes.remove(node);
+    asleep.remove(node);
+    bootstrapping.remove(node);
+    if (budget.isDamaged(node)) {
+      budget.refund();
+    }
+    if (node.equals(lost)) {
+      lost = null;
+      join(node.address, roleAfter(node));
+    } else {
+      vacated.add(node.address);
+    }
+  }
+
+  private void continueRepair(WholeNode node, Random random) {
+    boolean isOneOfTwo = cluster.voters().size() == 2 && cluster.voters().contains(node);
+    if (node.equals(lost)) {
+      if (isOneOfTwo) {
+        lost = null;
+        node.role = WholeNode.Role.LISTED;
+        bootstrapping.add(node);
+      } else if (!leaving.contains(node)) {
+        remove(node);
+      }
+    } else if (isOneOfTwo && node.isRepairing() && random.nextInt(30) == 0) {
+      // It would wait for a minute before it halts.
+      rebuildByHand(node);
+    } else if (node.role != WholeNode.Role.LISTED
+        && node.isOpen()
+        && node.durable().term() == 0
+        && !knowsAVoter(node)) {
+      rebuildByHand(node);
+    } else if (scrub != null && scrub.isDone()) {
+      ScrubReply found = scrub.exceptionally(failure -> null).join();
+      scrub = null;
+      if (found != null && found.getDamageCount() == 0 && node.isReady() && !node.isRebuilding()) {
+        endRepair(node, isOneOfTwo);
+      } else if (found != null
+          && found.getDamageCount() > 0
+          && !found.getRepaired()
+          && isOneOfTwo) {
+        rebuildByHand(node);
+      }
+    } else if (scrub == null && node.isReady()) {
+      // A scrub on request goes before the node's repair, so it needs a pause between two.
+      scrub =
+          admin
+              .scrub(node.endpoint(), SCRUB_DEADLINE)
+              .thenCompose(
+                  found ->
+                      found.getDamageCount() == 0 && !node.isRebuilding()
+                          ? CompletableFuture.completedFuture(found)
+                          : new CompletableFuture<ScrubReply>()
+                              .completeOnTimeout(found, 2, TimeUnit.SECONDS));
+    }
+  }
+
+  /** Without a log, a node with {@code --join} asks only the members of the time of its join. */
+  private boolean knowsAVoter(WholeNode node) {
+    return node.isRebuilding()
+        || JavaUtils.callAsUnchecked(() -> JoinRecord.in(node.disk.directory())).stream()
+            .flatMap(joined -> joined.members().stream())
+            .anyMatch(
+                member ->
+                    cluster.voters().stream().anyMatch(voter -> voter.id.equals(member.id())));
+  }
+
+  private void endRepair(WholeNode node, boolean isOneOfTwo) {
+    trace.add(node + " is repaired");
+    if (isOneOfTwo && node.options().contains(BOOTSTRAP)) {
+      trace.reach(RareState.ONE_OF_TWO_REBUILT);
+    }
+    node.expectHalts(DAMAGED, false);
+    node.expectHalts(Set.of(ExitCode.ENGINE), leaving.contains(node));
+    budget.refund();
+  }
+}

@@ -1,0 +1,57 @@
+package io.rialto.node.raft.safety;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/**
+ * Runs the seeded searches on fixed seeds, or with {@code -Drialto.raft.seconds=N} on new ones for
+ * that long each. docs/coding/raft-search.md has the other properties.
+ */
+@Tag("P1")
+@Timeout(value = 7, unit = TimeUnit.DAYS)
+@Tag("full")
+@EnabledOnOs(OS.LINUX)
+class RaftSearchTest {
+  @Test
+  void oneNode() throws IOException {
+    new SeedRunner("oneNode", false, FollowerSearch::run)
+        .run(
+            Map.of(
+                1L,
+                RareState.VOTE_DURING_SNAPSHOT_INSTALL,
+                2L,
+                RareState.START_WITH_LOG_BEHIND_SNAPSHOT,
+                3L,
+                RareState.REQUEST_REPEATED_AFTER_KILL,
+                4L,
+                RareState.APPEND_BEHIND_STALLED_WRITE),
+            RareState.ofOneNode());
+  }
+
+  @Test
+  @Tag("suite-durability")
+  @Tag("P2")
+  @Tag("P4")
+  void clusters() throws IOException {
+    new SeedRunner("clusters", true, ClusterSearch::run)
+        .run(
+            Map.of(
+                17L,
+                RareState.READ_REPLICA,
+                23L,
+                RareState.OUTDATED_CANDIDATE_ASKS_REBUILT_NODE,
+                36L,
+                RareState.SECOND_PROCESS_WITH_A_MEMBERS_ID,
+                42L,
+                RareState.JOIN_AT_A_MEMBERS_ADDRESS,
+                638L,
+                RareState.PARTIAL_LOG_NAMES_ONE_VOTER),
+            RareState.ofClusters());
+  }
+}

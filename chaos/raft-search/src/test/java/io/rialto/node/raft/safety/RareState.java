@@ -1,0 +1,46 @@
+package io.rialto.node.raft.safety;
+
+import java.util.EnumSet;
+import java.util.Set;
+
+/** What a search counts, to show that it gets where the defects are. */
+enum RareState {
+  TRUNCATION,
+  DUPLICATE_OF_UNSYNCED_ENTRY,
+  VOTE_WITH_UNSYNCED_ENTRY,
+  APPEND_BEHIND_STALLED_WRITE,
+  REQUEST_REPEATED_AFTER_KILL,
+  SNAPSHOT_INSTALLED,
+  SNAPSHOT_SKIPPED,
+  VOTE_DURING_SNAPSHOT_INSTALL,
+  CHUNK_OF_DEPOSED_LEADER,
+  START_WITH_LOG_BEHIND_SNAPSHOT,
+  START_WITH_INCOMPLETE_LOG,
+  HALT_AFTER_FAILED_WRITE,
+
+  WIPED_DISK,
+  LEADERSHIP_TRANSFER,
+  JOINT_CONFIGURATION,
+  READ_REPLICA,
+  REMOVED_NODE_RETURNS,
+  AUTOMATIC_REBUILD,
+  ONE_OF_TWO_REBUILT,
+  /**
+   * A node in an automatic rebuild is asked for the one vote that a node with outdated members
+   * needs.
+   */
+  OUTDATED_CANDIDATE_ASKS_REBUILT_NODE,
+  /** A node that catches up loses its leader while its log names no other voter. */
+  PARTIAL_LOG_NAMES_ONE_VOTER,
+  JOIN_AT_A_MEMBERS_ADDRESS,
+  SECOND_PROCESS_WITH_A_MEMBERS_ID,
+  RETRIED_DEPOSIT;
+
+  static Set<RareState> ofOneNode() {
+    return EnumSet.range(TRUNCATION, HALT_AFTER_FAILED_WRITE);
+  }
+
+  static Set<RareState> ofClusters() {
+    return EnumSet.complementOf(EnumSet.copyOf(ofOneNode()));
+  }
+}

@@ -1,0 +1,199 @@
+package io.rialto.node.raft.safety;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+
+import com.google.common.base.Throwables;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apache.ratis.util.JavaUtils;
+
+/** Runs the seeds of one search side by side, and reports what they reached and found. */
+final class SeedRunner {
+  private static final long SECONDS = Long.getLong("rialto.raft.seconds", 0);
+  private static final Long SEED = Long.getLong("rialto.raft.seed");
+  private static final int FINDINGS_MAX = Integer.getInteger("rialto.raft.findings", 1);
+
+  /** Most of a history is spent waiting for timers. */
+  private static final int THREADS =
+      Integer.getInteger("rialto.raft.threads", Runtime.getRuntime().availableProcessors());
+
+  /** Timing decides what a seed reaches, so the fixed seeds are repeated until they have it all. */
+  private static final int ROUNDS_MAX = 20;
+
+  private static final Duration HISTORY_MAX = Duration.ofMinutes(10);
+  private static final int PRINTED_EVENTS = 60;
+
+  private final String name;
+  private final boolean hasOnlyRealNodes;
+  private final Search search;
+  private final long startNanos = System.nanoTime();
+  private final Map<RareState, Integer> reached = new EnumMap<>(RareState.class);
+  private final List<AssertionError> findings = new ArrayList<>();
+  private final Set<Trace> running = new HashSet<>();
+  private int passed;
+
+  /** One history. */
+  interface Search {
+    void run(Testbed testbed, long seed) throws IOException;
+  }
+
+  SeedRunner(String name, boolean hasOnlyRealNodes, Search search) {
+    this.name = name;
+    this.hasOnlyRealNodes = hasOnlyRealNodes;
+    this.search = search;
+  }
+
+  /**
+   * Runs the fixed seeds, which must reach the wanted states, unless a property asks for others.
+   *
+   * @param fixed each seed with the state for which it was chosen
+   */
+  void run(Map<Long, RareState> fixed, Set<RareState> wanted) throws IOException {
+    boolean isFixed = SECONDS == 0 && SEED == null;
+    if (isFixed) {
+      for (int round = 0; round < ROUNDS_MAX && !reached.keySet().containsAll(wanted); round++) {
+        List<Long> useful =
+            fixed.keySet().stream().filter(seed -> !reached.containsKey(fixed.get(seed))).toList();
+        runAll(new TreeSet<>(useful.isEmpty() ? fixed.keySet() : useful).iterator());
+      }
+    } else {
+      long first = System.currentTimeMillis();
+      runAll(
+          LongStream.iterate(0, turn -> turn == 0 || elapsedSeconds() < SECONDS, turn -> turn + 1)
+              .map(turn -> SEED == null ? first + turn : SEED)
+              .iterator());
+    }
+    report();
+    if (!findings.isEmpty()) {
+      findings.stream().skip(1).forEach(findings.get(0)::addSuppressed);
+      throw findings.get(0);
+    }
+    if (isFixed) {
+      assertThat(reached.keySet()).as("the rare states of the seeds %s", fixed).containsAll(wanted);
+    }
+  }
+
+  private void runAll(Iterator<Long> seeds) {
+    Runnable work =
+        () ->
+            Stream.generate(() -> next(seeds))
+                .takeWhile(Objects::nonNull)
+                .forEach(seed -> JavaUtils.runAsUnchecked(() -> runSeed(seed)));
+    Stream.generate(() -> CompletableFuture.runAsync(work, task -> new Thread(task, name).start()))
+        .limit(THREADS)
+        .toList()
+        .forEach(CompletableFuture::join);
+  }
+
+  /** Null at the end. */
+  private synchronized Long next(Iterator<Long> seeds) {
+    return findings.size() < FINDINGS_MAX && seeds.hasNext() ? seeds.next() : null;
+  }
+
+  private double elapsedSeconds() {
+    return (System.nanoTime() - startNanos) / 1e9;
+  }
+
+  private void runSeed(long seed) throws IOException {
+    Testbed testbed = new Testbed(seed, hasOnlyRealNodes);
+    synchronized (this) {
+      running.add(testbed.trace);
+    }
+    try (testbed) {
+      assertTimeoutPreemptively(HISTORY_MAX, () -> runKeepingEvidence(testbed, seed), "it hangs");
+    } catch (AssertionError | RuntimeException failure) {
+      failed(seed, testbed, failure);
+      return;
+    }
+    passed(seed, testbed.trace);
+    if (SEED != null) {
+      save(seed, testbed.trace.lines());
+    }
+  }
+
+  private void runKeepingEvidence(Testbed testbed, long seed) {
+    try {
+      search.run(testbed, seed);
+    } catch (IOException | RuntimeException e) {
+      testbed.trace.require(false, () -> Throwables.getStackTraceAsString(e));
+    }
+  }
+
+  private synchronized void passed(long seed, Trace trace) {
+    running.remove(trace);
+    passed++;
+    trace.reached().forEach((state, count) -> reached.merge(state, count, Integer::sum));
+    System.out.println(
+        name
+            + ": seed "
+            + seed
+            + " passed in "
+            + trace.elapsedMillis()
+            + " ms, and reached "
+            + trace.reached());
+  }
+
+  private synchronized void failed(long seed, Testbed testbed, Throwable failure)
+      throws IOException {
+    running.remove(testbed.trace);
+    if (findings.size() >= FINDINGS_MAX) {
+      return;
+    }
+    List<String> events = testbed.trace.lines();
+    Path file = save(seed, events);
+    String finding =
+        "seed %d, after %.0f s: %s".formatted(seed, elapsedSeconds(), failure.getMessage());
+    System.out.println(name + ": " + finding);
+    findings.add(
+        new AssertionError(
+            "%s%nRepeat it with -Dtest=RaftSearchTest#%s -Drialto.raft.seed=%d%nThe nodes' files are in %s. The trace is in %s, and ends:%n%s"
+                .formatted(
+                    finding,
+                    name,
+                    seed,
+                    testbed.directory,
+                    file,
+                    String.join(
+                        "\n",
+                        events.subList(
+                            Math.max(0, events.size() - PRINTED_EVENTS), events.size()))),
+            failure));
+    if (findings.size() == FINDINGS_MAX) {
+      running.forEach(other -> other.require(false, () -> "another seed has failed"));
+    }
+  }
+
+  private Path save(long seed, List<String> events) throws IOException {
+    return Files.write(Testbed.HOME.resolve(name + "-" + seed + ".txt"), events);
+  }
+
+  private void report() throws IOException {
+    Files.writeString(
+        Testbed.HOME.resolve(name + ".txt"),
+        String.format(
+            Locale.ROOT,
+            "%s: %d histories passed and %d failed in %.0f s (%.1f a minute), and reached %s%n",
+            name,
+            passed,
+            findings.size(),
+            elapsedSeconds(),
+            passed * 60 / elapsedSeconds(),
+            reached));
+  }
+}

@@ -1,6 +1,0 @@
-/**
- * Tests the production {@code RaftNode} on the real Ratis against Raft's safety rules, with a
- * faulty network and disks that know what was fsynced. docs/coding/raft-search.md explains how to
- * run the seeded search and how to turn a failure into a scenario.
- */
-package io.rialto.node.raft.safety;
