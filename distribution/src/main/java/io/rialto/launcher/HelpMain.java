@@ -43,8 +43,8 @@ public final class HelpMain {
     all.getOut().print(arguments.contains("--all") ? Overview.full(all) : Overview.brief(all));
     all.getOut().flush();
     if (!names.isEmpty()) {
-      all.getErr()
-          .printf("help: no entry for '%1$s'; try ./rialto %1$s --help%n", String.join(" ", names));
+      String name = String.join(" ", names);
+      all.getErr().println("help: no entry for '" + name + "'; try ./rialto " + name + " --help");
     }
   }
 
