@@ -6,15 +6,17 @@ import io.rialto.node.bootstrap.JoinRequester;
 import io.rialto.node.bootstrap.ReplicaRequester;
 import io.rialto.node.ingress.admin.MemberProtos;
 import io.rialto.node.ops.DirectoryMark;
+import io.rialto.node.ops.Floor;
 import io.rialto.node.ops.Identity.ForeignDirectoryException;
+import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.NodeOptions;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.jars.TakeoverGate;
-import io.rialto.proto.cluster.Member;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Set;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,19 +33,15 @@ final class Admission {
   private final ReplicaRequester replica;
 
   Admission(
-      StartKind kind,
-      RaftNode raft,
-      DataDirectory directory,
-      Set<String> neverHeldData,
-      Closer resources)
+      StartKind kind, RaftNode raft, DataDirectory directory, NodeOptions options, Closer resources)
       throws IOException {
     this.kind = kind;
     this.raft = raft;
     path = directory.path();
     membership = directory.membership();
     Transport transport = directory.transport();
-    Member self = MemberProtos.of(membership.self());
-    bootstrap = new Bootstrap(membership, neverHeldData, transport);
+    var self = MemberProtos.of(membership.self());
+    bootstrap = new Bootstrap(membership, options.without(), options.join(), transport);
     resources.register(bootstrap::close);
     voter = new JoinRequester(membership, self, raft.monitor()::appliedIndex, transport);
     resources.register(voter::close);
@@ -64,19 +62,27 @@ final class Admission {
 
   /** Blocks until Ratis may start. Returns false if the node is stopped while it waits. */
   boolean awaitSafeStart() throws IOException, InterruptedException, ForeignDirectoryException {
-    if (kind.waitsForOthers() && !bootstrap.await(raft.storage().voteFloor()::set)) {
+    if (kind.waitsForOthers() && !bootstrap.await(this::setFloor)) {
       return false;
     }
-    DirectoryMark joining = DirectoryMark.joining(path);
-    if (joining.reason() != null) {
-      // The member that was asked first may have missed the join of a voter at this address, and
-      // have offered that voter's id. The voter's real directory would lack what this one stores.
-      if (membership.isNewcomer()) {
-        StartChecks.refuseIfAtAMembersAddress(path, membership.self(), bootstrap.voters());
-      }
-      joining.clear();
+    if (isFirstJoin()) {
+      DirectoryMark.joining(path).clear();
     }
     return true;
+  }
+
+  private void setFloor(Floor floor, List<Member> voters)
+      throws IOException, ForeignDirectoryException {
+    // The member that was asked first may have missed the join of a voter at this address, and
+    // have offered that voter's id. The voter's real directory would lack what this one stores.
+    if (membership.isNewcomer() && isFirstJoin()) {
+      StartChecks.refuseIfAtAMembersAddress(path, membership.self(), voters);
+    }
+    raft.storage().voteFloor().set(floor);
+  }
+
+  private boolean isFirstJoin() throws IOException {
+    return DirectoryMark.joining(path).reason() != null;
   }
 
   /** To be called once Ratis runs; returns at once. */

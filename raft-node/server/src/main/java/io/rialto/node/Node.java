@@ -102,7 +102,7 @@ public final class Node implements AutoCloseable {
     if (isFirstStart) {
       floor.riskDataLossWithout(options.riskDataLossWithout());
     }
-    admission = new Admission(kind, raft, directory, options.without(), resources);
+    admission = new Admission(kind, raft, directory, options, resources);
 
     status =
         new ClusterService(
@@ -180,6 +180,7 @@ public final class Node implements AutoCloseable {
       if (!admission.awaitSafeStart()) {
         return;
       }
+      repair.startingRatis();
       raft.start();
       diskGuard.start();
       scrubber.start();

@@ -6,9 +6,12 @@ import io.grpc.StatusRuntimeException;
 import io.rialto.node.ops.Floor;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
+import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.QuorumProbe;
 import io.rialto.proto.cluster.BarrierRequest;
 import io.rialto.proto.cluster.ClusterGrpc;
+import io.rialto.proto.cluster.MembershipGrpc;
+import io.rialto.proto.cluster.NodeFloor;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.PeersGrpc;
 import io.rialto.proto.cluster.Role;
@@ -59,6 +62,33 @@ public record Barrier(long term, long logIndex, long incarnation, List<Member> v
       LOG.debug("the leader committed no barrier", e);
       return Optional.empty();
     }
+  }
+
+  /**
+   * Tells the leader that has committed this barrier that it is this node's floor. A second barrier
+   * then takes that to a quorum, so every later leader knows it. Blocks.
+   *
+   * @return false if the node needs a new barrier; a leader of an earlier release is not told
+   */
+  public boolean announce(Channel leader, Membership node) {
+    if (node.isReadReplica()) {
+      return true;
+    }
+    try {
+      MembershipGrpc.newBlockingStub(leader)
+          .withDeadlineAfter(Limits.REPAIR_CALL_MILLIS_MAX, TimeUnit.MILLISECONDS)
+          .announceFloor(
+              NodeFloor.newBuilder()
+                  .setNodeId(node.nodeId())
+                  .setRaftEndpoint(node.self().raft().toString())
+                  .setTerm(term)
+                  .setLogIndex(logIndex)
+                  .build());
+    } catch (StatusRuntimeException e) {
+      LOG.debug("the leader has not stored the floor", e);
+      return e.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
+    }
+    return commit(leader, node.clusterId()).filter(second -> second.term == term).isPresent();
   }
 
   private static boolean leads(NodeStatus status, String clusterId) {

@@ -1,7 +1,9 @@
 package io.rialto.node.bootstrap;
 
+import io.grpc.Channel;
 import io.rialto.node.bootstrap.MemberSurvey.Disk;
 import io.rialto.node.ops.Floor;
+import io.rialto.node.ops.Identity.ForeignDirectoryException;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
@@ -33,6 +35,8 @@ public final class Bootstrap implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Bootstrap.class);
   private static final String JOINING = "joining: no leader answers";
 
+  private final Membership membership;
+  private final List<String> joinEndpoints;
   private final String nodeId;
   private final boolean isNewcomer;
   private final Set<String> neverHeldData;
@@ -48,17 +52,23 @@ public final class Bootstrap implements AutoCloseable {
   private volatile boolean closed;
   private volatile String reason;
   private String logged;
-  private List<Member> voters = List.of();
 
-  /** Stores a floor durably. */
+  /** Stores a floor durably, unless the voters at that entry show that the node must not start. */
   public interface FloorStore {
-    void set(Floor floor) throws IOException;
+    void set(Floor floor, List<Member> voters) throws IOException, ForeignDirectoryException;
   }
 
   /**
    * @param neverHeldData members that need not answer, on the operator's word
+   * @param joinEndpoints those of {@code --join}
    */
-  public Bootstrap(Membership membership, Set<String> neverHeldData, Transport transport) {
+  public Bootstrap(
+      Membership membership,
+      Set<String> neverHeldData,
+      List<String> joinEndpoints,
+      Transport transport) {
+    this.membership = membership;
+    this.joinEndpoints = joinEndpoints;
     this.nodeId = membership.nodeId();
     this.isNewcomer = membership.isNewcomer();
     this.neverHeldData = neverHeldData;
@@ -71,7 +81,8 @@ public final class Bootstrap implements AutoCloseable {
    *
    * @return false if it is stopped before
    */
-  public boolean await(FloorStore floors) throws InterruptedException, IOException {
+  public boolean await(FloorStore floors)
+      throws InterruptedException, IOException, ForeignDirectoryException {
     blank = true;
     long start = System.nanoTime();
     while (!closed && !mayStart(floors)) {
@@ -87,7 +98,8 @@ public final class Bootstrap implements AutoCloseable {
     return !closed;
   }
 
-  private boolean mayStart(FloorStore floors) throws InterruptedException, IOException {
+  private boolean mayStart(FloorStore floors)
+      throws InterruptedException, IOException, ForeignDirectoryException {
     Map<String, Optional<NodeStatus>> statuses = peers.statuses();
     MemberSurvey survey = survey(statuses, Disk.BLANK);
     if (survey.isNewCluster() && !isNewcomer) {
@@ -104,15 +116,13 @@ public final class Bootstrap implements AutoCloseable {
     }
     Optional<Floor> floor = only.flatMap(OtherVoter::floor);
     if (floor.isPresent()) {
-      voters =
-          only.orElseThrow().status().getMembersList().stream().map(JoinRecord::member).toList();
+      floors.set(
+          floor.get(),
+          only.orElseThrow().status().getMembersList().stream().map(JoinRecord::member).toList());
     } else {
-      Optional<Barrier> barrier = peers.commitBarrier(of(holders, statuses));
-      voters = barrier.map(Barrier::voters).orElse(List.of());
-      floor = barrier.map(Barrier::floor);
+      floor = barrierFloor(of(holders, statuses), floors);
     }
     if (floor.isPresent()) {
-      floors.set(floor.get());
       LOG.info(
           "{} hold all that was acknowledged: this node joins them, and needs entry {} of term {}",
           holders,
@@ -122,9 +132,21 @@ public final class Bootstrap implements AutoCloseable {
     return floor.isPresent();
   }
 
-  /** The voters at the floor that {@link #await} has set, for the thread that called it. */
-  public List<Member> voters() {
-    return voters;
+  /** Empty unless the floor is both stored and announced. */
+  private Optional<Floor> barrierFloor(List<NodeStatus> holders, FloorStore floors)
+      throws IOException, ForeignDirectoryException {
+    Optional<Channel> leader = peers.leader(holders);
+    Optional<Barrier> barrier =
+        leader.flatMap(node -> Barrier.commit(node, membership.clusterId()));
+    if (barrier.isEmpty()) {
+      // The members of the time of its join may all have been replaced.
+      peers.discover(joinEndpoints);
+      return Optional.empty();
+    }
+    floors.set(barrier.get().floor(), barrier.get().voters());
+    return barrier
+        .filter(own -> own.announce(leader.orElseThrow(), membership))
+        .map(Barrier::floor);
   }
 
   private static List<NodeStatus> of(List<String> ids, Map<String, Optional<NodeStatus>> statuses) {

@@ -23,15 +23,19 @@ public final class PeerClient {
   private static final Logger LOG = LoggerFactory.getLogger(PeerClient.class);
 
   private final Transport transport;
-  private final Map<Member, ManagedChannel> channels = new HashMap<>();
+  private final Map<String, ManagedChannel> channels = new HashMap<>();
 
   public PeerClient(Transport transport) {
     this.transport = transport;
   }
 
   /** The same channel for each call, until {@link #disconnect}. */
-  public synchronized ManagedChannel channel(Member member) {
-    return channels.computeIfAbsent(member, peer -> connect(peer.service().toString()));
+  public ManagedChannel channel(Member member) {
+    return channel(member.service().toString());
+  }
+
+  synchronized ManagedChannel channel(String endpoint) {
+    return channels.computeIfAbsent(endpoint, this::connect);
   }
 
   /** Runs blocking calls on a new connection to host:port, and closes it. */

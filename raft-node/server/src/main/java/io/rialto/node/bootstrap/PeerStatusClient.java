@@ -1,6 +1,7 @@
 package io.rialto.node.bootstrap;
 
 import com.google.common.util.concurrent.ListenableFuture;
+import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.rialto.node.bootstrap.MemberSurvey.Disk;
 import io.rialto.node.ops.Limits;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,24 +85,39 @@ final class PeerStatusClient implements AutoCloseable {
     return status.getBlank() || status.getTerm() == 0 ? Disk.BLANK : Disk.HOLDS_DATA;
   }
 
-  /** Asks the latest leader that these nodes know of, which need not be among the members. */
-  Optional<Barrier> commitBarrier(List<NodeStatus> statuses) {
+  /** The latest leader that these nodes know of, which need not be among the members. */
+  Optional<Channel> leader(List<NodeStatus> statuses) {
     return statuses.stream()
         .filter(status -> !status.getLeaderId().isEmpty())
         .max(Comparator.comparingLong(NodeStatus::getTerm))
-        .flatMap(this::commitBarrier);
+        .flatMap(
+            follower ->
+                Optional.ofNullable(channels.get(follower.getLeaderId()))
+                    .or(() -> LeaderQuestions.leader(follower).map(this::connect)));
   }
 
-  private Optional<Barrier> commitBarrier(NodeStatus follower) {
-    ManagedChannel known = channels.get(follower.getLeaderId());
-    if (known != null) {
-      return Barrier.commit(known, membership.clusterId());
+  private ManagedChannel connect(String endpoint) {
+    ManagedChannel channel = peers.channel(endpoint);
+    channel.resetConnectBackoff();
+    return channel;
+  }
+
+  /** Adds the voters that the nodes at these endpoints know. Only while Ratis does not run. */
+  void discover(List<String> endpoints) {
+    for (String endpoint : endpoints) {
+      PeerClient.status(endpoint, connect(endpoint), Limits.ROLL_CALL_ANSWER_MILLIS_MAX).stream()
+          .filter(status -> status.getClusterId().equals(membership.clusterId()))
+          .flatMap(status -> status.getMembersList().stream())
+          .map(JoinRecord::member)
+          .forEach(this::add);
     }
-    return LeaderQuestions.leader(follower)
-        .flatMap(
-            endpoint ->
-                peers.callOnce(
-                    endpoint, channel -> Barrier.commit(channel, membership.clusterId())));
+  }
+
+  private void add(Member voter) {
+    if (!voter.id().equals(membership.nodeId()) && !membership.has(voter.id())) {
+      membership.become(Stream.concat(membership.members().stream(), Stream.of(voter)).toList());
+      channels.put(voter.id(), peers.channel(voter));
+    }
   }
 
   @Override

@@ -55,6 +55,9 @@ public final class Limits {
   /** Addresses that are tried for one question. */
   public static final int WAYS_TRIED_MAX = 100;
 
+  /** Nodes whose announced vote floor is remembered. Every Raft request carries them all. */
+  public static final int KNOWN_FLOORS_MAX = 32;
+
   /** So long a newcomer waits for the leader, which sends it the state meanwhile. */
   public static final int JOIN_MILLIS_MAX = 600_000;
 

@@ -4,6 +4,7 @@ import io.rialto.node.ops.DamageRecord;
 import io.rialto.node.raft.apply.MachineHost;
 import io.rialto.node.raft.apply.MachineState;
 import io.rialto.node.raft.backup.RetainedLog;
+import io.rialto.node.raft.ratis.FloorGossip;
 import io.rialto.node.raft.ratis.RaftSafety;
 import io.rialto.node.raft.ratis.RunningLog;
 import io.rialto.node.raft.ratis.SnapshotStorage;
@@ -24,6 +25,7 @@ public final class NodeStorage {
   private final MachineHost host;
   private final LiveDirectory live;
   private final RaftSafety safety;
+  private final FloorGossip floors;
   private final DamageRecord damage;
   private final SnapshotScheduler snapshotScheduler;
   private final DivisionSource division;
@@ -32,12 +34,14 @@ public final class NodeStorage {
       MachineHost host,
       LiveDirectory live,
       RaftSafety safety,
+      FloorGossip floors,
       DamageRecord damage,
       SnapshotScheduler snapshotScheduler,
       DivisionSource division) {
     this.host = host;
     this.live = live;
     this.safety = safety;
+    this.floors = floors;
     this.damage = damage;
     this.snapshotScheduler = snapshotScheduler;
     this.division = division;
@@ -68,6 +72,11 @@ public final class NodeStorage {
     return safety.votes();
   }
 
+  /** The vote floors that nodes have announced. */
+  public FloorGossip floors() {
+    return floors;
+  }
+
   /** Like all that follows, only once the node has started. */
   public RunningLog log() throws IOException {
     return new RunningLog(division.get());
@@ -92,9 +101,10 @@ public final class NodeStorage {
     return host.settledState();
   }
 
-  /** The term and the vote, and the members. */
+  /** The term and the vote, the members, and the announced floors. */
   public List<KnownFile> raftMetadata() {
-    return List.of(safety.context().vote().file(), safety.context().configuration().file());
+    return List.of(
+        safety.context().vote().file(), safety.context().configuration().file(), floors.file());
   }
 
   /** Writes the record of the log's end again if its file has vanished. */

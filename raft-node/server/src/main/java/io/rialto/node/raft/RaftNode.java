@@ -21,6 +21,7 @@ import io.rialto.node.raft.jars.TakeoverGate;
 import io.rialto.node.raft.membership.Configuration;
 import io.rialto.node.raft.membership.MemberChanges;
 import io.rialto.node.raft.membership.ReplicaChanges;
+import io.rialto.node.raft.ratis.FloorGossip;
 import io.rialto.node.raft.ratis.LearnerMode;
 import io.rialto.node.raft.ratis.PeerAddresses;
 import io.rialto.node.raft.ratis.RaftPort;
@@ -44,6 +45,7 @@ import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.protocol.RaftGroup;
@@ -83,6 +85,7 @@ public final class RaftNode implements AutoCloseable {
   private final NodeStorage files;
   private final ReplicatedMachine machine;
   private final ScheduledExecutorService events = Schedulers.daemon("raft-events");
+  private final AtomicBoolean isClosed = new AtomicBoolean();
   private volatile boolean isStarted;
 
   /**
@@ -160,7 +163,10 @@ public final class RaftNode implements AutoCloseable {
         new EarlyElection(
             self, groupId, membership::ids, events, host.succession(), this::announceLeadership);
     Parameters parameters = settings.parameters();
-    port.configure(parameters, self, safety, earlyElection.lines(), this::isFollower);
+    FloorGossip floors =
+        new FloorGossip(
+            log.getParent(), membership.self(), safety.votes(), this::division, failStop);
+    port.configure(parameters, self, safety, floors, earlyElection.lines(), this::isFollower);
     server =
         RaftServer.newBuilder()
             .setServerId(self)
@@ -171,7 +177,7 @@ public final class RaftNode implements AutoCloseable {
             // Forming a directory anew is decided by the node's identity, not by the engine.
             .setOption(RaftStorage.StartupOption.RECOVER)
             .build();
-    PeerAddresses.checkReplies(server);
+    PeerAddresses.checkReplies(server, floors);
     orders = new EngineOrders(server, self, groupId);
     members = new MemberChanges(server, groupId, orders, membership);
     replicas = new ReplicaChanges(server, groupId, orders, membership);
@@ -195,7 +201,9 @@ public final class RaftNode implements AutoCloseable {
             problems, membership::otherIds, orders::handOver, Schedulers.daemon("raft-sampler"));
     leader = new LeadershipControl(this::division, host, earlyElection, orders, fitness);
     monitor = new RaftMonitor(this::division, host, catchUp, safety, problems);
-    files = new NodeStorage(host, liveDirectory, safety, damage, snapshotScheduler, this::division);
+    files =
+        new NodeStorage(
+            host, liveDirectory, safety, floors, damage, snapshotScheduler, this::division);
     machine =
         new RatisMachine(
             this::division,
@@ -329,7 +337,7 @@ public final class RaftNode implements AutoCloseable {
   /** Stops taking part: applies what is committed, takes a snapshot and closes. */
   @Override
   public void close() throws IOException {
-    if (monitor.isClosing()) {
+    if (isClosed.getAndSet(true)) {
       return;
     }
     monitor.closing();

@@ -40,6 +40,7 @@ final class Quarantine {
 
   private static final String IDENTITY = "identity.properties";
   private static final String REPLACED = "barrier-replaced";
+  private static final String STARTED = "ratis-started";
   private static final String MOVING_TO = "moving-to";
 
   private final Path directory;
@@ -91,6 +92,19 @@ final class Quarantine {
     Properties record = record(barrier);
     record.setProperty(REPLACED, "true");
     write(record);
+  }
+
+  void startingRatis() throws IOException {
+    if (isRebuilding() && !hasStartedRatis()) {
+      Properties record = read();
+      record.setProperty(STARTED, "true");
+      write(record);
+    }
+  }
+
+  /** Whether Ratis may have run since the barrier of the rebuild in progress. */
+  boolean hasStartedRatis() throws IOException {
+    return isRebuilding() && read().containsKey(STARTED);
   }
 
   /** A later barrier is a floor, but says nothing about the time since the first. */

@@ -109,7 +109,10 @@ final class RebuildGate {
             new Objection("waiting for the scrub of " + String.join(" and ", unverified), true));
   }
 
-  /** Has the leader commit an entry, if the gate is open; only while Ratis is not running. */
+  /**
+   * Has the leader commit an entry, if the gate is open; only while Ratis is not running. The
+   * node's data may count as an older copy from then on, even if this fails.
+   */
   Optional<Barrier> commitBarrier() {
     RebuildRule rule = survey();
     return rule.objection().isEmpty() ? commitBarrier(rule) : Optional.empty();
@@ -123,7 +126,11 @@ final class RebuildGate {
 
   private Optional<Barrier> commitBarrier(RebuildRule rule) {
     return rule.leader()
-        .flatMap(leader -> Barrier.commit(channel(leader.getNodeId()), membership.clusterId()));
+        .map(leader -> channel(leader.getNodeId()))
+        .flatMap(
+            leader ->
+                Barrier.commit(leader, membership.clusterId())
+                    .filter(barrier -> barrier.announce(leader, membership)));
   }
 
   /** Lets the next node begin, and closes the connections. */

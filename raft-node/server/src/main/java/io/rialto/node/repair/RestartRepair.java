@@ -8,6 +8,7 @@ import io.rialto.node.ops.DiskGuard;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.Finding;
 import io.rialto.node.ops.Floor;
+import io.rialto.node.ops.Identity;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Reasons;
@@ -20,6 +21,7 @@ import io.rialto.node.store.Directories;
 import io.rialto.node.store.SnapshotDamagedException;
 import io.rialto.node.store.StoreException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -40,6 +42,14 @@ public final class RestartRepair {
   private static final String REPAIR = "repair";
 
   private static final String REOPEN = "reopen";
+
+  private static final String BEGUN_BY_OLD_VERSION =
+      "version 0.2.0 began this node's rebuild, which goes on once the other voters have a leader."
+          + " Start those that are down. If they cannot elect one without this node, finish the"
+          + " rebuild with 0.2.0, while no voter runs that has missed a membership change";
+  private static final String NEW_LOG_LOST =
+      "the log of this node's rebuild is missing. The rebuild begins again once the other voters have"
+          + " a leader. Start those that are down. One of two voters must be rebuilt by hand";
 
   private final Path directory;
   private final Path group;
@@ -141,20 +151,34 @@ public final class RestartRepair {
       }
     }
     if (quarantine.resumeRebuild().filter(barrier -> barrier.term() == 0).isPresent()) {
-      quarantine.replaceBarrier(awaitAnotherBarrier());
+      // Version 0.2.0 did not record its barrier's term, without which there is no floor.
+      quarantine.replaceBarrier(awaitAnotherBarrier(BEGUN_BY_OLD_VERSION));
+    } else if (hasLostNewLog()) {
+      // The node may have acknowledged entries beyond the first barrier.
+      quarantine.replaceBarrier(awaitAnotherBarrier(NEW_LOG_LOST));
     }
     rebuild = quarantine.resumeRebuild();
     startsDamaged = new DamageRecord(directory).has(Finding.Part.STATE);
   }
 
-  /** Version 0.2.0 did not record its barrier's term, without which there is no floor. */
-  private Barrier awaitAnotherBarrier() throws InterruptedException {
+  /**
+   * A kill just before Ratis' first write leaves no log either, but does leave the state's folder.
+   */
+  private boolean hasLostNewLog() throws IOException {
+    return quarantine.hasStartedRatis()
+        && Identity.isUnused(directory)
+        && Files.notExists(directory.resolve("live").resolve(group.getFileName()));
+  }
+
+  /** Records that a rebuild in progress has a log to lose from now on. */
+  public void startingRatis() throws IOException {
+    quarantine.startingRatis();
+  }
+
+  private Barrier awaitAnotherBarrier(String why) throws InterruptedException {
     Optional<Barrier> barrier = gate.commitAnotherBarrier();
     if (barrier.isEmpty()) {
-      progress =
-          "version 0.2.0 began this node's rebuild, which goes on once the other voters have a leader."
-              + " Start those that are down. If they cannot elect one without this node, finish the"
-              + " rebuild with 0.2.0, while no voter runs that has missed a membership change";
+      progress = why;
       LOG.warn("{}", progress);
     }
     while (barrier.isEmpty()) {

@@ -8,13 +8,17 @@ import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.rialto.node.ops.Floor;
+import io.rialto.node.ops.Identity.ForeignDirectoryException;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Transport;
+import io.rialto.proto.cluster.AnnounceFloorReply;
 import io.rialto.proto.cluster.BarrierReply;
 import io.rialto.proto.cluster.BarrierRequest;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.LogTail;
+import io.rialto.proto.cluster.MembershipGrpc;
+import io.rialto.proto.cluster.NodeFloor;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.PeersGrpc;
 import io.rialto.proto.cluster.Role;
@@ -58,6 +62,7 @@ class BootstrapTest {
 
   private final List<Floor> floors = new CopyOnWriteArrayList<>();
   private boolean isNewcomer;
+  private List<String> joinEndpoints = List.of();
   private final List<Other> others = new ArrayList<>();
   private Bootstrap bootstrap;
 
@@ -171,6 +176,43 @@ class BootstrapTest {
   }
 
   @Test
+  void aFloorCountsOnlyOnceItsLeaderHasCommittedAnotherEntryAfterTheAnnouncement()
+      throws Exception {
+    Other second = new Other("n2", LEADING);
+    second.takesFloors = true;
+    second.afterCommit =
+        status -> status.toBuilder().setTerm(second.announced.isEmpty() ? 2 : 3).build();
+
+    assertThat(start(second, new Other("n3", WITH_DATA)).get(1, TimeUnit.MINUTES)).isTrue();
+
+    assertThat(second.announced).extracting(NodeFloor::getTerm).containsExactly(2L, 3L);
+    assertThat(floors).endsWith(Floor.at(3, 7));
+  }
+
+  @Test
+  void aJoinedNodeWhoseFirstMembersAreGoneAsksThoseOfItsCommandLine() throws Exception {
+    isNewcomer = true;
+    Other fourth = new Other("n4", null);
+    fourth.afterCommit = status -> status;
+    joinEndpoints = List.of(fourth.endpoint());
+    CompletableFuture<Boolean> started = start(new Other("n2", null));
+    others.add(fourth);
+    awaitReason("joining: no leader answers");
+
+    NodeStatus.Builder leading = LEADING.toBuilder().setLeaderId("n4");
+    leading
+        .addMembersBuilder()
+        .setNodeId("n4")
+        .setRaftEndpoint("h:4")
+        .setEndpoint(fourth.endpoint());
+    fourth.members = List.of();
+    fourth.status = leading.build();
+
+    assertThat(started.get(1, TimeUnit.MINUTES)).isTrue();
+    assertThat(floors).containsExactly(Floor.at(2, 7));
+  }
+
+  @Test
   void ofTwoVotersTheOthersLastEntryIsTheFloorIfItHasEverything() throws Exception {
     Other second = new Other("n2", WITH_DATA);
     second.members = List.of("n1", "n2");
@@ -275,8 +317,11 @@ class BootstrapTest {
         new Thread(
             () -> {
               try {
-                started.complete(bootstrap.await(floors::add));
-              } catch (InterruptedException | IOException | RuntimeException e) {
+                started.complete(bootstrap.await((floor, voters) -> floors.add(floor)));
+              } catch (InterruptedException
+                  | IOException
+                  | ForeignDirectoryException
+                  | RuntimeException e) {
                 started.completeExceptionally(e);
               }
             });
@@ -297,7 +342,7 @@ class BootstrapTest {
         isNewcomer
             ? Membership.ofNewcomer("c1", all.get(0), all.subList(1, all.size()))
             : new Membership("c1", "n1", all);
-    bootstrap = new Bootstrap(membership, Set.of(), Transport.plainText());
+    bootstrap = new Bootstrap(membership, Set.of(), joinEndpoints, Transport.plainText());
   }
 
   /** Another member: silent while it has no status. */
@@ -309,6 +354,8 @@ class BootstrapTest {
     private volatile NodeStatus status;
     private final AtomicInteger barriers = new AtomicInteger();
     private volatile boolean hasBarrierCall = true;
+    private volatile boolean takesFloors;
+    private final List<NodeFloor> announced = new CopyOnWriteArrayList<>();
 
     /** What a barrier makes of the status; null while it commits none. */
     private volatile UnaryOperator<NodeStatus> afterCommit;
@@ -322,6 +369,7 @@ class BootstrapTest {
                 .addService(this)
                 .addService(new Reads())
                 .addService(new Barriers())
+                .addService(new Announcements())
                 .build()
                 .start();
       } catch (IOException e) {
@@ -375,6 +423,19 @@ class BootstrapTest {
           replies.onCompleted();
         } else {
           replies.onError(Status.UNAVAILABLE.asException());
+        }
+      }
+    }
+
+    private final class Announcements extends MembershipGrpc.MembershipImplBase {
+      @Override
+      public void announceFloor(NodeFloor floor, StreamObserver<AnnounceFloorReply> replies) {
+        if (takesFloors) {
+          announced.add(floor);
+          replies.onNext(AnnounceFloorReply.getDefaultInstance());
+          replies.onCompleted();
+        } else {
+          super.announceFloor(floor, replies);
         }
       }
     }

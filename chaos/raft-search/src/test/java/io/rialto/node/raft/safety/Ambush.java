@@ -14,12 +14,16 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
  * or a change of members. Thread-safe.
  */
 final class Ambush implements Network.Watcher {
+  /** The partition has then lasted long enough for an election and a commit. */
+  private static final int REQUESTS_FOR_AN_ELECTION = 3;
+
   private final WholeCluster cluster;
   private final FaultBudget budget;
   private final Trace trace;
   private final Map<Moment, Random> awaited = new EnumMap<>(Moment.class);
   private Strike strike;
   private boolean isHolding;
+  private int outdatedRequests;
 
   enum Moment {
     /** A leader is about to reach a node that has lost its log. */
@@ -67,13 +71,9 @@ final class Ambush implements Network.Watcher {
   @Override
   public synchronized Object arrives(String id, Object request) {
     Optional<WholeNode> damaged = budget.damaged().filter(node -> node.id.equals(id));
-    if (request instanceof RequestVoteRequestProto
-        && damaged.filter(node -> node.isRebuilding() && node.waits().isPresent()).isPresent()
-        && cluster
-            .named(Messages.sender(request))
-            .filter(
-                candidate -> cluster.isOutdated(candidate) && candidate.knownVoters().size() <= 3)
-            .isPresent()) {
+    if (request instanceof RequestVoteRequestProto vote
+        && damaged.filter(node -> wouldElectOutdatedNode(node, vote)).isPresent()
+        && ++outdatedRequests == REQUESTS_FOR_AN_ELECTION) {
       trace.reach(RareState.OUTDATED_CANDIDATE_ASKS_REBUILT_NODE);
     }
     Moment moment =
@@ -86,6 +86,7 @@ final class Ambush implements Network.Watcher {
     }
     trace.add("an ambush strikes " + id + ": " + moment);
     isHolding = true;
+    outdatedRequests = 0;
     strike = new Strike(Messages.sender(request), id);
     Random random = awaited.remove(moment);
     cluster.testbed.network.split(side(damaged.isPresent(), random));
@@ -94,6 +95,19 @@ final class Ambush implements Network.Watcher {
       case CATCH_UP_BEGUN -> beginningOf((AppendEntriesRequestProto) request, random);
       case VOTE_REQUESTED, CHANGE_APPENDED -> request;
     };
+  }
+
+  /** Whether only the voter's floor stands against it. */
+  private boolean wouldElectOutdatedNode(WholeNode voter, RequestVoteRequestProto vote) {
+    return isHolding
+        && vote.getPreVote()
+        && voter.durable().last().getIndex() <= vote.getCandidateLastEntry().getIndex()
+        && voter.waits().orElse("").contains("started empty")
+        && cluster
+            .named(Messages.sender(vote))
+            .filter(
+                candidate -> cluster.isOutdated(candidate) && candidate.knownVoters().size() <= 3)
+            .isPresent();
   }
 
   private boolean isDue(Moment moment, Optional<WholeNode> damaged, Object request) {
@@ -148,7 +162,7 @@ final class Ambush implements Network.Watcher {
         append.getEntriesList().stream()
             .takeWhile(entry -> entry.getConfigurationEntry().getOldPeersCount() == 0)
             .count();
-    int count = random.nextBoolean() ? (int) unchanged : random.nextInt(append.getEntriesCount());
+    int count = random.nextInt(5) > 0 ? (int) unchanged : random.nextInt(append.getEntriesCount());
     return append.toBuilder()
         .clearEntries()
         .addAllEntries(append.getEntriesList().subList(0, count))

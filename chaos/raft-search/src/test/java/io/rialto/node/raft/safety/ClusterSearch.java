@@ -1,5 +1,6 @@
 package io.rialto.node.raft.safety;
 
+import com.google.common.base.Stopwatch;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.proto.cluster.NodeStatus;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -34,6 +36,12 @@ final class ClusterSearch {
 
   /** Longer than a repair waits for other nodes, and than a reservation for one lasts. */
   private static final Duration RECOVERY_WAIT = Duration.ofSeconds(100);
+
+  /** For voters that all run Ratis, and have no faults any more. */
+  private static final Duration ELECTION_WAIT = ELECTION_TIMEOUT.multipliedBy(150);
+
+  /** The first histories also wait for the JVM to load and compile the code. */
+  private static final Duration START_WAIT = Duration.ofMinutes(5);
 
   private static final List<String> ROTTING_FILES =
       List.of(
@@ -67,10 +75,17 @@ final class ClusterSearch {
   static void run(Testbed testbed, long seed) throws IOException {
     Random random = new Random(new SplittableRandom(seed).nextLong());
     WholeCluster cluster =
-        new WholeCluster(testbed, Testbed.any(FOUNDERS, random), ELECTION_TIMEOUT, random);
+        new WholeCluster(
+            testbed,
+            Testbed.any(FOUNDERS, random),
+            ELECTION_TIMEOUT,
+            Testbed.any(List.of(1024, 4096), random),
+            Testbed.any(List.of(0, 20_000), random));
     try (Clients clients = new Clients(cluster, seed)) {
       ClusterSearch search = new ClusterSearch(cluster, clients, random);
-      testbed.trace.require(search.awaitService(), () -> "the new cluster does not serve");
+      testbed.trace.require(
+          search.schedule.runUntil(START_WAIT, () -> search.servesAfter(0)),
+          () -> "the new cluster does not serve");
       // How many numbers an episode draws depends on timing, and must not affect the next one.
       random.longs(EPISODES).mapToObj(Random::new).forEach(search::episode);
       search.finish();
@@ -167,26 +182,42 @@ final class ClusterSearch {
     if (nodes.isEmpty()) {
       return;
     }
-    WholeNode node = random.nextBoolean() ? nodes.get(0) : Testbed.any(nodes, random);
-    operator.expectRepair(node);
+    WholeNode node = random.nextInt(3) > 0 ? nodes.get(0) : Testbed.any(nodes, random);
     for (Ambush.Moment moment :
         List.of(Ambush.Moment.EMPTY_NODE_FOUND, Ambush.Moment.CATCH_UP_BEGUN)) {
-      if (random.nextInt(3) > 0) {
+      if (random.nextInt(5) > 0) {
         schedule.ambush.lay(moment, random);
       }
     }
     int choice = random.nextInt(10);
-    if (choice < 2 && node.role != WholeNode.Role.LISTED && !node.isRebuilding()) {
+    if (choice < 2 && node.role == WholeNode.Role.LISTED && operator.pending().isEmpty()) {
+      runWithoutVolume(node, random);
+      return;
+    }
+    operator.expectRepair(node);
+    if (choice < 2 && (node.role != WholeNode.Role.LISTED || node.isRebuilding())) {
       node.damage("the loss of its log", node.disk::loseLog);
-    } else if (choice < 3) {
-      operator.rebuildByHand(node);
     } else if (choice < 4) {
+      operator.rebuildByHand(node);
+    } else if (choice < 5) {
       node.damage(Testbed.any(List.of(Host.Damage.values()), random));
     } else {
       if (choice < 9) {
         node.kill();
       }
       rot(node, random);
+    }
+  }
+
+  /** The node rebuilds itself below its mount point. The volume returns during that, or later. */
+  private void runWithoutVolume(WholeNode node, Random random) {
+    operator.switchVolume(node);
+    if (random.nextInt(4) == 0) {
+      schedule.runUntil(Duration.ofMillis(random.nextInt(1500)), () -> false);
+      operator.switchVolume(node);
+    } else {
+      awaitProcedures();
+      schedule.strandWithLaggingVoters(node, () -> operator.switchVolume(node));
     }
   }
 
@@ -238,7 +269,10 @@ final class ClusterSearch {
     schedule.runUntil(
         STRAY_WAIT.multipliedBy(2), () -> stray.hasHalted() || stray.raft().isPresent());
     schedule.runUntil(STRAY_WAIT, stray::hasHalted);
-    if (stray.role != WholeNode.Role.LISTED && stray.exitedWith(Set.of(ExitCode.IDENTITY))) {
+    // With fewer voters, the others could give it no floor anyway.
+    if (cluster.voters().size() >= 3
+        && stray.role == WholeNode.Role.JOINED
+        && stray.exitedWith(Set.of(ExitCode.IDENTITY))) {
       trace.reach(RareState.JOIN_AT_A_MEMBERS_ADDRESS);
     }
     stray.stop();
@@ -259,15 +293,27 @@ final class ClusterSearch {
     clients.check();
   }
 
-  /** All procedures have ended, every member is ready, and another deposit is acknowledged. */
   private boolean awaitService() {
     long before = clients.acknowledgedIndex();
+    Stopwatch election = Stopwatch.createStarted();
+    BooleanSupplier isStuck = () -> election.elapsed().compareTo(ELECTION_WAIT) > 0;
     return schedule.runUntil(
-        RECOVERY_WAIT,
-        () ->
-            operator.pending().isEmpty()
-                && cluster.members().stream().allMatch(WholeNode::isReady)
-                && clients.acknowledgedIndex() > before);
+            RECOVERY_WAIT,
+            () -> {
+              if (cluster.leader().isPresent()
+                  || cluster.voters().stream().anyMatch(voter -> voter.raft().isEmpty())) {
+                election.reset().start();
+              }
+              return servesAfter(before) || isStuck.getAsBoolean();
+            })
+        && !isStuck.getAsBoolean();
+  }
+
+  /** All procedures have ended, every member is ready, and a later deposit is acknowledged. */
+  private boolean servesAfter(long index) {
+    return operator.pending().isEmpty()
+        && cluster.members().stream().allMatch(WholeNode::isReady)
+        && clients.acknowledgedIndex() > index;
   }
 
   /** The manual must allow the wait, and a status must explain it. */

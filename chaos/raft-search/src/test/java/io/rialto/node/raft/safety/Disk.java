@@ -43,6 +43,7 @@ final class Disk implements AutoCloseable {
 
   private final List<String> operations = Collections.synchronizedList(new ArrayList<>());
   private Inode root = new Inode(true);
+  private Inode hidden = new Inode(true);
   private int generation;
   private Pattern stalling;
   private Pattern failing;
@@ -212,6 +213,16 @@ final class Disk implements AutoCloseable {
 
   void wipe() {
     crash(() -> root = new Inode(true));
+  }
+
+  /** Exchanges the volume and what lies below its mount point, which is empty at first. */
+  void switchVolume() {
+    crash(
+        () -> {
+          Inode before = root;
+          root = hidden;
+          hidden = before;
+        });
   }
 
   private void crash(Runnable loss) {

@@ -16,9 +16,8 @@ import java.util.stream.Stream;
  *   <li>Any nodes may crash, lose power, stall, sleep or be partitioned, at any time.
  *   <li>One node at a time may lack data that it had fsynced, until it is repaired or removed. It
  *       is never the only voter.
- *   <li>No directory is replaced by an older copy. So a node whose volume is missing for one start
- *       has no {@code --bootstrap}.
- *   <li>A node in an automatic rebuild does not lose its new log while it keeps its other files.
+ *   <li>No directory is replaced by an older copy, except that a node may return to the one that it
+ *       had before it started empty. One of two voters does not start empty for that during a join.
  *   <li>A node with {@code --bootstrap} has the current voters in its {@code --members}.
  *   <li>A second process with a member's id has an empty directory, and another voter has data.
  *   <li>{@code --risk-data-loss-without} is given only to a node that has lost no fsynced data.

@@ -1,7 +1,6 @@
 package io.rialto.node.raft.safety;
 
 import io.rialto.client.sdk.RialtoClient;
-import io.rialto.node.bootstrap.JoinRecord;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.proto.cluster.ScrubReply;
 import java.time.Duration;
@@ -22,7 +21,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.ratis.util.JavaUtils;
 
 /**
  * Follows the manual in docs/operating: restarts nodes, changes the members, and brings a damaged
@@ -127,8 +125,6 @@ final class Operator {
   void expectRepair(WholeNode node) {
     budget.spendOn(node);
     node.expectHalts(DAMAGED, true);
-    // Ratis stops if it cannot read an entry that it is to apply.
-    node.expectHalts(Set.of(ExitCode.ENGINE), true);
     scrub = null;
   }
 
@@ -141,6 +137,13 @@ final class Operator {
     } else {
       lost = node;
     }
+  }
+
+  /** Starts a node that keeps {@code --bootstrap} without its volume, or with it again. */
+  void switchVolume(WholeNode node) {
+    node.switchVolume();
+    expectRepair(node);
+    bootstrapping.add(node);
   }
 
   /** What is not finished yet. */
@@ -273,11 +276,6 @@ final class Operator {
     } else if (isOneOfTwo && node.isRepairing() && random.nextInt(30) == 0) {
       // It would wait for a minute before it halts.
       rebuildByHand(node);
-    } else if (node.role != WholeNode.Role.LISTED
-        && node.isOpen()
-        && node.durable().term() == 0
-        && !knowsAVoter(node)) {
-      rebuildByHand(node);
     } else if (scrub != null && scrub.isDone()) {
       ScrubReply found = scrub.exceptionally(failure -> null).join();
       scrub = null;
@@ -303,23 +301,12 @@ final class Operator {
     }
   }
 
-  /** Without a log, a node with {@code --join} asks only the members of the time of its join. */
-  private boolean knowsAVoter(WholeNode node) {
-    return node.isRebuilding()
-        || JavaUtils.callAsUnchecked(() -> JoinRecord.in(node.disk.directory())).stream()
-            .flatMap(joined -> joined.members().stream())
-            .anyMatch(
-                member ->
-                    cluster.voters().stream().anyMatch(voter -> voter.id.equals(member.id())));
-  }
-
   private void endRepair(WholeNode node, boolean isOneOfTwo) {
     trace.add(node + " is repaired");
     if (isOneOfTwo && node.options().contains(BOOTSTRAP)) {
       trace.reach(RareState.ONE_OF_TWO_REBUILT);
     }
     node.expectHalts(DAMAGED, false);
-    node.expectHalts(Set.of(ExitCode.ENGINE), leaving.contains(node));
     budget.refund();
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.node.bootstrap.JoinRecord;
 import io.rialto.node.ops.ExitCode;
+import io.rialto.node.raft.ratis.StoredReplica;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Random;
@@ -30,7 +31,7 @@ class OperatorScenariosTest {
 
   private void found(int voters) throws IOException {
     testbed = new Testbed(0, true);
-    cluster = new WholeCluster(testbed, voters, Duration.ofSeconds(1), new Random(0));
+    cluster = new WholeCluster(testbed, voters, Duration.ofSeconds(1), 1024, 20_000);
     clients = new Clients(cluster, 0);
     operator = new Operator(cluster, clients.admin);
     schedule = new Schedule(cluster, operator, clients, new Random(0));
@@ -56,6 +57,86 @@ class OperatorScenariosTest {
     schedule.endFaults();
     runUntil("all are ready", () -> cluster.members().stream().allMatch(WholeNode::isReady));
     clients.check();
+  }
+
+  private void requireOlderDirectoryFound(int times) {
+    testbed.trace.await(
+        "it finds that its directory is an older copy",
+        () -> testbed.trace.reached().getOrDefault(RareState.OLDER_DIRECTORY_FOUND, 0) >= times);
+  }
+
+  /** The second return is to the directory below the mount point. */
+  @Test
+  void aNodeThatHasRunWithoutItsVolumeElectsNobodyFromAnOlderDirectory() throws IOException {
+    found(3);
+    WholeNode node = cluster.nodes.get(0);
+    operator.switchVolume(node);
+    awaitProcedures();
+
+    for (int returns = 1; returns <= 2; returns++) {
+      schedule.strandWithLaggingVoters(node, () -> operator.switchVolume(node));
+      requireOlderDirectoryFound(returns);
+      awaitProcedures();
+    }
+    check();
+  }
+
+  @Test
+  void theOlderDirectoryOfOneOfTwoIsFoundOnceAThirdHasJoined() throws IOException {
+    found(2);
+    WholeNode node = cluster.nodes.get(0);
+    operator.switchVolume(node);
+    awaitProcedures();
+    operator.join(cluster.newAddress(), WholeNode.Role.JOINED);
+    awaitProcedures();
+
+    schedule.strandWithLaggingVoters(node, () -> operator.switchVolume(node));
+
+    requireOlderDirectoryFound(1);
+    awaitProcedures();
+    check();
+  }
+
+  @Test
+  void aRebuildThatLosesItsNewLogTakesANewFloor() throws IOException {
+    found(3);
+    WholeNode node = cluster.nodes.get(0);
+    operator.expectRepair(node);
+    node.damage("the loss of its term", () -> StoredReplica.writeTermWithoutVote(node.group(), 0));
+    testbed.network.watch((id, request) -> id.equals(node.id) ? null : request);
+    runUntil(
+        "it has a new log",
+        () -> node.isRebuilding() && node.durable().term() > 0 && node.isOpen());
+    node.damage("the loss of its log", node.disk::loseLog);
+    assertThat(node.disk.directory().resolve("REBUILDING"))
+        .content()
+        .doesNotContain("barrier-replaced");
+
+    testbed.network.watch(schedule.ambush);
+    awaitProcedures();
+
+    assertThat(node.disk.find("kept-[0-9]+")).as("what a replaced barrier keeps").hasSize(1);
+    check();
+  }
+
+  @Test
+  void aSegmentThatRotsBeforeItsReplayIsRepaired() throws IOException {
+    found(3);
+    WholeNode node = cluster.nodes.get(0);
+    String closed = "raft/[^/]+/current/log_[0-9]+-[0-9]+";
+    runUntil("Ratis cannot cache them all", () -> node.disk.find(closed).size() > 8);
+    node.kill();
+    testbed.network.split(Set.of(node.id));
+    node.start(node.options());
+    testbed.trace.await("it has verified its log", () -> node.raft().isPresent());
+    operator.expectRepair(node);
+    node.disk.find(closed).forEach(file -> node.disk.rot(file, new Random(0)));
+
+    testbed.network.heal();
+
+    testbed.trace.await("it restarts for a repair", node::wantsRestart);
+    awaitProcedures();
+    check();
   }
 
   @Test

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.condition.OS;
 @Tag("P1")
 @Timeout(value = 7, unit = TimeUnit.DAYS)
 @Tag("full")
+@Tag("search")
 @EnabledOnOs(OS.LINUX)
 class RaftSearchTest {
   @Test
@@ -35,23 +36,22 @@ class RaftSearchTest {
   }
 
   @Test
-  @Tag("suite-durability")
   @Tag("P2")
   @Tag("P4")
   void clusters() throws IOException {
     new SeedRunner("clusters", true, ClusterSearch::run)
         .run(
             Map.of(
-                17L,
-                RareState.READ_REPLICA,
-                23L,
+                1798786987069L,
+                RareState.ONE_OF_TWO_REBUILT,
+                1798786987072L,
                 RareState.OUTDATED_CANDIDATE_ASKS_REBUILT_NODE,
-                36L,
-                RareState.SECOND_PROCESS_WITH_A_MEMBERS_ID,
-                42L,
-                RareState.JOIN_AT_A_MEMBERS_ADDRESS,
-                638L,
-                RareState.PARTIAL_LOG_NAMES_ONE_VOTER),
+                1798786987090L,
+                RareState.OLDER_DIRECTORY_FOUND,
+                1798786987097L,
+                RareState.PARTIAL_LOG_NAMES_ONE_VOTER,
+                1798786987111L,
+                RareState.JOIN_AT_A_MEMBERS_ADDRESS),
             RareState.ofClusters());
   }
 }

@@ -25,10 +25,8 @@ enum RareState {
   REMOVED_NODE_RETURNS,
   AUTOMATIC_REBUILD,
   ONE_OF_TWO_REBUILT,
-  /**
-   * A node in an automatic rebuild is asked for the one vote that a node with outdated members
-   * needs.
-   */
+  OLDER_DIRECTORY_FOUND,
+  /** A node with outdated members keeps asking an emptied node for the one vote that it needs. */
   OUTDATED_CANDIDATE_ASKS_REBUILT_NODE,
   /** A node that catches up loses its leader while its log names no other voter. */
   PARTIAL_LOG_NAMES_ONE_VOTER,

@@ -2,10 +2,12 @@ package io.rialto.node.raft.safety;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -124,6 +126,28 @@ final class Schedule {
               .collect(Collectors.toSet()));
       wake(outdated);
     }
+  }
+
+  /**
+   * Lets a bare quorum with this node acknowledge a deposit. The node then suffers a fault, and
+   * reaches only the voters that lack the deposit.
+   */
+  void strandWithLaggingVoters(WholeNode node, Runnable fault) {
+    ambush.cancel();
+    Set<String> side =
+        cluster.voters().stream()
+            .filter(voter -> !voter.equals(node) && !cluster.leaders().containsValue(voter))
+            .limit((cluster.voters().size() - 1) / 2)
+            .map(voter -> voter.id)
+            .collect(Collectors.toCollection(HashSet::new));
+    network.split(side);
+    long end = cluster.leader().orElse(node).durable().last().getIndex();
+    hold(START_WAIT, () -> clients.acknowledgedIndex() > end + 1);
+    fault.run();
+    side.add(node.id);
+    network.split(side);
+    hold(START_WAIT, () -> node.raft().isPresent() || node.isRepairing());
+    hold(PARTITION, node::isRepairing);
   }
 
   private void wake(List<WholeNode> nodes) {

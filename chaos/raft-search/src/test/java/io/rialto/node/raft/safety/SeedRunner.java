@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -27,11 +28,14 @@ import org.apache.ratis.util.JavaUtils;
 final class SeedRunner {
   private static final long SECONDS = Long.getLong("rialto.raft.seconds", 0);
   private static final Long SEED = Long.getLong("rialto.raft.seed");
+  private static final boolean RUNS_OTHER_SEEDS = SECONDS > 0 || SEED != null;
+  private static final boolean RUNS_FIXED_SEEDS =
+      !RUNS_OTHER_SEEDS || Boolean.getBoolean("rialto.raft.fixed");
   private static final int FINDINGS_MAX = Integer.getInteger("rialto.raft.findings", 1);
 
   /** Most of a history is spent waiting for timers. */
   private static final int THREADS =
-      Integer.getInteger("rialto.raft.threads", Runtime.getRuntime().availableProcessors());
+      Integer.getInteger("rialto.raft.threads", 2 * Runtime.getRuntime().availableProcessors());
 
   /** Timing decides what a seed reaches, so the fixed seeds are repeated until they have it all. */
   private static final int ROUNDS_MAX = 20;
@@ -65,17 +69,12 @@ final class SeedRunner {
    * @param fixed each seed with the state for which it was chosen
    */
   void run(Map<Long, RareState> fixed, Set<RareState> wanted) throws IOException {
-    boolean isFixed = SECONDS == 0 && SEED == null;
-    if (isFixed) {
-      for (int round = 0; round < ROUNDS_MAX && !reached.keySet().containsAll(wanted); round++) {
-        List<Long> useful =
-            fixed.keySet().stream().filter(seed -> !reached.containsKey(fixed.get(seed))).toList();
-        runAll(new TreeSet<>(useful.isEmpty() ? fixed.keySet() : useful).iterator());
-      }
-    } else {
+    Set<RareState> missed = RUNS_FIXED_SEEDS ? runFixed(fixed, wanted) : Set.of();
+    if (RUNS_OTHER_SEEDS) {
       long first = System.currentTimeMillis();
+      double end = elapsedSeconds() + SECONDS;
       runAll(
-          LongStream.iterate(0, turn -> turn == 0 || elapsedSeconds() < SECONDS, turn -> turn + 1)
+          LongStream.iterate(0, turn -> turn == 0 || elapsedSeconds() < end, turn -> turn + 1)
               .map(turn -> SEED == null ? first + turn : SEED)
               .iterator());
     }
@@ -84,9 +83,19 @@ final class SeedRunner {
       findings.stream().skip(1).forEach(findings.get(0)::addSuppressed);
       throw findings.get(0);
     }
-    if (isFixed) {
-      assertThat(reached.keySet()).as("the rare states of the seeds %s", fixed).containsAll(wanted);
+    assertThat(missed).as("the rare states that the seeds %s miss", fixed).isEmpty();
+  }
+
+  /** Returns the wanted states that they have not reached. */
+  private Set<RareState> runFixed(Map<Long, RareState> fixed, Set<RareState> wanted) {
+    Set<RareState> missed = EnumSet.copyOf(wanted);
+    for (int round = 0; round < ROUNDS_MAX && !missed.isEmpty(); round++) {
+      List<Long> useful =
+          fixed.keySet().stream().filter(seed -> missed.contains(fixed.get(seed))).toList();
+      runAll(new TreeSet<>(useful.isEmpty() ? fixed.keySet() : useful).iterator());
+      missed.removeAll(reached.keySet());
     }
+    return missed;
   }
 
   private void runAll(Iterator<Long> seeds) {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -31,7 +30,8 @@ final class WholeCluster {
 
   private int names;
 
-  WholeCluster(Testbed testbed, int voters, Duration electionTimeout, Random random) {
+  WholeCluster(
+      Testbed testbed, int voters, Duration electionTimeout, int segmentBytes, int entriesKept) {
     this.testbed = testbed;
     int run = RUNS.getAndIncrement();
     loopback = "127.82." + (run / 250 % 250) + "." + (1 + run % 250);
@@ -39,8 +39,8 @@ final class WholeCluster {
         List.of(
             "--cluster-id=" + TestNode.CLUSTER,
             "--election-timeout-min=" + electionTimeout.toMillis(),
-            "--log-segment-bytes=" + Testbed.any(List.of(1024, 4096), random),
-            "--log-entries-kept=" + Testbed.any(List.of(0, 20_000), random),
+            "--log-segment-bytes=" + segmentBytes,
+            "--log-entries-kept=" + entriesKept,
             "--repairs-per-day=1000",
             "--disk-free-percent-min=0");
     testbed.trace.add("the voters: " + voters + ", each with " + String.join(" ", options));

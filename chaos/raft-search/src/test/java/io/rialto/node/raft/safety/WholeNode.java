@@ -7,6 +7,7 @@ import io.rialto.node.NodeConfig;
 import io.rialto.node.NodeHooks;
 import io.rialto.node.StartException;
 import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.ops.DamageRecord;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.raft.InProcessCluster;
@@ -26,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.JavaUtils;
 import org.rocksdb.RocksDB;
 
 /**
@@ -95,9 +97,9 @@ final class WholeNode extends Host {
     return raft().filter(raft -> raft.monitor().ready()).isPresent();
   }
 
-  /** Whether it has restarted for a repair, and has not got past that. */
+  /** Whether it is in a repair that comes before its start. */
   boolean isRepairing() {
-    return isUp() && run.purpose.isPresent() && run.node == null;
+    return isUp() && (run.purpose.isPresent() || isRebuilding()) && run.node == null;
   }
 
   boolean isRebuilding() {
@@ -165,6 +167,12 @@ final class WholeNode extends Host {
   @Override
   void wipe() {
     super.wipe();
+    run.nextPurpose = null;
+  }
+
+  /** Its next start finds the directory below the mount point, or else the volume again. */
+  void switchVolume() {
+    damage("a change of its mount", disk::switchVolume);
     run.nextPurpose = null;
   }
 
@@ -294,6 +302,12 @@ final class WholeNode extends Host {
       synchronized (isAlive) {
         if (isAlive.get()) {
           trace.add(id + " restarts itself: " + next);
+          if (JavaUtils.callAsUnchecked(() -> new DamageRecord(directory))
+              .summary()
+              .orElse("")
+              .contains("older copy")) {
+            trace.reach(RareState.OLDER_DIRECTORY_FOUND);
+          }
           nextPurpose = next;
           disk.freezeAfter(0);
           isAlive.set(false);

@@ -8,13 +8,16 @@ import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Transport;
+import io.rialto.node.raft.Leadership;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.proto.cluster.Admission;
+import io.rialto.proto.cluster.AnnounceFloorReply;
 import io.rialto.proto.cluster.IntroduceRequest;
 import io.rialto.proto.cluster.Introduction;
 import io.rialto.proto.cluster.JoinReply;
 import io.rialto.proto.cluster.JoinRequest;
 import io.rialto.proto.cluster.MembershipGrpc;
+import io.rialto.proto.cluster.NodeFloor;
 import io.rialto.proto.cluster.ReadReplicaReply;
 import io.rialto.proto.cluster.ReadReplicaRequest;
 import io.rialto.proto.cluster.TryWaysReply;
@@ -81,6 +84,24 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
       replies.onCompleted();
     } catch (IOException e) {
       refuse(replies, Status.UNAVAILABLE, "the quote keys cannot be read", e);
+    }
+  }
+
+  @Override
+  public void announceFloor(NodeFloor floor, StreamObserver<AnnounceFloorReply> replies) {
+    Leadership now = node.machine().leadership();
+    if (!now.leading()
+        || now.term() != floor.getTerm()
+        || floor.getLogIndex() > node.machine().lastLogIndex()) {
+      refuse(replies, Status.FAILED_PRECONDITION, "that is no entry of this leader's term", null);
+      return;
+    }
+    try {
+      node.storage().floors().announce(floor);
+      replies.onNext(AnnounceFloorReply.getDefaultInstance());
+      replies.onCompleted();
+    } catch (IOException e) {
+      refuse(replies, Status.UNAVAILABLE, "the floor cannot be stored", e);
     }
   }
 

@@ -112,6 +112,7 @@ final class PolicyTable {
     row(PeersGrpc.getBarrierMethod(), NODE, LOCAL, SMALL, 1_024);
 
     row(MembershipGrpc.getIntroduceMethod(), NODE, LOCAL, MEDIUM, 64);
+    row(MembershipGrpc.getAnnounceFloorMethod(), NODE, LOCAL, SMALL, 64);
     row(MembershipGrpc.getTryWaysMethod(), NODE, LOCAL, MEDIUM, 64);
     row(MembershipGrpc.getJoinMethod(), NODE, LOCAL, MEDIUM, 64);
     row(MembershipGrpc.getJoinAsReadReplicaMethod(), NODE, LOCAL, MEDIUM, 64);

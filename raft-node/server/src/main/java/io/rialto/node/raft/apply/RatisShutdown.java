@@ -3,7 +3,10 @@ package io.rialto.node.raft.apply;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.raft.LogDamagedException;
+import io.rialto.node.raft.ratis.RunningLog;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
@@ -36,7 +39,19 @@ public final class RatisShutdown {
 
   public void halt(String how) {
     if (!haltIfRemoved()) {
-      failStop.halt(ExitCode.ENGINE, how, null);
+      Optional<LogDamagedException> damage = logDamage();
+      failStop.halt(
+          damage.isPresent() ? ExitCode.LOG_DAMAGED : ExitCode.ENGINE, how, damage.orElse(null));
+    }
+  }
+
+  /** Ratis stops if it cannot read an entry that it is to apply, and does not pass the cause on. */
+  private Optional<LogDamagedException> logDamage() {
+    try {
+      return new RunningLog(division.get()).unappliedDamage();
+    } catch (IOException | RuntimeException e) {
+      LOG.debug("the log cannot be verified", e);
+      return Optional.empty();
     }
   }
 

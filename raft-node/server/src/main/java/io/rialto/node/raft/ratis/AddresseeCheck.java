@@ -1,5 +1,6 @@
 package io.rialto.node.raft.ratis;
 
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -12,7 +13,6 @@ import org.apache.ratis.thirdparty.io.grpc.ClientCall;
 import org.apache.ratis.thirdparty.io.grpc.ClientInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
@@ -41,30 +41,14 @@ final class AddresseeCheck implements ServerInterceptor, ClientInterceptor {
   @Override
   public <Q, R> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-    return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-      private boolean isRefused;
+    return RequestFilter.startCall(call, headers, next, this::misaddressed);
+  }
 
-      @Override
-      public void onMessage(Q request) {
-        if (isRefused) {
-          return;
-        }
-        ByteString named = ((RaftRpcRequestProto) header(request)).getReplyId();
-        isRefused = !named.equals(addressee.toByteString());
-        if (isRefused) {
-          call.close(refusal(named, addressee.toByteString()), new Metadata());
-        } else {
-          super.onMessage(request);
-        }
-      }
-
-      @Override
-      public void onHalfClose() {
-        if (!isRefused) {
-          super.onHalfClose();
-        }
-      }
-    };
+  private Optional<Status> misaddressed(Message request) {
+    ByteString named = ((RaftRpcRequestProto) header(request)).getReplyId();
+    return named.equals(addressee.toByteString())
+        ? Optional.empty()
+        : Optional.of(refusal(named, addressee.toByteString()));
   }
 
   @Override
@@ -93,7 +77,7 @@ final class AddresseeCheck implements ServerInterceptor, ClientInterceptor {
   }
 
   /** Every message between Ratis servers has its header in field 1. */
-  private static Object header(Object raftMessage) {
+  static Object header(Object raftMessage) {
     Message message = (Message) raftMessage;
     return message.getField(message.getDescriptorForType().findFieldByNumber(1));
   }

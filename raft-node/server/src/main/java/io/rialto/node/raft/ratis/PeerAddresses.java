@@ -6,6 +6,7 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpcWithProxy;
+import org.apache.ratis.thirdparty.io.grpc.ClientInterceptor;
 import org.apache.ratis.util.PeerProxyMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,9 +21,12 @@ public final class PeerAddresses {
 
   private PeerAddresses() {}
 
-  /** Has a server ignore replies that another node has sent. Comes before its start. */
-  public static void checkReplies(RaftServer server) {
-    RatisInternals.interceptReplies(proxies(server));
+  /**
+   * Has a server ignore replies that another node has sent, and pass its calls through further
+   * interceptors. Comes before its start.
+   */
+  public static void checkReplies(RaftServer server, ClientInterceptor... more) {
+    RatisInternals.interceptCalls(proxies(server), more);
   }
 
   /** Keeps joining nodes from taking the IDs that Ratis found in the log. */

@@ -18,6 +18,7 @@ public record RaftPort(GrpcServices.Customizer network) {
       Parameters parameters,
       RaftPeerId self,
       RaftSafety safety,
+      FloorGossip floors,
       LeaderLines lines,
       BooleanSupplier isFollower) {
     GrpcServices.Customizer inner =
@@ -29,6 +30,7 @@ public record RaftPort(GrpcServices.Customizer network) {
                 inner
                     .customize(builder, types)
                     .intercept(safety.replies())
+                    .intercept(floors)
                     .intercept(new AddresseeCheck(self)),
                 types));
   }

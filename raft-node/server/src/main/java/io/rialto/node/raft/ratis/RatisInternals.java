@@ -127,9 +127,9 @@ final class RatisInternals {
     return (TermIndex) call(LAST_ENTRY, call(STATE, server));
   }
 
-  /** Gives each connection that is opened from now on the interceptors of its replies. */
+  /** Gives each connection that is opened from now on the interceptors of its replies, and more. */
   @SuppressWarnings("unchecked")
-  static void interceptReplies(PeerProxyMap<?> proxies) {
+  static void interceptCalls(PeerProxyMap<?> proxies, ClientInterceptor... more) {
     var connect = (CheckedFunction<RaftPeer, Object, IOException>) get(CONNECT, proxies);
     CheckedFunction<RaftPeer, Object, IOException> intercepted =
         peer -> {
@@ -138,6 +138,8 @@ final class RatisInternals {
           intercept(STUB, connection, check, new InlineReplies());
           intercept(HEARTBEAT_STUB, connection, check);
           intercept(VOTE_STUB, connection, check);
+          List.of(STUB, HEARTBEAT_STUB, VOTE_STUB)
+              .forEach(stub -> intercept(stub, connection, more));
           return connection;
         };
     set(CONNECT, proxies, intercepted);

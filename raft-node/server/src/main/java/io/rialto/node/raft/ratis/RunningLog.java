@@ -1,6 +1,7 @@
 package io.rialto.node.raft.ratis;
 
 import io.rialto.node.ops.Reasons;
+import io.rialto.node.raft.LogDamagedException;
 import io.rialto.node.store.Corruption;
 import io.rialto.node.store.Directories;
 import java.io.IOException;
@@ -74,6 +75,18 @@ public final class RunningLog {
       next = Math.max(stretch.lastIndex() + 1, log.getStartIndex());
     }
     return damaged;
+  }
+
+  /** Reads the closed segment that holds the next entry to apply. Ratis may have stopped. */
+  public Optional<LogDamagedException> unappliedDamage() throws IOException {
+    long next = server.getInfo().getLastAppliedIndex() + 1;
+    for (LogSegment segment : LogSegment.in(directory)) {
+      if (!segment.open() && segment.start() <= next && next <= segment.end()) {
+        return fault(segment, segment.end(), bytes -> {})
+            .map(fault -> new LogDamagedException(directory, fault));
+      }
+    }
+    return Optional.empty();
   }
 
   private Stretch read(long first, long last, LongConsumer reading) throws IOException {

@@ -79,6 +79,7 @@ public final class SnapshotStorage implements StateMachineStorage {
 
   private static boolean isRecordOfTheLog(Path path) {
     return path.endsWith(LogEnd.FILE)
+        || path.endsWith(KnownFloors.FILE)
         || (path.getFileName().toString().startsWith(ChangeRecords.PREFIX)
             && !DurableFiles.isTemporary(path));
   }

@@ -123,6 +123,17 @@ public final class VoteFloor implements AutoCloseable {
     return emptyFloor != null;
   }
 
+  /**
+   * Whether the log has reached an entry, or the floor of an empty start stands in for it. That of
+   * a lost tail cannot: the node may have gone on to later terms in another directory.
+   */
+  boolean covers(TermIndex entry, RaftServer.Division server) {
+    // The floor is read first, because it goes when the log has reached it.
+    TermIndex floor = emptyFloor;
+    return (floor != null && floor.compareTo(entry) >= 0)
+        || durableEnd(server).compareTo(entry) >= 0;
+  }
+
   /** Whom this node waits for, and what to do; empty if its log is complete. */
   public Optional<String> waits(String nodeId) {
     if (tailFloor == null) {

@@ -1,0 +1,180 @@
+package io.rialto.node.raft.ratis;
+
+import io.rialto.node.ops.ExitCode;
+import io.rialto.node.ops.FailStop;
+import io.rialto.node.ops.Member;
+import io.rialto.node.raft.LogDamagedException;
+import io.rialto.proto.cluster.NodeFloor;
+import io.rialto.ratis.KnownFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.Message;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
+import org.apache.ratis.thirdparty.io.grpc.CallOptions;
+import org.apache.ratis.thirdparty.io.grpc.Channel;
+import org.apache.ratis.thirdparty.io.grpc.ClientCall;
+import org.apache.ratis.thirdparty.io.grpc.ClientInterceptor;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.util.ProtoUtils;
+import org.apache.ratis.util.function.CheckedSupplier;
+
+/**
+ * Stops a node that has returned to the directory which it had before a rebuild, as happens when
+ * its volume was missing for one start. That directory is intact, so only the others can tell.
+ * Every Raft request carries the sender's {@link KnownFloors}, which the receiver stores first. See
+ * docs/concepts/vote-floor.md. Thread-safe.
+ */
+public final class FloorGossip implements ServerInterceptor, ClientInterceptor {
+  /** Ratis defines no field with this number, so earlier releases ignore it. */
+  private static final int FIELD = 1_000;
+
+  private final Path group;
+  private final Member self;
+  private final KnownFloors known;
+  private final VoteFloor votes;
+  private final CheckedSupplier<RaftServer.Division, IOException> division;
+  private final FailStop failStop;
+
+  /** The last floors that were accepted. They may be fewer than the known ones. */
+  private volatile ByteString accepted = ByteString.EMPTY;
+
+  private volatile boolean hasHalted;
+
+  /**
+   * @param group Ratis' directory within the data directory
+   */
+  public FloorGossip(
+      Path group,
+      Member self,
+      VoteFloor votes,
+      CheckedSupplier<RaftServer.Division, IOException> division,
+      FailStop failStop)
+      throws IOException {
+    this.group = group;
+    this.self = self;
+    this.votes = votes;
+    this.division = division;
+    this.failStop = failStop;
+    known = new KnownFloors(group);
+  }
+
+  public KnownFile file() {
+    return known.file();
+  }
+
+  /**
+   * Records the floor of another node, which this node has committed as leader. Blocks.
+   *
+   * <p>One of two voters is rebuilt without a barrier, so it announces nothing. That matters once a
+   * third joins. Both have stored the newcomer's barrier, which therefore counts as theirs too.
+   */
+  public void announce(NodeFloor floor) throws IOException {
+    List<NodeFloor> floors = new ArrayList<>(List.of(floor));
+    RaftConfiguration latest = division.get().getRaftConf();
+    if (latest.getCurrentPeers().size() == 2 && latest.getLogEntryIndex() <= floor.getLogIndex()) {
+      for (RaftPeer voter : latest.getCurrentPeers()) {
+        floors.add(
+            floor.toBuilder()
+                .setNodeId(voter.getId().toString())
+                .setRaftEndpoint(voter.getAddress())
+                .build());
+      }
+    }
+    known.add(floors);
+  }
+
+  @Override
+  public <Q, R> ClientCall<Q, R> interceptCall(
+      MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+    return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
+      @Override
+      @SuppressWarnings("unchecked")
+      public void sendMessage(Q request) {
+        ByteString floors = known.encoded();
+        super.sendMessage(floors.isEmpty() ? request : (Q) with(floors, (Message) request));
+      }
+    };
+  }
+
+  static Message with(ByteString floors, Message request) {
+    return request.toBuilder()
+        .setUnknownFields(
+            UnknownFieldSet.newBuilder().mergeLengthDelimitedField(FIELD, floors).build())
+        .build();
+  }
+
+  @Override
+  public <Q, R> ServerCall.Listener<Q> interceptCall(
+      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+    return RequestFilter.startCall(call, headers, next, this::refusal);
+  }
+
+  Optional<Status> refusal(Message request) {
+    for (ByteString floors : request.getUnknownFields().getField(FIELD).getLengthDelimitedList()) {
+      if (!floors.equals(accepted) && !hasHalted && isOfThisCluster(request)) {
+        learn(floors);
+      }
+    }
+    return hasHalted
+        ? Optional.of(Status.UNAVAILABLE.withDescription(self.id() + " is halting"))
+        : Optional.empty();
+  }
+
+  /** After a recovery, a node of the old cluster may call with the same ids and addresses. */
+  private boolean isOfThisCluster(Message request) {
+    var header = (RaftRpcRequestProto) AddresseeCheck.header(request);
+    return group.endsWith(ProtoUtils.toRaftGroupId(header.getRaftGroupId()).getUuid().toString());
+  }
+
+  private void learn(ByteString encoded) {
+    try {
+      List<NodeFloor> floors = KnownFloors.decode(encoded);
+      for (NodeFloor floor : floors) {
+        // A directory is checked once. If it loses entries later, it notices that by itself.
+        if (isOwn(floor) && known.isNews(floor)) {
+          requireReached(KnownFloors.entry(floor));
+        }
+      }
+      known.add(floors);
+      accepted = encoded;
+    } catch (LogDamagedException e) {
+      hasHalted = true;
+      failStop.halt(ExitCode.LOG_DAMAGED, "the data directory is an older copy", e);
+    } catch (IOException e) {
+      hasHalted = true;
+      failStop.halt(ExitCode.LOG, "cannot write " + known.file().path(), e);
+    }
+  }
+
+  private boolean isOwn(NodeFloor floor) {
+    return floor.getNodeId().equals(self.id())
+        && floor.getRaftEndpoint().equals(self.raft().toString());
+  }
+
+  private void requireReached(TermIndex floor) throws IOException {
+    if (!votes.covers(floor, division.get())) {
+      throw new LogDamagedException(
+          group,
+          "it is an older copy. "
+              + self.id()
+              + " has since run on another data directory, and reached entry "
+              + floor.getIndex()
+              + " there. Check --data and that its disk was mounted");
+    }
+  }
+}

@@ -1,0 +1,37 @@
+package io.rialto.node.raft.ratis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rialto.node.ops.Member;
+import io.rialto.proto.cluster.NodeFloor;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.util.ProtoUtils;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Tag("P1")
+class FloorGossipTest {
+  @TempDir private Path directory;
+
+  @ParameterizedTest
+  @CsvSource({"own, true", "recovered, false"})
+  void onlyTheFloorsOfTheOwnClusterAreStored(String cluster, boolean isStored) throws IOException {
+    KnownFloors sent = new KnownFloors(directory.resolve("sender"));
+    sent.add(List.of(NodeFloor.newBuilder().setNodeId("n3").setTerm(7).setLogIndex(9).build()));
+    RequestVoteRequestProto.Builder vote = RequestVoteRequestProto.newBuilder();
+    vote.getServerRequestBuilder()
+        .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(StoredReplica.groupId(cluster)));
+    Path group = StoredReplica.group(directory, "own");
+    FloorGossip gossip =
+        new FloorGossip(group, Member.parseAll("n2=h:1/h:2").get(0), null, null, null);
+
+    assertThat(gossip.refusal(FloorGossip.with(sent.encoded(), vote.build()))).isEmpty();
+
+    assertThat(new KnownFloors(group).encoded().equals(sent.encoded())).isEqualTo(isStored);
+  }
+}
