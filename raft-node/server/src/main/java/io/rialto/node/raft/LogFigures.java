@@ -1,5 +1,6 @@
 package io.rialto.node.raft;
 
+import io.rialto.node.raft.ratis.RoleReport;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,8 +43,7 @@ public record LogFigures(
     long[] matched = engine.getFollowerMatchIndices();
     if (matched != null) {
       // Both come in the order of the leader's appenders.
-      List<ServerRpcProto> followers =
-          engine.getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
+      List<ServerRpcProto> followers = RoleReport.of(engine).getLeaderInfo().getFollowerInfoList();
       for (int i = 0; i < Math.min(matched.length, followers.size()); i++) {
         String id = followers.get(i).getId().getId().toStringUtf8();
         lag.put(id, Math.max(0, lastIndex - matched[i]));

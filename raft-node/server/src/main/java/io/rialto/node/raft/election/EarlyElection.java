@@ -3,6 +3,7 @@ package io.rialto.node.raft.election;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.LeaderLoss;
 import io.rialto.node.raft.ratis.LeaderLines;
+import io.rialto.node.raft.ratis.RoleReport;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
@@ -121,7 +122,7 @@ public final class EarlyElection {
       }
       RaftServer.Division division = server.getDivision(groupId);
       DivisionInfo info = division.getInfo();
-      if (info.getRoleInfoProto().getFollowerInfo().getOutstandingOp() > 0) {
+      if (RoleReport.of(info).getFollowerInfo().getOutstandingOp() > 0) {
         thread.schedule(() -> lookAt(leader, lostNanos), LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
         return;
       }

@@ -1,6 +1,7 @@
 package io.rialto.node.raft.membership;
 
 import io.rialto.node.ops.Limits;
+import io.rialto.node.raft.ratis.RoleReport;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +83,7 @@ final class QuorumCheck {
   private Set<RaftPeerId> answeredWithin(long millis) {
     return Stream.concat(
             Stream.of(leader.getId()),
-            leader.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList().stream()
+            RoleReport.of(leader.getInfo()).getLeaderInfo().getFollowerInfoList().stream()
                 .filter(follower -> follower.getLastRpcElapsedTimeMs() < millis)
                 .map(follower -> RaftPeerId.valueOf(follower.getId().getId())))
         .filter(voters::contains)

@@ -67,8 +67,7 @@ public final class SilentPeers implements AutoCloseable {
       ledNanos = nowNanos;
     }
     if (engine.isLeader()) {
-      for (ServerRpcProto follower :
-          engine.getRoleInfoProto().getLeaderInfo().getFollowerInfoList()) {
+      for (ServerRpcProto follower : RoleReport.of(engine).getLeaderInfo().getFollowerInfoList()) {
         if (follower.getLastRpcElapsedTimeMs() > silentMillis) {
           renew(RaftPeerId.valueOf(follower.getId().getId()), nowNanos);
         }

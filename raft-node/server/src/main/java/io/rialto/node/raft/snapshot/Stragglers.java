@@ -1,5 +1,6 @@
 package io.rialto.node.raft.snapshot;
 
+import io.rialto.node.raft.ratis.RoleReport;
 import java.io.IOException;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
@@ -57,8 +58,7 @@ public final class Stragglers {
       return false;
     }
     // Both come in the order of the leader's appenders.
-    List<ServerRpcProto> followers =
-        engine.getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
+    List<ServerRpcProto> followers = RoleReport.of(engine).getLeaderInfo().getFollowerInfoList();
     for (int i = 0; i < Math.min(matched.length, followers.size()); i++) {
       if (matched[i] < index - UNDER_WAY_MAX
           && followers.get(i).getLastRpcElapsedTimeMs() < ANSWERED_MILLIS_MAX) {
