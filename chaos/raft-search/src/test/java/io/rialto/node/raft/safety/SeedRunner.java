@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -26,16 +27,16 @@ import org.apache.ratis.util.JavaUtils;
 
 /** Runs the seeds of one search side by side, and reports what they reached and found. */
 final class SeedRunner {
-  private static final long SECONDS = Long.getLong("rialto.raft.seconds", 0);
-  private static final Long SEED = Long.getLong("rialto.raft.seed");
+  private static final long SECONDS = property("seconds", 1).orElse(0L);
+  private static final Long SEED = property("seed", 0).orElse(null);
   private static final boolean RUNS_OTHER_SEEDS = SECONDS > 0 || SEED != null;
   private static final boolean RUNS_FIXED_SEEDS =
       !RUNS_OTHER_SEEDS || Boolean.getBoolean("rialto.raft.fixed");
-  private static final int FINDINGS_MAX = Integer.getInteger("rialto.raft.findings", 1);
+  private static final long FINDINGS_MAX = property("findings", 1).orElse(1L);
 
   /** Most of a history is spent waiting for timers. */
-  private static final int THREADS =
-      Integer.getInteger("rialto.raft.threads", 2 * Runtime.getRuntime().availableProcessors());
+  private static final long THREADS =
+      property("threads", 1).orElse(2L * Runtime.getRuntime().availableProcessors());
 
   /** Timing decides what a seed reaches, so the fixed seeds are repeated until they have it all. */
   private static final int ROUNDS_MAX = 20;
@@ -63,12 +64,24 @@ final class SeedRunner {
     this.search = search;
   }
 
+  /** A mistyped value must not end in a run that passes without searching. */
+  private static Optional<Long> property(String suffix, long min) {
+    String key = "rialto.raft." + suffix;
+    String text = System.getProperty(key);
+    if (text != null && (!text.matches("[0-9]{1,18}") || Long.parseLong(text) < min)) {
+      throw new IllegalArgumentException(
+          key + " must be a whole number of at least " + min + ", not '" + text + "'");
+    }
+    return Optional.ofNullable(text).map(Long::valueOf);
+  }
+
   /**
    * Runs the fixed seeds, which must reach the wanted states, unless a property asks for others.
    *
    * @param fixed each seed with the state for which it was chosen
    */
   void run(Map<Long, RareState> fixed, Set<RareState> wanted) throws IOException {
+    Files.deleteIfExists(Testbed.HOME.resolve(name + ".txt"));
     Set<RareState> missed = RUNS_FIXED_SEEDS ? runFixed(fixed, wanted) : Set.of();
     if (RUNS_OTHER_SEEDS) {
       long first = System.currentTimeMillis();
@@ -79,6 +92,7 @@ final class SeedRunner {
               .iterator());
     }
     report();
+    Testbed.awaitCleanUps();
     if (!findings.isEmpty()) {
       findings.stream().skip(1).forEach(findings.get(0)::addSuppressed);
       throw findings.get(0);
@@ -132,7 +146,7 @@ final class SeedRunner {
     }
     passed(seed, testbed.trace);
     if (SEED != null) {
-      save(seed, testbed.trace.lines());
+      save(seed + "-passed", testbed.trace.lines());
     }
   }
 
@@ -165,10 +179,10 @@ final class SeedRunner {
       return;
     }
     List<String> events = testbed.trace.lines();
-    Path file = save(seed, events);
     String finding =
         "seed %d, after %.0f s: %s".formatted(seed, elapsedSeconds(), failure.getMessage());
     System.out.println(name + ": " + finding);
+    Path file = save(Long.toString(seed), events);
     findings.add(
         new AssertionError(
             "%s%nRepeat it with -Dtest=RaftSearchTest#%s -Drialto.raft.seed=%d%nThe nodes' files are in %s. The trace is in %s, and ends:%n%s"
@@ -188,7 +202,7 @@ final class SeedRunner {
     }
   }
 
-  private Path save(long seed, List<String> events) throws IOException {
+  private Path save(String seed, List<String> events) throws IOException {
     return Files.write(Testbed.HOME.resolve(name + "-" + seed + ".txt"), events);
   }
 

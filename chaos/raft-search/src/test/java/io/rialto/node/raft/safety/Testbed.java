@@ -6,11 +6,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.JavaUtils;
@@ -22,6 +25,9 @@ final class Testbed implements AutoCloseable {
 
   private static final ExecutorService THREADS =
       Executors.newCachedThreadPool(new ThreadFactoryBuilder().setDaemon(true).build());
+
+  private static final Queue<CompletableFuture<?>> CLEAN_UPS = new ConcurrentLinkedQueue<>();
+  private static final long CLEAN_UP_SECONDS_MAX = 10;
 
   final Trace trace = new Trace();
   final Invariants invariants;
@@ -61,8 +67,17 @@ final class Testbed implements AutoCloseable {
   @Override
   public void close() {
     hosts.forEach(Host::stop);
-    THREADS.execute(() -> JavaUtils.runAsUnchecked(this::cleanUp));
+    CLEAN_UPS.add(
+        CompletableFuture.runAsync(() -> JavaUtils.runAsUnchecked(this::cleanUp), THREADS));
     trace.check();
+  }
+
+  /** Gives the closed runs some time to delete their files before the JVM ends. */
+  static void awaitCleanUps() {
+    CompletableFuture.allOf(CLEAN_UPS.toArray(CompletableFuture[]::new))
+        .handle((done, leftOver) -> done)
+        .completeOnTimeout(null, CLEAN_UP_SECONDS_MAX, TimeUnit.SECONDS)
+        .join();
   }
 
   /** A task may begin another. The files of a run that broke a rule are kept. */
