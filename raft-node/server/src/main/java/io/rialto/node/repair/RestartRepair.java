@@ -43,6 +43,7 @@ public final class RestartRepair {
 
   private static final String REOPEN = "reopen";
 
+  private static final String REPAIRING = "repairing damaged files";
   private static final String BEGUN_BY_OLD_VERSION =
       "version 0.2.0 began this node's rebuild, which goes on once the other voters have a leader."
           + " Start those that are down. If they cannot elect one without this node, finish the"
@@ -60,7 +61,7 @@ public final class RestartRepair {
   private final RebuildGate gate;
   private final Restart restart;
   private Optional<Barrier> rebuild = Optional.empty();
-  private volatile String progress = "repairing damaged files";
+  private volatile String progress = REPAIRING;
   private volatile boolean mayReopen;
   private boolean startsDamaged;
 
@@ -229,6 +230,7 @@ public final class RestartRepair {
       reason =
           objection.map(RebuildGate.Objection::reason).orElse("the other voters commit nothing");
       if (!reason.equals(before)) {
+        progress = REPAIRING + ": the rebuild cannot begin yet: " + reason;
         LOG.warn("the rebuild cannot begin yet: {}", reason);
       }
       if (before.isEmpty()

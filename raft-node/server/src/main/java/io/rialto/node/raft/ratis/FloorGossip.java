@@ -71,6 +71,10 @@ public final class FloorGossip implements ServerInterceptor, ClientInterceptor {
     this.division = division;
     this.failStop = failStop;
     known = new KnownFloors(group);
+    if (known.wasDamaged()) {
+      // As a candidate, this node would accept the vote of an older directory.
+      votes.recordLoss(known.file().path() + " is damaged");
+    }
   }
 
   public KnownFile file() {
@@ -170,11 +174,13 @@ public final class FloorGossip implements ServerInterceptor, ClientInterceptor {
     if (!votes.covers(floor, division.get())) {
       throw new LogDamagedException(
           group,
-          "it is an older copy. "
+          "it is an older copy, because "
               + self.id()
-              + " has since run on another data directory, and reached entry "
+              + " was started on another or an empty data directory at entry "
               + floor.getIndex()
-              + " there. Check --data and that its disk was mounted");
+              + ", as happens while a volume is not mounted. That directory may hold acknowledged"
+              + " commands. Before any recovery, start the voters that are down, or start this node"
+              + " on that directory again");
     }
   }
 }

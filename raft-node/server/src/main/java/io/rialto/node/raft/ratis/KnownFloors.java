@@ -18,8 +18,6 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The latest vote floor that each node has announced, as far as this node has heard. It is stored
@@ -29,31 +27,30 @@ import org.slf4j.LoggerFactory;
 final class KnownFloors {
   static final String FILE = "floors";
 
-  private static final Logger LOG = LoggerFactory.getLogger(KnownFloors.class);
-
   private static final Comparator<NodeFloor> NEWEST_FIRST =
       Comparator.comparing(KnownFloors::entry).reversed().thenComparing(KnownFloors::owner);
 
   private final KnownFile file;
+  private final boolean wasDamaged;
   private List<NodeFloor> floors;
   private volatile ByteString encoded;
 
-  /** A damaged file counts as empty, since the leader's next request restores it. */
   KnownFloors(Path group) throws IOException {
     file = new KnownFile(group.resolve("tmp").resolve(FILE));
-    floors = Files.exists(file.path()) ? read(file.path()) : List.of();
+    byte[] stored =
+        Files.exists(file.path())
+            ? Files.readAllBytes(file.path())
+            : withChecksum(ByteString.EMPTY);
+    ByteString content =
+        ByteString.copyFrom(stored).substring(Math.min(Integer.BYTES, stored.length));
+    wasDamaged = !Arrays.equals(stored, withChecksum(content));
+    floors = wasDamaged ? List.of() : decode(content);
     encoded = encode(floors);
   }
 
-  private static List<NodeFloor> read(Path file) throws IOException {
-    byte[] stored = Files.readAllBytes(file);
-    ByteString content =
-        ByteString.copyFrom(stored).substring(Math.min(Integer.BYTES, stored.length));
-    if (Arrays.equals(stored, withChecksum(content))) {
-      return decode(content);
-    }
-    LOG.warn("{} is damaged, and is replaced by the leader's copy", file);
-    return List.of();
+  /** A damaged file counts as empty, until another node's request restores it. */
+  boolean wasDamaged() {
+    return wasDamaged;
   }
 
   private static byte[] withChecksum(ByteString content) {

@@ -78,6 +78,11 @@ public final class VoteFloor implements AutoCloseable {
     }
   }
 
+  /** Gives the node the floor of a lost tail, durably. Comes before Ratis starts. */
+  void recordLoss(String loss) throws IOException {
+    new FloorMark(Optional.of(loss), FloorMark.read(directory).floor()).write(directory);
+  }
+
   /**
    * Records a new loss durably, and restricts votes if this or an earlier start set a floor.
    *
@@ -85,7 +90,7 @@ public final class VoteFloor implements AutoCloseable {
    */
   long open(Optional<String> loss, long storedTerm) throws IOException {
     if (loss.isPresent()) {
-      new FloorMark(loss, FloorMark.read(directory).floor()).write(directory);
+      recordLoss(loss.get());
     }
     FloorMark mark = FloorMark.read(directory);
     long term = Math.max(storedTerm, mark.floor().map(Floor::currentTerm).orElse(0L));

@@ -2,21 +2,42 @@ package io.rialto.node.raft.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.files.DurableFiles;
 import io.rialto.node.ops.Member;
 import io.rialto.proto.cluster.NodeFloor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("P1")
 class FloorGossipTest {
+  private static final Member SELF = Member.parseAll("n2=h:1/h:2").get(0);
+
   @TempDir private Path directory;
+
+  @Test
+  void aNodeWhoseFileIsDamagedStartsWithTheFloorOfALostTail() throws IOException {
+    DurableFiles.write(new KnownFloors(directory).file().path(), "garbled");
+
+    try (VoteFloor votes = new VoteFloor(directory, null, null)) {
+      FloorGossip gossip = new FloorGossip(directory, SELF, votes, null, null);
+      votes.open(Optional.empty(), 5);
+
+      assertThat(votes.floor()).contains(TermIndex.valueOf(5, Long.MAX_VALUE));
+      assertThat(directory.resolve("LOG_INCOMPLETE"))
+          .content()
+          .contains(gossip.file().path().toString());
+    }
+  }
 
   @ParameterizedTest
   @CsvSource({"own, true", "recovered, false"})
@@ -27,8 +48,7 @@ class FloorGossipTest {
     vote.getServerRequestBuilder()
         .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(StoredReplica.groupId(cluster)));
     Path group = StoredReplica.group(directory, "own");
-    FloorGossip gossip =
-        new FloorGossip(group, Member.parseAll("n2=h:1/h:2").get(0), null, null, null);
+    FloorGossip gossip = new FloorGossip(group, SELF, null, null, null);
 
     assertThat(gossip.refusal(FloorGossip.with(sent.encoded(), vote.build()))).isEmpty();
 
