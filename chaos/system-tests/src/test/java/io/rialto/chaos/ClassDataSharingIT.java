@@ -18,9 +18,10 @@ class ClassDataSharingIT {
         BuiltPrograms.java(
             "raft-node", "-XX:SharedArchiveFile=" + archive, "-Xlog:class+load", main, "--help");
 
-    assertThat(log.lines().filter(line -> line.contains(main + " source:")))
-        .singleElement()
-        .asString()
-        .contains("shared objects file");
+    String source =
+        log.lines().filter(line -> line.contains(main + " source:")).findAny().orElseThrow();
+    // JDK 17 takes only its own classes from the archive if a jar's URL has an escape, as for a
+    // space.
+    assertThat(source.contains("%") ? log : source).contains("shared objects file (top)");
   }
 }
