@@ -243,7 +243,8 @@ public final class RaftNode implements AutoCloseable {
         () -> {
           if (!monitor.isClosing()
               && leader.leadership().leaderId() == null
-              && !safety.votes().isRefilling()) {
+              && !safety.votes().isRefilling()
+              && !membership.has(membership.nodeId())) {
             host.ratisShutdown().haltIfRemoved();
           }
         };

@@ -10,11 +10,15 @@ import java.time.Duration;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Directed tests of whole nodes. Each ends by checking the clients' history. */
 @Tag("P1")
@@ -22,6 +26,9 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(OS.LINUX)
 class OperatorScenariosTest {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+  /** Longer than the longest election timeout. */
+  private static final Duration ELECTIONS = Duration.ofSeconds(3);
 
   private Testbed testbed;
   private WholeCluster cluster;
@@ -136,6 +143,40 @@ class OperatorScenariosTest {
 
     testbed.trace.await("it restarts for a repair", node::wantsRestart);
     awaitProcedures();
+    check();
+  }
+
+  /** The leader has fsynced the start of the removal, or it has not. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void oneOfTwoStaysUntilItsRemovalIsCommitted(boolean stalls) throws IOException {
+    found(2);
+    runUntil("one leads", () -> cluster.leader().isPresent());
+    WholeNode leader = cluster.leader().orElseThrow();
+    WholeNode leaving = cluster.nodes.get(1 - cluster.nodes.indexOf(leader));
+    if (stalls) {
+      leader.disk.stall("force log_");
+    } else {
+      testbed.network.watch(
+          (id, request) -> {
+            if (request instanceof AppendEntriesRequestProto append
+                && append.getEntriesList().stream()
+                    .anyMatch(LogEntryProto::hasConfigurationEntry)) {
+              testbed.network.split(Set.of(id));
+            }
+            return request;
+          });
+    }
+    clients.admin.removeMember(leader.endpoint(), leaving.id, true);
+    testbed.trace.awaitAtMost(ELECTIONS, () -> leaving.knownVoters().size() == 1);
+    leader.cutPower();
+
+    assertThat(testbed.trace.awaitAtMost(ELECTIONS, leaving::hasHalted)).isFalse();
+
+    leaving.kill();
+    testbed.network.watch(schedule.ambush);
+    operator.remove(leaving);
+    runUntil("it is removed, and exits", () -> !cluster.nodes.contains(leaving));
     check();
   }
 

@@ -57,7 +57,7 @@ final class ElectionPatches {
       in = {"FollowerState.runImpl", "RaftServerImpl.startLeaderElection"})
   static void standIfComplete(RaftServerImpl server, boolean skipsPreVote) {
     if (voteFloor(server).isEmpty()) {
-      server.changeToCandidate(skipsPreVote);
+      server.changeToCandidate(skipsPreVote && server.getRaftConf().containsInConf(server.getId()));
       return;
     }
     String reason = "the log may be incomplete";
@@ -70,6 +70,10 @@ final class ElectionPatches {
   @Replaces(call = "decideVote", in = "RaftServerImpl.requestVote")
   static boolean decideVote(
       VoteContext vote, RaftPeer candidate, TermIndex candidateLast, RaftServerImpl server) {
+    if (candidateLast.getTerm() == 0 && candidateLast.getIndex() > 0) {
+      // See claimedLastEntry: even an empty log refuses it.
+      return false;
+    }
     return voteFloor(server).map(floor -> candidateLast.compareTo(floor) >= 0).orElse(true)
         && vote.decideVote(candidate, candidateLast);
   }
@@ -112,6 +116,25 @@ final class ElectionPatches {
             .isPresent()
         : !candidate.equals(PatchContext.PROBE)
             && !latest.containsInConf(candidate, RaftPeerRole.LISTENER);
+  }
+
+  /**
+   * Ratis stops a voter whose log holds the start of its removal, as soon as the leader is silent.
+   * The removal may be uncommitted, and need that voter. So it asks for votes instead, until a
+   * reply tells it to stop.
+   */
+  @Replaces(call = "containsInConf", in = "LeaderElection.submitRequestAndWaitResult")
+  static boolean asksForVotes(RaftConfigurationImpl latest, RaftPeerId self, RaftPeerRole[] roles) {
+    return latest.containsInConf(self, roles) || latest.containsInOldConf(self);
+  }
+
+  /** Such a voter must not win, so it claims a log of term 0, which every node refuses. */
+  @Replaces(call = "getLastEntry", in = "LeaderElection.submitRequestAndWaitResult")
+  static TermIndex claimedLastEntry(
+      LeaderElection.ServerInterface adapter, RaftConfigurationImpl latest) {
+    return latest.containsInConf(adapter.getId())
+        ? adapter.getLastEntry()
+        : TermIndex.valueOf(0, latest.getLogEntryIndex());
   }
 
   private static Optional<TermIndex> voteFloor(RaftServerImpl server) {

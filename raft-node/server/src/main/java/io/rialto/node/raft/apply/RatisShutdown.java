@@ -38,8 +38,8 @@ public final class RatisShutdown {
   }
 
   public void halt(String how) {
-    if (!haltIfRemoved()) {
-      Optional<LogDamagedException> damage = logDamage();
+    Optional<LogDamagedException> damage = logDamage();
+    if (damage.isPresent() || !haltIfRemoved()) {
       failStop.halt(
           damage.isPresent() ? ExitCode.LOG_DAMAGED : ExitCode.ENGINE, how, damage.orElse(null));
     }

@@ -48,6 +48,10 @@ public final class LearnerMode {
       look();
       RatisInternals.follow(engine);
       RatisInternals.run(engine);
+    } else if (LeavingVoter.isBeingRemoved(
+        Configuration.peer(membership.self()), engine.getRaftConf())) {
+      // Ratis starts it like a newcomer, although the removal may still need its vote.
+      RatisInternals.run(engine);
     }
   }
 

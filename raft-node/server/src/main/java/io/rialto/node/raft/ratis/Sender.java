@@ -33,6 +33,8 @@ final class Sender extends GrpcLogAppender {
   private final RequestTimeouts timeouts = new RequestTimeouts(System::nanoTime);
   private final boolean wasConfigured = isConfigured();
 
+  private final LeavingVoter leaving = new LeavingVoter(getServer(), getFollower().getPeer());
+
   /** Whether the follower needs a snapshot that it is not sent yet. */
   private boolean withheld;
 
@@ -90,7 +92,8 @@ final class Sender extends GrpcLogAppender {
       throws RaftLogIOException {
     long nextIndex = getFollower().getNextIndex();
     try {
-      return super.newAppendEntriesRequest(callId, isHeartbeat);
+      AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, isHeartbeat);
+      return request == null ? null : leaving.sendable(request);
     } catch (RaftLogIOException e) {
       if (!isRunning()) {
         throw e;
@@ -178,7 +181,7 @@ final class Sender extends GrpcLogAppender {
       // A heartbeat is all that there is to send, and not more often than it is due.
       return getHeartbeatWaitTimeMs();
     }
-    long millis = super.getWaitTimeMs();
+    long millis = Math.max(super.getWaitTimeMs(), leaving.awaitsFsync() ? 1 : 0);
     boolean owesCommit = announcedCommit < lastSentIndex() && !isSilent();
     return owesCommit ? Math.min(millis, COMMIT_INTERVAL_MILLIS) : millis;
   }
