@@ -15,6 +15,8 @@
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- A search of some minutes fills the 48 MB that C1 has by default. -->
+    <testJvm>${quickJvm} ${coverageJvm} -XX:+UseSerialGC -XX:ReservedCodeCacheSize=128m</testJvm>
   </properties>
 
   <dependencies>

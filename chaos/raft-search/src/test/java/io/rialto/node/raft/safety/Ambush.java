@@ -71,10 +71,8 @@ final class Ambush implements Network.Watcher {
   @Override
   public synchronized Object arrives(String id, Object request) {
     Optional<WholeNode> damaged = budget.damaged().filter(node -> node.id.equals(id));
-    if (request instanceof RequestVoteRequestProto vote
-        && damaged.filter(node -> wouldElectOutdatedNode(node, vote)).isPresent()
-        && ++outdatedRequests == REQUESTS_FOR_AN_ELECTION) {
-      trace.reach(RareState.OUTDATED_CANDIDATE_ASKS_REBUILT_NODE);
+    if (request instanceof RequestVoteRequestProto vote) {
+      damaged.ifPresent(voter -> countRareStates(voter, vote));
     }
     Moment moment =
         awaited.keySet().stream()
@@ -95,6 +93,22 @@ final class Ambush implements Network.Watcher {
       case CATCH_UP_BEGUN -> beginningOf((AppendEntriesRequestProto) request, random);
       case VOTE_REQUESTED, CHANGE_APPENDED -> request;
     };
+  }
+
+  private void countRareStates(WholeNode voter, RequestVoteRequestProto vote) {
+    if (wouldElectOutdatedNode(voter, vote) && ++outdatedRequests == REQUESTS_FOR_AN_ELECTION) {
+      trace.reach(RareState.OUTDATED_CANDIDATE_ASKS_REBUILT_NODE);
+    }
+    if (!vote.getPreVote()
+        && voter.durable().last().getIndex() < 0
+        && cluster
+            .named(Messages.sender(vote))
+            .filter(candidate -> candidate.knownVoters().size() == 2)
+            .flatMap(WholeNode::raft)
+            .filter(raft -> raft.monitor().appliedIndex() > 0)
+            .isPresent()) {
+      trace.reach(RareState.EMPTY_LOG_DECIDES_ELECTION);
+    }
   }
 
   /** Whether only the voter's floor stands against it. */

@@ -280,7 +280,7 @@ final class Operator {
       ScrubReply found = scrub.exceptionally(failure -> null).join();
       scrub = null;
       if (found != null && found.getDamageCount() == 0 && node.isReady() && !node.isRebuilding()) {
-        endRepair(node, isOneOfTwo);
+        endRepair(node);
       } else if (found != null
           && found.getDamageCount() > 0
           && !found.getRepaired()
@@ -301,11 +301,8 @@ final class Operator {
     }
   }
 
-  private void endRepair(WholeNode node, boolean isOneOfTwo) {
+  private void endRepair(WholeNode node) {
     trace.add(node + " is repaired");
-    if (isOneOfTwo && node.options().contains(BOOTSTRAP)) {
-      trace.reach(RareState.ONE_OF_TWO_REBUILT);
-    }
     node.expectHalts(DAMAGED, false);
     budget.refund();
   }

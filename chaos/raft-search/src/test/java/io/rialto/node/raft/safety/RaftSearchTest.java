@@ -42,8 +42,8 @@ class RaftSearchTest {
     new SeedRunner("clusters", true, ClusterSearch::run)
         .run(
             Map.of(
-                1798786987069L,
-                RareState.ONE_OF_TWO_REBUILT,
+                1798790286666L,
+                RareState.EMPTY_LOG_DECIDES_ELECTION,
                 1798786987072L,
                 RareState.OUTDATED_CANDIDATE_ASKS_REBUILT_NODE,
                 1798786987090L,

@@ -24,7 +24,8 @@ enum RareState {
   READ_REPLICA,
   REMOVED_NODE_RETURNS,
   AUTOMATIC_REBUILD,
-  ONE_OF_TWO_REBUILT,
+  /** One of two voters, which knows of commits, needs the vote of the other's empty log. */
+  EMPTY_LOG_DECIDES_ELECTION,
   OLDER_DIRECTORY_FOUND,
   /** A node with outdated members keeps asking an emptied node for the one vote that it needs. */
   OUTDATED_CANDIDATE_ASKS_REBUILT_NODE,
