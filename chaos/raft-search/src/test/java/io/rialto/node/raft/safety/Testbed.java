@@ -75,7 +75,7 @@ final class Testbed implements AutoCloseable {
   /** Gives the closed runs some time to delete their files before the JVM ends. */
   static void awaitCleanUps() {
     CompletableFuture.allOf(CLEAN_UPS.toArray(CompletableFuture[]::new))
-        .handle((done, leftOver) -> done)
+        .exceptionally(leftOver -> null)
         .completeOnTimeout(null, CLEAN_UP_SECONDS_MAX, TimeUnit.SECONDS)
         .join();
   }
