@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /**
  * Chaos runs with TLS and authentication whose one fault is an {@link UpgradeCycle} between a
@@ -27,8 +28,11 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("full")
 @Tag("P3")
+@Timeout(ReleaseUpgradeIT.SECONDS_MAX + 300)
 class ReleaseUpgradeIT {
-  private static final int SECONDS_MAX = 600;
+  /** A run ends with its quota. Beside another chaos run, that takes about twice as long. */
+  static final int SECONDS_MAX = 1_200;
+
   private static final long SEED = 1;
 
   /** One cycle waits for more answers than this, so no second one starts. */
