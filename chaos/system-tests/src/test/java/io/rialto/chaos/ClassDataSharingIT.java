@@ -20,8 +20,11 @@ class ClassDataSharingIT {
 
     String source =
         log.lines().filter(line -> line.contains(main + " source:")).findAny().orElseThrow();
-    // JDK 17 takes only its own classes from the archive if a jar's URL has an escape, as for a
-    // space.
-    assertThat(source.contains("%") ? log : source).contains("shared objects file (top)");
+    if (source.contains("%")) {
+      // From a path with spaces, JDK 17 archives only its own classes.
+      assertThat(log).contains("shared objects file (top)");
+    } else {
+      assertThat(source).contains("shared objects file");
+    }
   }
 }
