@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.JavaUtils;
@@ -62,6 +63,8 @@ abstract class Host {
       Object state = field(server, "state").get(server);
       var updater = (MemoizedSupplier<?>) field(state, "stateMachineUpdater").get(state);
       if (updater.isInitialized()) {
+        // A failure in flight overwrites the phase, but not the index at which it stops.
+        field(updater.get(), "stopIndex").set(updater.get(), new AtomicReference<>(-1L));
         Field phase = field(updater.get(), "state");
         phase.set(updater.get(), field(phase.get(updater.get()), "STOP").get(null));
       }
