@@ -1,10 +1,12 @@
 package io.rialto.node.raft.safety;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.platform.commons.support.ReflectionSupport.invokeMethod;
 
 import io.rialto.node.ops.ExitCode;
 import io.rialto.ratis.PatchContext;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -51,6 +53,33 @@ class AppendScenariosTest extends Scenario {
 
     assertWaitsForTheDisk(peers.send(successor.append(2, 2)));
     assertReached(RareState.TRUNCATION);
+  }
+
+  private void evictSegmentOf(long index) throws ReflectiveOperationException {
+    Object log = node.server().getRaftLog();
+    Object cache = Host.field(log, "cache").get(log);
+    Method find = cache.getClass().getDeclaredMethod("getSegment", long.class);
+    Object segment = invokeMethod(find, cache, index);
+    invokeMethod(segment.getClass().getDeclaredMethod("evictCache"), segment);
+  }
+
+  @Test
+  void anEntryIsAppliedAlthoughItsSegmentIsBeingTruncated() throws Exception {
+    replicate(leader.writeUpTo(60), 0, 60);
+    CompletableFuture<Void> mayApply = new CompletableFuture<>();
+    node.raft().machine().onApplied(result -> mayApply.join());
+    leader.commitIndex = 40;
+    replicate(leader, 60, 60);
+    ScriptedLeader successor = leader.successor(2, 40);
+    CompletableFuture<Boolean> reply =
+        stalledAt("truncate log_", () -> peers.send(successor.append(41, 41)));
+    evictSegmentOf(40);
+
+    mayApply.complete(null);
+
+    assertThat(trace.awaitAtMost(TOO_EARLY.multipliedBy(5), node::hasHalted)).isFalse();
+    assertWaitsForTheDisk(reply);
+    trace.await("it has applied them all", () -> node.raft().monitor().appliedIndex() == 40);
   }
 
   /** As a leader it would count the truncated entries' flush index as its own copy of new ones. */

@@ -10,6 +10,7 @@ import org.apache.ratis.protocol.exceptions.TimeoutIOException;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.util.IOUtils;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.TimeDuration;
@@ -62,6 +63,23 @@ final class AppendPatches {
   static List<CompletableFuture<Long>> writesToAwait(
       RaftLog log, List<LogEntryProto> entries, RaftServerImpl server) {
     return List.of(PatchContext.of(server).lastWrite());
+  }
+
+  /**
+   * A truncation renames a segment in memory before it does on disk, so a read in between finds no
+   * file. The truncation holds the server's lock until the files are right.
+   */
+  @Replaces(call = "get", in = "StateMachineUpdater.applyLog")
+  static LogEntryProto readToApply(
+      RaftLog log, long index, @Replaces.CallerField("server") RaftServerImpl server)
+      throws RaftLogIOException {
+    try {
+      return log.get(index);
+    } catch (RaftLogIOException duringTruncation) {
+      synchronized (server) {
+        return log.get(index);
+      }
+    }
   }
 
   static void prepareTruncation(RaftServerImpl server, long fromIndex) throws IOException {
