@@ -212,4 +212,19 @@ class AppendScenariosTest extends Scenario {
 
     replicate(successor, 0, 0);
   }
+
+  @Test
+  void aRequestForASnapshotReturnsWhileATruncationWaitsForTheDisk() {
+    leader.commitIndex = 3;
+    replicate(leader, 0, 5);
+    trace.await("n1 has applied them", () -> node.raft().monitor().appliedIndex() == 3);
+    ScriptedLeader successor = leader.successor(2, 3);
+    CompletableFuture<Boolean> reply =
+        stalledAt("truncate log_", () -> peers.send(successor.append(4, 4)));
+
+    CompletableFuture<Long> snapshot = node.raft().storage().takeSnapshot();
+
+    assertWaitsForTheDisk(reply);
+    assertThat(snapshot.join()).isEqualTo(3);
+  }
 }

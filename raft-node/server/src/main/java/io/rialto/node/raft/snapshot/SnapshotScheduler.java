@@ -98,19 +98,20 @@ public final class SnapshotScheduler implements AutoCloseable {
    */
   public CompletableFuture<Long> takeSnapshot() {
     try {
-      return CompletableFuture.runAsync(this::makeSnapshot, thread)
-          .thenCompose(flushed -> orders.snapshot());
+      return CompletableFuture.supplyAsync(this::makeSnapshot, thread).thenCompose(taken -> taken);
     } catch (RejectedExecutionException stopping) {
       return CompletableFuture.failedFuture(stopping);
     }
   }
 
-  private void makeSnapshot() {
+  /** Blocks: Ratis accepts the request under a lock that a write to the log may hold. */
+  private CompletableFuture<Long> makeSnapshot() {
     host.flush();
     host.makeSnapshot();
     if (host.isStateDamaged()) {
       throw new IllegalStateException("this node's database is damaged, so it takes no snapshot");
     }
+    return orders.snapshot();
   }
 
   @Override
