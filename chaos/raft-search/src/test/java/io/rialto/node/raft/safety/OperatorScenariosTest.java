@@ -1,12 +1,19 @@
 package io.rialto.node.raft.safety;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grpc.ManagedChannel;
 import io.rialto.node.bootstrap.JoinRecord;
 import io.rialto.node.ops.ExitCode;
+import io.rialto.node.ops.Transport;
 import io.rialto.node.raft.ratis.StoredReplica;
+import io.rialto.proto.cluster.AnnounceFloorReply;
+import io.rialto.proto.cluster.MembershipGrpc;
+import io.rialto.proto.cluster.NodeFloor;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -209,6 +216,29 @@ class OperatorScenariosTest {
       stray.start(cluster.commandLine(stray));
       runUntil("it exits or takes part", () -> stray.hasHalted() || stray.raft().isPresent());
       assertThat(stray.exitedWith(Set.of(ExitCode.IDENTITY))).isTrue();
+    }
+    check();
+  }
+
+  /** A floor that no entry reaches would keep its node from ever starting. */
+  @Test
+  void aLeaderStoresNoFloorOfAnotherTermOrBeyondItsLog() throws IOException {
+    found(1);
+    runUntil("it leads", () -> cluster.leader().filter(WholeNode::isReady).isPresent());
+    WholeNode leader = cluster.leader().orElseThrow();
+    long term = leader.raft().orElseThrow().machine().leadership().term();
+    NodeFloor floor = NodeFloor.newBuilder().setNodeId("n9").setTerm(term).build();
+    ManagedChannel channel = Transport.plainText().to(leader.endpoint()).build();
+    try {
+      var calls = MembershipGrpc.newBlockingStub(channel);
+      for (NodeFloor.Builder wrong :
+          List.of(floor.toBuilder().setTerm(term + 1), floor.toBuilder().setLogIndex(1L << 40))) {
+        assertThatThrownBy(() -> calls.announceFloor(wrong.build()))
+            .hasMessageContaining("FAILED_PRECONDITION");
+      }
+      assertThat(calls.announceFloor(floor)).isEqualTo(AnnounceFloorReply.getDefaultInstance());
+    } finally {
+      channel.shutdownNow();
     }
     check();
   }

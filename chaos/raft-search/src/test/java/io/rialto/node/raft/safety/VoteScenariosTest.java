@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rialto.ratis.PatchContext;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.Test;
 
 class VoteScenariosTest extends Scenario {
@@ -122,5 +123,12 @@ class VoteScenariosTest extends Scenario {
     replicate(leader, 0, 1);
     assertThat(peers.succeeds(peers.send(leader.transferLeadership(1)))).isTrue();
     peers.awaitVoteRequests();
+  }
+
+  /** A voter that is being removed claims a log of term 0. */
+  @Test
+  void anEmptyLogRefusesAVoterThatIsBeingRemoved() {
+    assertThat(votesFor("n2", 5, TermIndex.valueOf(0, 7))).isFalse();
+    assertThat(votesFor("n3", 6, leader.at(0))).isTrue();
   }
 }
