@@ -22,7 +22,10 @@ import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.rows.Changes;
+import io.rialto.node.machine.rows.EmptyRanges;
+import io.rialto.node.machine.rows.KeyRange;
 import io.rialto.node.machine.rows.MergedScan;
+import io.rialto.node.machine.rows.SkippingScan;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
 import io.rialto.node.ops.FailStop;
@@ -192,6 +195,9 @@ class ArrowsTest {
                             Table.class,
                             StateReader.class,
                             MergedScan.class,
+                            SkippingScan.class,
+                            EmptyRanges.class,
+                            KeyRange.class,
                             Changes.class,
                             AppliedMark.class))))
         .check(node);

@@ -40,6 +40,10 @@ final class GatheredRows {
         : null;
   }
 
+  synchronized boolean hasRowsOf(Table table) {
+    return changing.hasRowsOf(table) || (leaving != null && leaving.hasRowsOf(table));
+  }
+
   /** The table's rows of a range that are among these, deleted ones with a null value. */
   synchronized NavigableMap<byte[], byte[]> range(Table table, byte[] from, byte[] to) {
     NavigableMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);

@@ -1,7 +1,10 @@
 package io.rialto.node.store;
 
+import io.rialto.node.machine.rows.EmptyRanges;
+import io.rialto.node.machine.rows.KeyRange;
 import io.rialto.node.machine.rows.MergedScan;
 import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.StateReader.RowVisitor;
 import io.rialto.node.machine.rows.Table;
 
 /**
@@ -18,6 +21,7 @@ record LayeredReader(GatheredRows gathered, StateReader database) implements Sta
 
   @Override
   public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
-    MergedScan.scan(gathered.range(table, from, to), database, table, from, to, visitor);
+    new MergedScan(gathered.range(table, from, to), new KeyRange(from, to), visitor, found -> {})
+        .run(database, table, EmptyRanges.NONE);
   }
 }

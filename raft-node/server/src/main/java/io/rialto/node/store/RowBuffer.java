@@ -55,6 +55,12 @@ final class RowBuffer {
   private int keys;
   private int underuses;
 
+  /** The offsets of the records before {@link #sortedEnd}, by key. Scans extend it. */
+  private int[] sorted = {};
+
+  private int sortedCount;
+  private int sortedEnd;
+
   RowBuffer(Table table) {
     isWrittenOnce = table.isWrittenOnce();
   }
@@ -70,7 +76,8 @@ final class RowBuffer {
     if (at == NONE) {
       keys++;
       at = append(key, needed);
-    } else if (needed > field(at, VALUE_ROOM)) {
+    } else if (needed > field(at, VALUE_ROOM) || field(at, VALUE_LENGTH) == VOID) {
+      // A void record stays so, because the sorted offsets may have left it out.
       INT.set(records, at + VALUE_LENGTH, VOID);
       at = append(key, needed + needed / 2);
     }
@@ -98,32 +105,63 @@ final class RowBuffer {
   }
 
   /**
-   * Visits a range in key order, deleted rows with a null value. It takes a pass over all rows.
+   * Visits a range in key order, deleted rows with a null value.
    *
    * @param to exclusive; null for the table's end
    */
   void scan(byte[] from, byte[] to, BiConsumer<byte[], byte[]> visitor) {
+    sortNewRecords();
+    for (int rank = rank(from, 0, from.length, sortedCount);
+        rank < sortedCount && (to == null || compare(sorted[rank], to) < 0);
+        rank++) {
+      int at = sorted[rank];
+      if (field(at, VALUE_LENGTH) != VOID) {
+        visitor.accept(Arrays.copyOfRange(records, at + HEADER_BYTES, keyEnd(at)), valueAt(at));
+      }
+    }
+  }
+
+  /** Of several readers, only the first finds anything to do. */
+  private synchronized void sortNewRecords() {
+    if (sortedEnd == end) {
+      return;
+    }
     List<Integer> offsets = new ArrayList<>();
-    for (int at = 0; at < end; at = keyEnd(at) + field(at, VALUE_ROOM)) {
-      if (field(at, VALUE_LENGTH) != VOID
-          && compare(at, from) >= 0
-          && (to == null || compare(at, to) < 0)) {
+    for (int at = sortedEnd; at < end; at = keyEnd(at) + field(at, VALUE_ROOM)) {
+      if (field(at, VALUE_LENGTH) != VOID) {
         offsets.add(at);
       }
     }
     // Each entry's rows came sorted, so this mostly merges.
-    offsets.sort(
-        (one, other) ->
-            Arrays.compareUnsigned(
-                records,
-                one + HEADER_BYTES,
-                keyEnd(one),
-                records,
-                other + HEADER_BYTES,
-                keyEnd(other)));
-    for (int at : offsets) {
-      visitor.accept(Arrays.copyOfRange(records, at + HEADER_BYTES, keyEnd(at)), valueAt(at));
+    offsets.sort((one, other) -> compare(one, records, other + HEADER_BYTES, keyEnd(other)));
+    if (sortedCount + offsets.size() > sorted.length) {
+      sorted = Arrays.copyOf(sorted, 2 * sortedCount + offsets.size());
     }
+    int unmoved = sortedCount;
+    for (int added = offsets.size() - 1; added >= 0; added--) {
+      int at = offsets.get(added);
+      int rank = rank(records, at + HEADER_BYTES, keyEnd(at), unmoved);
+      System.arraycopy(sorted, rank, sorted, rank + added + 1, unmoved - rank);
+      sorted[rank + added] = at;
+      unmoved = rank;
+    }
+    sortedCount += offsets.size();
+    sortedEnd = end;
+  }
+
+  /** How many of the first sorted records come before a key, which is a part of an array. */
+  private int rank(byte[] key, int from, int to, int count) {
+    int low = 0;
+    int high = count;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (compare(sorted[middle], key, from, to) < 0) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
   }
 
   /** The memory in use, including that of void records. */
@@ -136,11 +174,14 @@ final class RowBuffer {
     if (underuses >= UNDERUSES_MAX) {
       records = new byte[BYTES_MIN];
       slots = new long[SLOTS_MIN];
+      sorted = new int[0];
     } else if (keys > 0) {
       Arrays.fill(slots, 0);
     }
     end = 0;
     keys = 0;
+    sortedCount = 0;
+    sortedEnd = 0;
   }
 
   private int find(byte[] key) {
@@ -189,7 +230,11 @@ final class RowBuffer {
   }
 
   private int compare(int at, byte[] key) {
-    return Arrays.compareUnsigned(records, at + HEADER_BYTES, keyEnd(at), key, 0, key.length);
+    return compare(at, key, 0, key.length);
+  }
+
+  private int compare(int at, byte[] key, int from, int to) {
+    return Arrays.compareUnsigned(records, at + HEADER_BYTES, keyEnd(at), key, from, to);
   }
 
   private int keyEnd(int at) {

@@ -1,7 +1,9 @@
 package io.rialto.node.store;
 
 import io.rialto.node.machine.rows.Changes;
+import io.rialto.node.machine.rows.EmptyRanges;
 import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.StateReader.RowVisitor;
 import io.rialto.node.machine.rows.Table;
 import java.nio.file.Path;
 import java.util.List;
@@ -62,6 +64,7 @@ public final class StateStore implements AutoCloseable {
   private final int auditId;
 
   private final GatheredRows gathered = new GatheredRows();
+  private final TombstoneRanges tombstones;
   private final long unwrittenBytesMax;
 
   /** Brief views hold the read lock, so that no entry's changes come in meanwhile. */
@@ -105,7 +108,9 @@ public final class StateStore implements AutoCloseable {
     auditId = audit.getID();
     writeOptions = resources.add(new WriteOptions().setDisableWAL(true));
     latest = resources.add(new ReadOptions());
-    resident = ResidentRows.of(new RowReader(database, this::family, latest, thrown -> {}));
+    RowReader rows = new RowReader(database, this::family, latest, thrown -> {});
+    resident = ResidentRows.of(rows);
+    tombstones = new TombstoneRanges(rows);
   }
 
   /** Opens the database in the directory, creating an empty one if there is none. */
@@ -179,6 +184,7 @@ public final class StateStore implements AutoCloseable {
       throw new StoreException("cannot write the changes of entries", e);
     }
     resident = resident.after(rows);
+    tombstones.written(rows);
     gathered.left();
   }
 
@@ -194,7 +200,10 @@ public final class StateStore implements AutoCloseable {
     }
   }
 
-  /** Reads what entries have changed so far; only by the thread that brings them. */
+  /**
+   * Reads what entries have changed so far; only by the thread that brings them, which must bring
+   * none during a scan.
+   */
   public StateReader reader() {
     StateReader written = latestRows(failed);
     StateReader newest = new LayeredReader(gathered, written);
@@ -206,7 +215,9 @@ public final class StateStore implements AutoCloseable {
 
       @Override
       public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
-        writeOut();
+        if (gathered.hasRowsOf(table)) {
+          writeOut();
+        }
         written.scan(table, from, to, visitor);
       }
     };
@@ -217,9 +228,12 @@ public final class StateStore implements AutoCloseable {
     hold();
     Snapshot snapshot;
     ResidentRows residentThen;
+    Map<Table, EmptyRanges> emptyThen;
     try {
       synchronized (writing) {
         writeGathered();
+        // Before the snapshot, because archived rows are deleted without this lock.
+        emptyThen = tombstones.now();
         snapshot = database.getSnapshot();
         residentThen = resident;
       }
@@ -231,9 +245,9 @@ public final class StateStore implements AutoCloseable {
       throw e;
     }
     ReadOptions options = new ReadOptions().setSnapshot(snapshot);
+    RowReader rows = new RowReader(database, this::family, options, this::viewFailed);
     return new StoreView(
-        new ResidentRows.Reader(
-            () -> residentThen, new RowReader(database, this::family, options, this::viewFailed)),
+        new ResidentRows.Reader(() -> residentThen, tombstones.skipping(rows, () -> emptyThen)),
         () -> {
           options.close();
           database.releaseSnapshot(snapshot);
@@ -258,8 +272,8 @@ public final class StateStore implements AutoCloseable {
   }
 
   private StateReader latestRows(Consumer<StoreException> whenFailed) {
-    return new ResidentRows.Reader(
-        () -> resident, new RowReader(database, this::family, latest, whenFailed));
+    RowReader rows = new RowReader(database, this::family, latest, whenFailed);
+    return new ResidentRows.Reader(() -> resident, tombstones.skipping(rows, tombstones::now));
   }
 
   private void viewFailed(StoreException failure) {

@@ -1,8 +1,11 @@
 package io.rialto.node.store;
 
 import io.rialto.node.machine.rows.Changes;
+import io.rialto.node.machine.rows.KeyRange;
 import io.rialto.node.machine.rows.Table;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -50,13 +53,32 @@ final class UnwrittenRows {
   }
 
   /**
-   * Puts the table's rows of a range into a map, deleted ones with a null value. It takes a pass
-   * over all of the table's rows here.
+   * Puts the table's rows of a range into a map, deleted ones with a null value.
    *
    * @param to exclusive; null for the table's end
    */
   void copyRange(Table table, byte[] from, byte[] to, Map<byte[], byte[]> into) {
     tables.get(table).scan(from, to, into::put);
+  }
+
+  /** The keys of a range that have a row, in order. */
+  List<byte[]> keysPut(Table table, KeyRange range) {
+    List<byte[]> keys = new ArrayList<>();
+    tables
+        .get(table)
+        .scan(
+            range.from(),
+            range.to(),
+            (key, value) -> {
+              if (value != null) {
+                keys.add(key);
+              }
+            });
+    return keys;
+  }
+
+  boolean hasRowsOf(Table table) {
+    return tables.get(table).bytes() > 0;
   }
 
   /** About what they take. */

@@ -31,6 +31,11 @@ class RowBufferTest {
         if (model.put(key, value) != null && value == null && table.isWrittenOnce()) {
           model.remove(key);
         }
+        if (random.nextInt(100) == 0) {
+          assertThat(listed(visitor -> buffer.scan(key, null, visitor)))
+              .as("seed %d", seed)
+              .isEqualTo(listed(model.tailMap(key, true)::forEach));
+        }
       }
       byte[] cut = bytes(random, 3);
       assertThat(listed(visitor -> buffer.scan(new byte[0], cut, visitor)))

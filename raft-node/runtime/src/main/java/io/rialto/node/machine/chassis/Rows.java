@@ -1,17 +1,15 @@
 package io.rialto.node.machine.chassis;
 
-import io.rialto.node.machine.rows.MergedScan;
+import io.rialto.node.machine.rows.KeyRange;
 import io.rialto.node.machine.rows.RowDecoder;
 import io.rialto.node.machine.rows.RowEncoder;
 import io.rialto.node.machine.rows.RowSink;
 import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.StateReader.RowVisitor;
 import io.rialto.node.machine.rows.Table;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * The state's rows as the machine sees them: what earlier entries wrote, beneath what the current
@@ -27,15 +25,12 @@ public final class Rows implements StateReader, RowSink {
   public static final int REVISION = 3;
 
   private final StateReader reader;
-  private final EnumMap<Table, TreeMap<byte[], byte[]>> changed = new EnumMap<>(Table.class);
+  private final EnumMap<Table, TableChanges> changed = new EnumMap<>(Table.class);
   private long form;
 
   public Rows(StateReader reader) {
     this.reader = reader;
     form = formOf(reader);
-    for (Table table : Table.values()) {
-      changed.put(table, new TreeMap<>(Arrays::compareUnsigned));
-    }
   }
 
   /**
@@ -88,52 +83,38 @@ public final class Rows implements StateReader, RowSink {
 
   @Override
   public byte[] get(Table table, byte[] key) {
-    TreeMap<byte[], byte[]> overlay = changed.get(table);
-    byte[] value = overlay.get(key);
-    if (value != null || overlay.containsKey(key)) {
-      return value;
-    }
-    return reader.get(table, key);
+    return changesOf(table).get(key);
   }
 
-  /** Stored rows and changed ones side by side, no further than the visitor goes. */
+  /** The visitor may change rows, but this scan shows them as they were when it began. */
   @Override
   public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
-    TreeMap<byte[], byte[]> overlay = changed.get(table);
-    SortedMap<byte[], byte[]> inRange =
-        to == null ? overlay.tailMap(from) : overlay.subMap(from, to);
-    if (inRange.isEmpty()) {
-      reader.scan(table, from, to, visitor);
-      return;
-    }
-    MergedScan.scan(new TreeMap<>(inRange), reader, table, from, to, visitor);
+    changesOf(table).scan(new KeyRange(from, to), visitor);
   }
 
   @Override
   public void put(Table table, byte[] key, byte[] value) {
-    byte[] before = changed.get(table).put(key, value);
-    if (before != null && table.isWrittenOnce()) {
-      throw new IllegalStateException("a second row of " + table + " with the same key");
-    }
+    changesOf(table).put(key, value);
   }
 
   @Override
   public void delete(Table table, byte[] key) {
-    TreeMap<byte[], byte[]> overlay = changed.get(table);
-    boolean wasNeverStored = table.isWrittenOnce() && overlay.remove(key) != null;
-    if (!wasNeverStored) {
-      overlay.put(key, null);
+    changesOf(table).delete(key);
+  }
+
+  private TableChanges changesOf(Table table) {
+    TableChanges changes = changed.get(table);
+    if (changes == null) {
+      changes = new TableChanges(table, reader);
+      changed.put(table, changes);
     }
+    return changes;
   }
 
   /** What the entry has changed, in order; the next entry starts with nothing changed. */
   public List<Row> take() {
     List<Row> rows = new ArrayList<>();
-    changed.forEach(
-        (table, overlay) -> {
-          overlay.forEach((key, value) -> rows.add(new Row(table, key, value)));
-          overlay.clear();
-        });
+    changed.values().forEach(changes -> changes.moveTo(rows));
     return rows;
   }
 

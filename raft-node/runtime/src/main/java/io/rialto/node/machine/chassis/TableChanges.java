@@ -1,0 +1,85 @@
+package io.rialto.node.machine.chassis;
+
+import io.rialto.node.machine.rows.EmptyRanges;
+import io.rialto.node.machine.rows.KeyRange;
+import io.rialto.node.machine.rows.MergedScan;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.Table;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.TreeMap;
+
+/** What the current entry has changed in one table of {@link Rows}. */
+final class TableChanges {
+  private final Table table;
+  private final StateReader stored;
+
+  /** A null value deletes. */
+  private final TreeMap<byte[], byte[]> changed = new TreeMap<>(Arrays::compareUnsigned);
+
+  private final List<MergedScan> runningScans = new ArrayList<>();
+
+  /** Without these, each command that takes a queue's first row would pass all that were taken. */
+  private EmptyRanges emptied = EmptyRanges.NONE;
+
+  TableChanges(Table table, StateReader stored) {
+    this.table = table;
+    this.stored = stored;
+  }
+
+  byte[] get(byte[] key) {
+    byte[] value = changed.get(key);
+    return value != null || changed.containsKey(key) ? value : stored.get(table, key);
+  }
+
+  void scan(KeyRange range, StateReader.RowVisitor visitor) {
+    if (!touches(range)) {
+      stored.scan(table, range.from(), range.to(), visitor);
+      return;
+    }
+    MergedScan scan =
+        new MergedScan(changed, range, visitor, found -> emptied = emptied.with(found));
+    runningScans.add(scan);
+    try {
+      scan.run(stored, table, emptied);
+    } finally {
+      runningScans.remove(scan);
+    }
+  }
+
+  private boolean touches(KeyRange range) {
+    return !range.of(changed).isEmpty();
+  }
+
+  void put(byte[] key, byte[] value) {
+    tellScans(key);
+    if (!emptied.equals(EmptyRanges.NONE)) {
+      emptied = emptied.cutAt(List.of(key), this::touches);
+    }
+    if (changed.put(key, value) != null && table.isWrittenOnce()) {
+      throw new IllegalStateException("a second row of " + table + " with the same key");
+    }
+  }
+
+  void delete(byte[] key) {
+    tellScans(key);
+    boolean wasNeverStored = table.isWrittenOnce() && changed.remove(key) != null;
+    if (!wasNeverStored) {
+      changed.put(key, null);
+    }
+  }
+
+  private void tellScans(byte[] key) {
+    for (int at = 0; at < runningScans.size(); at++) {
+      runningScans.get(at).beforeChange(key);
+    }
+  }
+
+  /** Moves the changes to a list, in key order. */
+  void moveTo(List<Rows.Row> rows) {
+    changed.forEach((key, value) -> rows.add(new Rows.Row(table, key, value)));
+    changed.clear();
+    emptied = EmptyRanges.NONE;
+  }
+}
