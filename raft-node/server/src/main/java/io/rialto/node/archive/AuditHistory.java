@@ -16,7 +16,6 @@ import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
@@ -88,18 +87,8 @@ public final class AuditHistory {
 
   /** Where a user's latest entries in a range begin; 0 if it has no older ones. */
   public long pageStart(String user, long fromIndex, long upToIndex, int count) {
-    Deque<Long> latest = new ArrayDeque<>();
-    AuditReader.entriesOf(
-        view,
-        user,
-        local(fromIndex),
-        upToIndex,
-        index -> {
-          if (latest.size() > count) {
-            latest.removeFirst();
-          }
-          return latest.add(index);
-        });
+    Deque<Long> latest =
+        AuditReader.latestEntriesOf(view, user, local(fromIndex), upToIndex, count + 1L);
     if (latest.size() > count) {
       return latest.getFirst() + 1;
     }

@@ -3,6 +3,8 @@ package io.rialto.node.machine.chassis;
 import io.rialto.node.machine.rows.RowDecoder;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -14,6 +16,8 @@ import java.util.function.Predicate;
  * begin above the {@link ArchiveState#watermark}.
  */
 public final class AuditReader {
+
+  private static final long LOOK_BACK_ENTRIES = 1_024;
 
   private AuditReader() {}
 
@@ -66,6 +70,30 @@ public final class AuditReader {
   public static void entriesOf(
       StateReader reader, String user, long fromIndex, long upToIndex, LongPredicate visitor) {
     new OfUser(reader, user, fromIndex, upToIndex, visitor).visitAll();
+  }
+
+  /** The last so many of those. It looks back ever further, since the index is read forwards. */
+  public static Deque<Long> latestEntriesOf(
+      StateReader reader, String user, long fromIndex, long upToIndex, long count) {
+    for (long span = LOOK_BACK_ENTRIES; ; span *= 4) {
+      long start =
+          Math.max(fromIndex, Math.min(upToIndex, AppliedMark.read(reader).index()) - span);
+      Deque<Long> latest = new ArrayDeque<>();
+      entriesOf(
+          reader,
+          user,
+          start,
+          upToIndex,
+          index -> {
+            if (latest.size() == count) {
+              latest.removeFirst();
+            }
+            return latest.add(index);
+          });
+      if (latest.size() == count || start == fromIndex) {
+        return latest;
+      }
+    }
   }
 
   /**

@@ -12,6 +12,8 @@ import io.rialto.node.machine.chassis.RowChanges;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.rows.RowDecoder;
 import io.rialto.node.machine.rows.RowEncoder;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.StateReader.RowVisitor;
 import io.rialto.node.machine.rows.Table;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -221,5 +223,34 @@ class AuditIndexTest {
           return entries.add(indexes.get(events));
         });
     return entries;
+  }
+
+  @Test
+  void theLatestEntriesAreFoundWithoutReadingTheWholeIndex() {
+    int entries = 20 * AuditIndex.STRETCH_ENTRIES;
+    floor.add("bob", 1);
+    addInEach(entries - 1, List.of("alice"));
+    List<byte[]> read = new ArrayList<>();
+    StateReader counting =
+        new StateReader() {
+          @Override
+          public byte[] get(Table table, byte[] key) {
+            return floor.state.get(table, key);
+          }
+
+          @Override
+          public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
+            floor.state.scan(
+                table, from, to, (key, row) -> read.add(key) && visitor.visit(key, row));
+          }
+        };
+
+    assertThat(AuditReader.latestEntriesOf(counting, "alice", 0, Long.MAX_VALUE, 2))
+        .containsExactly(entries - 1L, (long) entries);
+    assertThat(read).hasSizeLessThan(8);
+    assertThat(AuditReader.latestEntriesOf(floor.state, "alice", 0, 3_000, 1))
+        .containsExactly(3_000L);
+    assertThat(AuditReader.latestEntriesOf(floor.state, "bob", 0, entries, 2)).containsExactly(1L);
+    assertThat(AuditReader.latestEntriesOf(floor.state, "bob", 2, entries, 2)).isEmpty();
   }
 }
