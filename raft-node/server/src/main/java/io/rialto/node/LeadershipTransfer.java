@@ -1,11 +1,13 @@
 package io.rialto.node;
 
 import io.rialto.node.ingress.Ingress;
+import io.rialto.node.ingress.peers.Successors;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.RaftNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
@@ -14,6 +16,7 @@ import org.slf4j.LoggerFactory;
 /** Spares clients an election when the leader is stopped on purpose. */
 final class LeadershipTransfer {
   private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfer.class);
+  private static final long LOOK_MILLIS = 100;
 
   private LeadershipTransfer() {}
 
@@ -28,17 +31,35 @@ final class LeadershipTransfer {
       return;
     }
     try {
-      Optional<String> successor = ingress.peers().successors().among(others);
-      if (successor.isPresent()) {
-        node.leader()
-            .transferLeadership(successor.get())
-            .get(Limits.STOP_TRANSFER_MILLIS_MAX, TimeUnit.MILLISECONDS);
+      Successors successors = ingress.peers().successors();
+      Optional<String> successor = successors.among(others);
+      if (successor.isPresent() && transfers(node, successor.get(), successors)) {
         LOG.info("transferred leadership to {} before stopping", successor.get());
       }
-    } catch (ExecutionException | TimeoutException e) {
+    } catch (ExecutionException e) {
       LOG.warn("leadership was not transferred; the others will elect a leader: {}", e.toString());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /** When a whole cluster is stopped, the successor may go just after it has answered. */
+  private static boolean transfers(RaftNode node, String successor, Successors successors)
+      throws ExecutionException, InterruptedException {
+    Future<Void> transfer =
+        node.leader()
+            .transferLeadership(successor)
+            .orTimeout(Limits.STOP_TRANSFER_MILLIS_MAX, TimeUnit.MILLISECONDS);
+    while (true) {
+      try {
+        transfer.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        return true;
+      } catch (TimeoutException notYet) {
+        if (successors.isGone(successor)) {
+          LOG.info("{} cannot take leadership over: it has stopped", successor);
+          return false;
+        }
+      }
     }
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.rialto.node.ingress.TestNode;
+import io.rialto.node.ingress.peers.Successors;
 import io.rialto.node.ops.Problem;
 import io.rialto.node.ops.Problem.Cause;
 import java.nio.file.Path;
@@ -33,6 +34,12 @@ class LeadershipTransferTest {
       assertThat(cluster.node(first).machine().leadership().leading()).isFalse();
       cluster.stop(first);
       String second = cluster.leader();
+      Successors successors = cluster.ingress(second).peers().successors();
+      for (String other : others(second)) {
+        await()
+            .atMost(TestNode.PATIENCE)
+            .until(() -> successors.isGone(other) == other.equals(first));
+      }
       assertThat(cluster.ingress(second).peers().successors().among(others(second))).isEmpty();
       LeadershipTransfer.beforeStop(cluster.node(second), cluster.ingress(second), others(second));
       assertThat(cluster.node(second).machine().leadership().leading()).isTrue();

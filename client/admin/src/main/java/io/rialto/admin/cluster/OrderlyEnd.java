@@ -5,12 +5,13 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Ends processes gently, and by force those that do not heed it. */
-final class OrderlyEnd {
+public final class OrderlyEnd {
 
   private OrderlyEnd() {}
 
   /** Returns when all are gone. */
-  static void of(List<ProcessMark> processes, Consumer<String> progress) throws ClusterException {
+  public static void of(List<ProcessMark> processes, Consumer<String> progress)
+      throws ClusterException {
     for (ProcessMark process : processes) {
       process.terminate();
     }

@@ -172,7 +172,9 @@ public record ProcessMark(long processId, long startedAtMillis, String birth) {
     Optional<ProcessHandle> process = running();
     if (process.isPresent()) {
       process.get().destroy();
-      signal(Signal.CONT);
+      if (isPaused()) {
+        signal(Signal.CONT);
+      }
     }
   }
 

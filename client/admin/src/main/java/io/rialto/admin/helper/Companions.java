@@ -1,7 +1,9 @@
 package io.rialto.admin.helper;
 
 import io.rialto.admin.cluster.Launch;
+import io.rialto.admin.cluster.OrderlyEnd;
 import io.rialto.admin.cluster.Ports;
+import io.rialto.admin.cluster.ProcessMark;
 import io.rialto.admin.cluster.Programs;
 import java.io.IOException;
 import java.net.URI;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Starts and ends a cluster's console and helper. */
 public final class Companions {
@@ -23,7 +26,6 @@ public final class Companions {
   private static final Path NICE = Path.of("/usr/bin/nice");
 
   private static final long START_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
-  private static final long END_SECONDS_MAX = 10;
   private static final long LOOK_MILLIS = 100;
 
   private Companions() {}
@@ -63,17 +65,13 @@ public final class Companions {
     if (file.isEmpty()) {
       return;
     }
-    for (long process : new long[] {file.get().helper(), file.get().console()}) {
-      Optional<ProcessHandle> running =
-          ProcessHandle.of(process).filter(handle -> isOf(handle, directory));
-      running.ifPresent(ProcessHandle::destroy);
-      running.ifPresent(
-          handle ->
-              handle.onExit().completeOnTimeout(handle, END_SECONDS_MAX, TimeUnit.SECONDS).join());
-      if (running.filter(ProcessHandle::isAlive).map(ProcessHandle::destroyForcibly).isPresent()) {
-        System.err.println("process " + process + " did not end, and was killed");
-      }
-    }
+    OrderlyEnd.of(
+        Stream.of(file.get().helper(), file.get().console())
+            .flatMap(process -> ProcessHandle.of(process).stream())
+            .filter(process -> isOf(process, directory))
+            .map(ProcessMark::of)
+            .toList(),
+        System.err::println);
     Files.deleteIfExists(directory.resolve(HelperFile.NAME));
   }
 

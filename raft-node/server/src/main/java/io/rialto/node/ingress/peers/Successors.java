@@ -1,5 +1,6 @@
 package io.rialto.node.ingress.peers;
 
+import io.grpc.Status;
 import io.rialto.node.ops.Limits;
 import io.rialto.proto.cluster.ClockReading;
 import io.rialto.proto.cluster.ClockRequest;
@@ -35,11 +36,7 @@ public final class Successors {
   public Optional<String> among(List<String> others) throws InterruptedException {
     Map<String, Future<ClockReading>> asked = new HashMap<>();
     for (String id : others) {
-      asked.put(
-          id,
-          PeersGrpc.newFutureStub(connections.peer(id))
-              .withDeadlineAfter(Limits.SUCCESSOR_ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS)
-              .readClock(ClockRequest.getDefaultInstance()));
+      asked.put(id, ask(id));
     }
     Map<String, ClockReading> readings = new HashMap<>();
     for (String id : others) {
@@ -55,5 +52,21 @@ public final class Successors {
     return 2 * readings.size() > others.size() + 1
         ? readings.keySet().stream().max(Comparator.comparing(readings::get, better))
         : Optional.empty();
+  }
+
+  /** Whether a node refuses calls, as one does that is stopping too. A slow one does not. */
+  public boolean isGone(String id) throws InterruptedException {
+    try {
+      ask(id).get();
+      return false;
+    } catch (ExecutionException e) {
+      return Status.fromThrowable(e).getCode() == Status.Code.UNAVAILABLE;
+    }
+  }
+
+  private Future<ClockReading> ask(String id) {
+    return PeersGrpc.newFutureStub(connections.peer(id))
+        .withDeadlineAfter(Limits.SUCCESSOR_ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        .readClock(ClockRequest.getDefaultInstance());
   }
 }
