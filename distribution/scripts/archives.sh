@@ -42,20 +42,28 @@ kept_sizes() {
   cat $programs/build
 }
 
-# Runs program $1 (arguments after) in the background such that it leaves its archive when it ends.
+# Runs Java (arguments after) in the background, in the work folder, with its output in files named $1.
+run_java() {
+  output=$work/$1
+  shift
+  : >"$output.out"
+  # shellcheck disable=SC2086
+  (cd "$work" && unset RIALTO_TOKEN && exec "$java_home/bin/java" "@$root/$common_flags" $jvm_flags -XX:TieredStopAtLevel=1 \
+    "-Drialto.root=$root" "-Drialto.state=$work" "$@") >"$output.out" 2>"$output.err" </dev/null &
+  recording="$recording $!"
+}
+
+# The same, such that it leaves the archive of program $1 when it ends.
 record() {
   program=$1
   shift
-  : >"$work/$program.out"
-  # shellcheck disable=SC2086
-  "$java_home/bin/java" "@$root/$common_flags" $jvm_flags -XX:TieredStopAtLevel=1 "-XX:ArchiveClassesAtExit=$work/$program.jsa" \
-    -jar "$root/$programs/$program.jar" "$@" >"$work/$program.out" 2>"$work/$program.err" </dev/null &
+  run_java "$program" "-XX:ArchiveClassesAtExit=$work/$program.jsa" "$@"
 }
 
-# Waits up to a minute or so until program $1, process $2, has said on standard output that it serves.
+# Waits up to a minute or so until program $1, process $2, has said on standard output that it serves, or is done.
 await_serving() {
   rounds=0
-  until grep -qE ' serving on |^http' "$work/$1.out"; do
+  until grep -qE ' serving on |^http|^all subcommands have run' "$work/$1.out"; do
     rounds=$((rounds + 1))
     if [ $rounds -gt 300 ] || ! kill -0 "$2" 2>/dev/null; then
       return 1
@@ -64,29 +72,49 @@ await_serving() {
   done
 }
 
-# A node of its own, without a price source, is given two commands: that runs what all later starts need.
+# A cluster of its own, with two nodes, is given a few commands: that runs what all later starts need.
 run_programs_for_a_moment() {
+  jars=$root/$programs
+  recording=
   # Above the ports that local clusters lease, and below the ephemeral ones.
-  port=$((32000 + $$ % 380 * 2))
-  record quote-proxy quote-proxy --listen 127.0.0.1:0 --data "$work/proxy"
+  port=$((32000 + $$ % 126 * 6))
+  n1_at=127.0.0.1:$port
+  n2_at=127.0.0.1:$((port + 1))
+  proxy_at=127.0.0.1:$((port + 2))
+  simulator_at=127.0.0.1:$((port + 3))
+  members=n1=127.0.0.1:$((port + 4))/$n1_at,n2=127.0.0.1:$((port + 5))/$n2_at
+
+  run_java simulator -jar "$jars/quote-proxy.jar" quote-simulator --listen "$simulator_at" --delay-scale 0
+  simulator=$!
+  record quote-proxy -jar "$jars/quote-proxy.jar" quote-proxy --listen "$proxy_at" --source "$simulator_at" --data "$work/proxy"
   proxy=$!
-  record raft-node --id n1 --data "$work/node" --bootstrap --members "n1=127.0.0.1:$port/127.0.0.1:$((port + 1))"
-  node=$!
-  console=
-  if await_serving raft-node $node; then
-    printf '{"clusterId":"rialto","dataDirectory":"","nodes":[{"id":"n1","endpoint":"127.0.0.1:%s"}]}' $((port + 1)) \
-      >"$work/cluster.json"
-    record console console --cluster "$work" --port 0 --machine-keys "$work/machine-keys"
-    console=$!
-    record rialto add trainee 1 --cluster "$work" --json
-    wait $! || true
-    await_serving console $console || true
+  set -- -jar "$jars/raft-node.jar" --bootstrap --members "$members"
+  if await_serving quote-proxy $proxy && await_serving simulator $simulator; then
+    set -- "$@" --quote-proxy "$proxy_at" --quote-keys "$work/proxy/quote-keys.txt"
   fi
-  await_serving quote-proxy $proxy || true
-  for process in $proxy $node $console; do
+  record raft-node "$@" --data n1 --id n1
+  node=$!
+  # The first node verifies the same classes.
+  run_java second-node -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote "$@" --data n2 --id n2
+  second_node=$!
+  console=
+  if await_serving raft-node $node && await_serving second-node $second_node; then
+    cat >"$work/cluster.json" <<END
+{"clusterId":"rialto","dataDirectory":"","quoteProxy":{"endpoint":"$proxy_at","processId":$proxy,"data":"proxy"},"nodes":[
+{"id":"n1","endpoint":"$n1_at","processId":$node,"data":"n1"},{"id":"n2","endpoint":"$n2_at","processId":$second_node,"data":"n2"}]}
+END
+    record console -jar "$jars/console.jar" console --cluster "$work" --port 0 --machine-keys "$work/machine-keys"
+    console=$!
+    record rialto -cp "$jars/rialto.jar" io.rialto.launcher.ArchiveRun "$work"
+    await_serving console $console || true
+    # Writing an archive takes one core for seconds, so the programs write theirs side by side.
+    await_serving rialto $! || true
+  fi
+  for process in $second_node $simulator $proxy $node $console; do
     kill "$process" 2>/dev/null || true
   done
   wait
+  recording=
 }
 
 # Without archives all works as well: who may not write here goes without.
@@ -97,10 +125,12 @@ make_archives() {
     return
   fi
   if ! archives_are_current; then
-    say "preparing quick starts, once for this build: some seconds"
+    say "preparing quick starts, once for this build: up to a minute"
     rm -rf "$RIALTO_ARCHIVES"
     mkdir -p "$RIALTO_ARCHIVES"
     work=$(mktemp -d "$RIALTO_ARCHIVES/work.XXXXXX")
+    # Background processes ignore Ctrl-C.
+    trap 'kill -9 ${recording:-} 2>/dev/null || true; rm -f "$cache/build.lock"' EXIT
     run_programs_for_a_moment
     kept_sizes "$work" jsa >"$work/made"
     for archive in "$work"/*.jsa; do

@@ -120,14 +120,18 @@ public final class RialtoMain implements Runnable {
   }
 
   /** To read the options of all verbs takes a good part of a start. */
-  private static CommandLine commandLineFor(String[] arguments) {
-    List<Object> named =
-        ownVerbs().stream()
-            .filter(
-                verb ->
-                    arguments.length > 0
-                        && verb.getClass().getAnnotation(Command.class).name().equals(arguments[0]))
-            .toList();
+  static CommandLine commandLineFor(String... arguments) {
+    String name = arguments.length == 0 ? "" : arguments[0];
+    if (name.equals("cluster") && arguments.length > 1) {
+      return commandLineOf(List.of(ClusterVerb.withOnly(arguments[1])));
+    }
+    List<Object> named = TradingCommands.named(name::equals);
+    if (named.isEmpty()) {
+      named =
+          ownVerbs().stream()
+              .filter(verb -> verb.getClass().getAnnotation(Command.class).name().equals(name))
+              .toList();
+    }
     return named.isEmpty() ? commandLine() : commandLineOf(named);
   }
 
@@ -158,7 +162,10 @@ public final class RialtoMain implements Runnable {
 
   private static CommandLine commandLineOf(List<?> verbs) {
     CommandLine line = new CommandLine(new RialtoMain());
-    verbs.forEach(line::addSubcommand);
+    for (Object verb : verbs) {
+      CommandLine own = verb instanceof CommandLine built ? built : new CommandLine(verb);
+      line.addSubcommand(own.getCommandName(), own);
+    }
     sayVersion(line, Build.of(RialtoMain.class).line());
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.setParameterExceptionHandler(new ShortUsageErrors());

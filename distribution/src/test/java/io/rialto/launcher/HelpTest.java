@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -138,5 +139,25 @@ class HelpTest {
             .start();
 
     assertThat(bash.getInputStream()).asString(StandardCharsets.UTF_8).isEqualTo(completed + "\n");
+  }
+
+  /** A start builds only the subcommand that is named. */
+  @Test
+  void aSubcommandHasTheSameHelpAloneAsAmongAll() {
+    Map<String, CommandLine> all = RialtoMain.commandLine().getSubcommands();
+    all.forEach((name, verb) -> assertThat(usage(name)).isEqualTo(verb.getUsageMessage()));
+    all.get("cluster")
+        .getSubcommands()
+        .forEach(
+            (name, verb) -> assertThat(usage("cluster", name)).isEqualTo(verb.getUsageMessage()));
+    assertThat(RialtoMain.commandLineFor("summary").getSubcommands()).containsOnlyKeys("summary");
+  }
+
+  private static String usage(String... words) {
+    CommandLine line = RialtoMain.commandLineFor(words);
+    for (String word : words) {
+      line = line.getSubcommands().get(word);
+    }
+    return line.getUsageMessage();
   }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -165,5 +166,23 @@ class LauncherBuildTest {
     assertThat(ended.exitCode()).isEqualTo(BUILD_FAILED);
     assertThat(ended.errors()).contains("[ERROR] no such letter", "the build failed");
     assertThat(checkout.root().resolve(".rialto")).isDirectoryNotContaining("glob:**build.lock*");
+  }
+
+  @Test
+  void aLauncherThatIsStoppedWhileItRecordsLeavesNoProcess() throws Exception {
+    LauncherCheckout checkout = LauncherCheckout.built(folder.resolve("checkout"));
+    checkout.script("jdk/bin/java", "#!/bin/sh\nexec tail -f /dev/null\n");
+    Process launcher = checkout.launcher("summary", "alice").start();
+    Predicate<ProcessHandle> records =
+        process -> process.info().commandLine().orElse("").endsWith("tail -f /dev/null");
+    List<ProcessHandle> started =
+        await()
+            .atMost(Duration.ofMinutes(1))
+            .until(() -> launcher.descendants().filter(records).toList(), both -> both.size() == 2);
+
+    launcher.toHandle().destroy();
+
+    assertThat(launcher.waitFor()).isEqualTo(143);
+    await().atMost(Duration.ofMinutes(1)).until(() -> started.stream().noneMatch(records));
   }
 }

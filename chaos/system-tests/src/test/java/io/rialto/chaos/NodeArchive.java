@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A class data archive that is recorded from a node that leads and follows. It covers more than the
- * launcher's, which comes from a single node.
+ * A class data archive that is recorded from a node that leads and follows. It is a static archive,
+ * which takes longer to make than the launcher's and starts a node sooner.
  */
 final class NodeArchive {
   private NodeArchive() {}

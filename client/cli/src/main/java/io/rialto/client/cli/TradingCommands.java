@@ -6,7 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The verbs of this module, for the program that puts all verbs together. */
@@ -16,35 +17,48 @@ public final class TradingCommands {
 
   /** Fresh picocli command specifications, to be added as subcommands under their own names. */
   public static List<Object> all() {
+    return named(name -> true);
+  }
+
+  /** Only some of them, because reading the options of all takes a third of a start. */
+  public static List<Object> named(Predicate<String> isWanted) {
     List<Object> verbs = new ArrayList<>();
     for (TradingVerb.Shape shape : TradingVerb.SHAPES) {
-      verbs.add(TradingVerb.spec(shape));
+      if (isWanted.test(verbOf(shape.kind()))) {
+        verbs.add(TradingVerb.spec(shape));
+      }
     }
-    verbs.add(spec(OrdersVerb::new));
-    verbs.add(spec(TransfersVerb::new));
-    verbs.add(spec(EventsVerb::new));
-    verbs.add(spec(PriceVerb::new));
-    verbs.add(spec(RulesVerb::new));
-    verbs.add(spec(PortfolioVerb::new));
-    verbs.add(spec(RankingVerb::new));
-    verbs.add(spec(HaltVerb.Begin::new));
-    verbs.add(spec(HaltVerb.Resume::new));
-    verbs.add(spec(HaltVerb.ListHalts::new));
-    verbs.add(spec(ActionVerb.Split::new));
-    verbs.add(spec(ActionVerb.Settle::new));
-    verbs.add(spec(ActionVerb.Reset::new));
-    verbs.add(spec(ActionVerb.ListActions::new));
-    verbs.add(spec(SummaryVerb::new));
-    verbs.add(spec(WatchVerb::new));
-    verbs.add(spec(DumplogVerb::new));
-    verbs.add(spec(LogInVerb::new));
-    verbs.add(spec(LogOutVerb::new));
-    verbs.add(spec(UsersVerb::new));
-    verbs.add(spec(AccessVerb::new));
-    verbs.add(spec(TiersVerb::new));
-    verbs.add(spec(InvitationsVerb::new));
-    verbs.add(spec(KeysVerb::new));
-    verbs.add(spec(ArchiveVerb::new));
+    for (Object verb :
+        List.of(
+            new OrdersVerb(),
+            new TransfersVerb(),
+            new EventsVerb(),
+            new PriceVerb(),
+            new RulesVerb(),
+            new PortfolioVerb(),
+            new RankingVerb(),
+            new HaltVerb.Begin(),
+            new HaltVerb.Resume(),
+            new HaltVerb.ListHalts(),
+            new ActionVerb.Split(),
+            new ActionVerb.Settle(),
+            new ActionVerb.Reset(),
+            new ActionVerb.ListActions(),
+            new SummaryVerb(),
+            new WatchVerb(),
+            new DumplogVerb(),
+            new LogInVerb(),
+            new LogOutVerb(),
+            new UsersVerb(),
+            new AccessVerb(),
+            new TiersVerb(),
+            new InvitationsVerb(),
+            new KeysVerb(),
+            new ArchiveVerb())) {
+      if (isWanted.test(verb.getClass().getAnnotation(Command.class).name())) {
+        verbs.add(spec(verb));
+      }
+    }
     return verbs;
   }
 
@@ -58,8 +72,8 @@ public final class TradingCommands {
     return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  private static CommandSpec spec(Supplier<Object> verb) {
-    CommandSpec spec = CommandSpec.forAnnotatedObject(verb.get());
+  private static CommandSpec spec(Object verb) {
+    CommandSpec spec = CommandSpec.forAnnotatedObject(verb);
     spec.usageMessage().exitCodeListHeading("%nExit codes:%n");
     spec.usageMessage().exitCodeList(exitCodes());
     return spec;

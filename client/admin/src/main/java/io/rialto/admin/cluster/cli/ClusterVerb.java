@@ -1,6 +1,7 @@
 package io.rialto.admin.cluster.cli;
 
 import io.rialto.admin.helper.HelperVerb;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -36,6 +37,16 @@ import picocli.CommandLine.Spec;
 public final class ClusterVerb implements Runnable {
 
   @Spec private CommandSpec spec;
+
+  /** With just that subcommand, which is quicker to build; with all if there is no such one. */
+  public static CommandLine withOnly(String name) {
+    for (Class<?> verb : ClusterVerb.class.getAnnotation(Command.class).subcommands()) {
+      if (verb.getAnnotation(Command.class).name().equals(name)) {
+        return new CommandLine(CommandSpec.create().name("cluster")).addSubcommand(verb);
+      }
+    }
+    return new CommandLine(new ClusterVerb());
+  }
 
   @Override
   public void run() {
