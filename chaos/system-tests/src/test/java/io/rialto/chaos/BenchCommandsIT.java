@@ -1,11 +1,23 @@
 package io.rialto.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rialto.admin.cluster.ClusterPlan;
+import io.rialto.admin.cluster.Folders;
+import io.rialto.admin.cluster.NodeRuntime;
+import io.rialto.chaos.bench.AgingBench;
+import io.rialto.chaos.bench.AgingOutcome;
+import io.rialto.chaos.bench.BenchRun;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -109,5 +121,44 @@ class BenchCommandsIT {
     for (String name : names) {
       assertThat(figures.required(name).asLong()).as("%s in %s", name, figures).isZero();
     }
+  }
+
+  /** Without the launcher, which would wait for ten minutes. */
+  @Tag("extended")
+  @Test
+  void agedTransfersMeasureBothAges() throws Exception {
+    AgingOutcome ages =
+        new AgingBench(20, 2, Duration.ZERO, false).run(BuiltPrograms.find(), new RecordedEvents());
+
+    for (String age : List.of("young", "old")) {
+      requirePositive(
+          ages.json().path(age),
+          "cpuMillisPerCycle",
+          "openOrdersMillis",
+          "stateMegabytes",
+          "restartMillis");
+    }
+    assertThat(ages.text()).contains("hold identical state");
+  }
+
+  @Tag("extended")
+  @Test
+  void aLogThatAFailureNamesIsKept() throws Exception {
+    List<Path> folders = new ArrayList<>();
+    Function<Path, ClusterPlan> unstartable =
+        folder -> {
+          folders.add(folder);
+          return new ClusterPlan(
+              folder, folder, 1, 0, 1, true, new NodeRuntime(256, false, List.of("--unknown")));
+        };
+
+    assertThatThrownBy(
+            () ->
+                BenchRun.onCluster(
+                    unstartable, false, BuiltPrograms.find(), new RecordedEvents(), cluster -> ""))
+        .hasMessageContaining("n1.log");
+
+    assertThat(folders.get(0).resolve("n1.log")).content().contains("--unknown");
+    Folders.delete(folders.get(0));
   }
 }

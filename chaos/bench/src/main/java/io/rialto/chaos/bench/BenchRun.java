@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * What every measurement begins and ends with: a cluster of its own, gone afterwards, however it
- * ends.
+ * What every measurement begins and ends with: a cluster of its own, gone afterwards, unless a
+ * failure names its logs.
  */
 public final class BenchRun {
 
@@ -138,7 +138,7 @@ public final class BenchRun {
     return startAndMeasure(plan, false, true, programs, screen, measurement);
   }
 
-  private static <T> T startAndMeasure(
+  static <T> T startAndMeasure(
       Function<Path, ClusterPlan> plan,
       boolean keep,
       boolean hasMetrics,
@@ -152,8 +152,14 @@ public final class BenchRun {
       if (hasMetrics) {
         new HealthPorts(folder).open();
       }
-      cluster.start();
-      T outcome = measurement.measure(cluster);
+      T outcome;
+      try {
+        cluster.start();
+        outcome = measurement.measure(cluster);
+      } catch (IOException failure) {
+        cleanup.keepFolderIfNamedBy(failure);
+        throw failure;
+      }
       screen.event(
           "stopping all processes"
               + (cleanup.keepsFolder()

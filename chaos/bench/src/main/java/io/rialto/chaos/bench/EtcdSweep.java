@@ -79,23 +79,10 @@ record EtcdSweep(EtcdBatching best, List<Trial> trials) {
         .batching();
   }
 
-  /** Counts up to the last reply: replies come in bursts, which would distort a short window. */
   private static Trial trial(
       String leader, LoadPlan plan, EtcdBatching batching, ProgressScreen screen)
       throws IOException, InterruptedException {
-    try (LoadClients clients =
-        new LoadClients(EtcdTarget.all(leader, plan, batching), plan, screen)) {
-      clients.start();
-      long startNanos = System.nanoTime();
-      LoadClients.Window window =
-          clients.measure(Math.min(plan.window().toSeconds(), BenchLimits.ETCD_TRIAL.toSeconds()));
-      clients.drain();
-      LoadCounts counts = clients.counts();
-      return new Trial(
-          batching,
-          counts.done() * 1e9 / (System.nanoTime() - startNanos),
-          window.micros().getValueAtPercentile(50),
-          counts.failed());
-    }
+    ShortTrial trial = ShortTrial.of(EtcdTarget.all(leader, plan, batching), plan, screen);
+    return new Trial(batching, trial.perSecond(), trial.p50Micros(), trial.failed());
   }
 }

@@ -40,7 +40,13 @@ public record Footprint(
     try (NodeOrders orders = new NodeOrders(cluster.file())) {
       orders.takeSnapshot(node);
     }
-    NodeStatus status = measured.awaitServing(node, 0).status();
+    return afterSnapshot(cluster, node);
+  }
+
+  /** The same for a node that has just taken its snapshot. */
+  static Footprint afterSnapshot(ProcessCluster cluster, String node)
+      throws IOException, InterruptedException {
+    NodeStatus status = new MeasuredCluster(cluster).awaitServing(node, 0).status();
     long processId = cluster.file().node(node).processId();
     long residentBytes = ProcessUse.of(processId).map(ProcessUse::residentBytes).orElse(0L);
     return new Footprint(
@@ -50,7 +56,7 @@ public record Footprint(
         (long)
             find(AUDIT, metrics(cluster, node))
                 .orElseThrow(() -> new BenchException(node + " does not report its audit bytes")),
-        DiskScan.of(measured.data(node)).bytes());
+        DiskScan.of(cluster.dataDirectory(node)).bytes());
   }
 
   /** The node to measure: pausing a follower causes no election. */

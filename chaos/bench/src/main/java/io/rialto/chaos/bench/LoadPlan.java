@@ -77,6 +77,10 @@ public record LoadPlan(
     return inFlight / clients;
   }
 
+  LoadPlan withInFlight(int most) {
+    return with(clients, most, commandsPerSecond, window);
+  }
+
   LoadPlan atRate(int rate) {
     return with(clients, inFlight, rate, window);
   }

@@ -63,6 +63,12 @@ public final class LoadText {
             + (json.path("unary").asBoolean() ? " with unary calls" : "")
             + ", {users:0} users, {symbols:0} symbols, {inFlight:0} in flight"
             + (json.path("rate").asInt() > 0 ? " at most, {rate:0} a second" : ""));
+    for (JsonNode trial : json.path("sweep")) {
+      row(
+          "  tried",
+          trial,
+          "{inFlight:0}: {commandsPerSecond:0} a second, p50 {p50Millis:2} ms, {failed:0} failed");
+    }
     row(
         "cluster",
         json,

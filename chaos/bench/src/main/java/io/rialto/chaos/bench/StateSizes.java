@@ -56,7 +56,7 @@ public final class StateSizes {
     };
   }
 
-  private static void archive(ProcessCluster cluster, Duration after) throws BenchException {
+  static void archive(ProcessCluster cluster, Duration after) throws BenchException {
     ArchivePolicy policy =
         ArchivePolicy.newBuilder()
             .setTo(cluster.directory().resolve("archive").toAbsolutePath().toString())

@@ -3,6 +3,8 @@ package io.rialto.chaos.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.rialto.chaos.bench.EtcdSweep.Trial;
 import io.rialto.chaos.bench.plan.EtcdBatching;
 import io.rialto.chaos.bench.plan.LoadExtras;
@@ -58,5 +60,19 @@ class EtcdSweepTest {
         .hasMessage("the run is void: 1 of 1000 puts to etcd failed");
     assertThatThrownBy(() -> EtcdSweep.best(List.of(overloaded), CLOSED))
         .hasMessageContaining("void");
+  }
+
+  @Test
+  void rialtosCommandsInFlightAreChosenByTheSameRule() {
+    ArrayNode trials = JsonNodeFactory.instance.arrayNode();
+    assertThat(InFlightSweep.best(CLOSED, trials)).isEqualTo(CLOSED);
+    trials.addObject().put("inFlight", 16_384).put("commandsPerSecond", 40_000).put("failed", 1);
+    trials.addObject().put("inFlight", 8_192).put("commandsPerSecond", 30_000).put("failed", 0);
+    trials.addObject().put("inFlight", 4_096).put("commandsPerSecond", 20_000).put("failed", 0);
+
+    assertThat(InFlightSweep.best(CLOSED, trials).inFlight()).isEqualTo(8_192);
+    assertThat(InFlightSweep.candidates(CLOSED))
+        .containsExactly(16_384, 8_192, 4_096, 2_048, 1_024);
+    assertThat(InFlightSweep.candidates(CLOSED.atRate(500))).isEmpty();
   }
 }

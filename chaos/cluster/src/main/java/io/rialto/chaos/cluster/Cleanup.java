@@ -16,7 +16,7 @@ public final class Cleanup implements AutoCloseable {
   private final Cluster cluster;
   private final Closeable prepared;
   private final Path folder;
-  private final boolean keep;
+  private volatile boolean keep;
   private boolean done;
 
   private Cleanup(Cluster cluster, Closeable prepared, Path folder, boolean keep) {
@@ -46,6 +46,13 @@ public final class Cleanup implements AutoCloseable {
   }
 
   /** Finds nothing to do after a regular end. */
+  /** A message that sends its reader to the logs needs them to be there. */
+  public void keepFolderIfNamedBy(Exception failure) {
+    if (String.valueOf(failure.getMessage()).contains(folder.toString())) {
+      keep = true;
+    }
+  }
+
   private void cleanAtExit() {
     try {
       clean();

@@ -3,6 +3,7 @@ package io.rialto.chaos.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.chaos.BuiltPrograms;
 import io.rialto.chaos.RecordedEvents;
@@ -143,5 +144,14 @@ class LoadIT {
     assertThat(secure.quiet().micros().getTotalCount()).isPositive();
     assertThat(secure.besieged().micros().getTotalCount()).isPositive();
     assertThat(secure.logInsPerSecond()).isPositive();
+  }
+
+  @Test
+  void theCommandsInFlightAreSweptFromANewJvm() throws Exception {
+    JsonNode trials =
+        InFlightSweep.run(plan(0, Optional.empty()).withInFlight(2_048), BuiltPrograms.find());
+
+    assertThat(trials.findValuesAsText("inFlight")).containsExactly("2048", "1024");
+    assertThat(trials).allMatch(trial -> trial.path("commandsPerSecond").asDouble() > 0);
   }
 }

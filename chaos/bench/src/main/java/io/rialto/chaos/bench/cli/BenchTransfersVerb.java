@@ -1,5 +1,9 @@
 package io.rialto.chaos.bench.cli;
 
+import static java.util.Objects.requireNonNullElse;
+
+import io.rialto.chaos.bench.AgingBench;
+import io.rialto.chaos.bench.AgingOutcome;
 import io.rialto.chaos.bench.TransfersBench;
 import io.rialto.chaos.bench.TransfersOutcome;
 import java.util.concurrent.Callable;
@@ -30,16 +34,21 @@ final class BenchTransfersVerb implements Callable<Integer> {
   @Option(
       names = "--transfers",
       paramLabel = "N",
-      defaultValue = "100000",
-      description = "Number of transfers (default: ${DEFAULT-VALUE}).")
-  private int transfers;
+      description = "Number of transfers (default: 100000, or 4000 with --aged).")
+  private Integer transfers;
 
   @Option(
       names = "--accounts",
       paramLabel = "N",
-      defaultValue = "1000",
-      description = "Number of accounts that receive them (default: ${DEFAULT-VALUE}).")
-  private int accounts;
+      description = "Number of accounts that receive them (default: 1000, or 20 with --aged).")
+  private Integer accounts;
+
+  @Option(
+      names = "--aged",
+      description =
+          "Compare a cluster after N transfers with one after ten times N, with orders, sessions,"
+              + " logins and archiving between them. Waits for ten minutes, until they expire.")
+  private boolean aged;
 
   @Option(names = "--keep", description = "Keep the cluster directory (data and logs).")
   private boolean keep;
@@ -52,8 +61,21 @@ final class BenchTransfersVerb implements Callable<Integer> {
         "bench transfers",
         "./rialto bench throughput, to compare with commands in sessions",
         (programs, screen) -> {
+          if (aged) {
+            AgingOutcome ages =
+                new AgingBench(
+                        requireNonNullElse(transfers, 4_000),
+                        requireNonNullElse(accounts, 20),
+                        keep)
+                    .run(programs, screen);
+            return new BenchConsole.Figures(ages.json(), ages.text(), ages.replicasAgree());
+          }
           TransfersOutcome outcome =
-              new TransfersBench(transfers, accounts, keep).run(programs, screen);
+              new TransfersBench(
+                      requireNonNullElse(transfers, 100_000),
+                      requireNonNullElse(accounts, 1_000),
+                      keep)
+                  .run(programs, screen);
           return new BenchConsole.Figures(outcome.json(), outcome.text(), outcome.holds());
         });
   }

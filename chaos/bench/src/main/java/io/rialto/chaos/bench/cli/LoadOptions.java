@@ -1,10 +1,13 @@
 package io.rialto.chaos.bench.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.NodeRuntime;
 import io.rialto.admin.cluster.Programs;
 import io.rialto.chaos.bench.EtcdPeer;
+import io.rialto.chaos.bench.InFlightSweep;
 import io.rialto.chaos.bench.LoadBench;
 import io.rialto.chaos.bench.LoadJson;
 import io.rialto.chaos.bench.LoadOutcome;
@@ -191,6 +194,9 @@ final class LoadOptions {
   @Option(names = EtcdPeer.OPTION, split = ",", hidden = true)
   private List<Integer> etcdOnly = new ArrayList<>();
 
+  @Option(names = InFlightSweep.OPTION, hidden = true)
+  private boolean sweepOnly;
+
   @Option(names = "--keep", description = "Keep the cluster directory (data and logs).")
   private boolean keep;
 
@@ -240,8 +246,14 @@ final class LoadOptions {
       ObjectNode etcd = EtcdPeer.here(plan, batching, screen);
       return new BenchConsole.Figures(etcd, etcd + "\n", true);
     }
+    if (sweepOnly) {
+      ObjectNode sweep = InFlightSweep.here(plan, programs, screen);
+      return new BenchConsole.Figures(sweep, sweep + "\n", true);
+    }
     requirePeer();
-    LoadBench bench = new LoadBench(plan, programs, screen);
+    JsonNode trials =
+        peer == LoadPeer.ETCD ? InFlightSweep.run(plan, programs) : MissingNode.getInstance();
+    LoadBench bench = new LoadBench(InFlightSweep.best(plan, trials), programs, screen);
     Optional<StateSizes> sizes = sizes();
     LoadOutcome outcome = sizes.isPresent() ? bench.run(sizes.get()) : bench.run();
     ObjectNode figures = LoadJson.of(name, outcome);
@@ -249,6 +261,7 @@ final class LoadOptions {
     if (peer == LoadPeer.NOOP_RATIS) {
       LoadJson.putCeiling(figures, outcome, NoopCeiling.of(outcome, programs, screen));
     } else if (peer == LoadPeer.ETCD) {
+      figures.set("sweep", trials);
       figures.set("etcd", EtcdPeer.measure(plan, programs, screen));
     } else if (peer == LoadPeer.SECURE) {
       LoadJson.putSecure(figures, outcome, SecurePeer.of(plan, programs, screen));

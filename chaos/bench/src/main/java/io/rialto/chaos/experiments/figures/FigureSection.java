@@ -89,6 +89,8 @@ record FigureSection(String markdown, Optional<BarChart> chart) {
     return table("", LOAD, columns, runs)
         + "\netcd's limits in each run (puts per request × requests in flight): "
         + batching
+        + ".\nRialto's commands in flight: up to "
+        + runs.stream().map(run -> run.path("inFlight").asText()).collect(Collectors.joining(", "))
         + ".\n";
   }
 
