@@ -31,7 +31,9 @@ class ScanCostTest {
   @TempDir private Path directory;
   private StateStore store;
   private Rows rows;
-  private PerfContext counters;
+
+  /** Gives access to the counters, which belong to the thread and to no database. */
+  private RocksDB any;
 
   enum Reader {
     APPLY,
@@ -43,15 +45,13 @@ class ScanCostTest {
   void open() throws RocksDBException {
     store = StateStore.open(directory.resolve("state"), StoreOptions.standard());
     rows = new Rows(store.reader());
-    // The counters belong to the thread, and to no database.
-    try (RocksDB any = RocksDB.open(directory.resolve("any").toString())) {
-      counters = any.getPerfContext();
-    }
+    any = RocksDB.open(directory.resolve("any").toString());
   }
 
   @AfterEach
   void close() {
     store.close();
+    any.close();
   }
 
   @ParameterizedTest
@@ -122,6 +122,7 @@ class ScanCostTest {
   }
 
   private long stepsOf(Runnable work) {
+    PerfContext counters = any.getPerfContext();
     counters.reset();
     work.run();
     return counters.getInternalDeleteSkippedCount()

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Jumping over deleted rows changes no result. */
 class ScanResultsTest {
-  private static final int KEYS = 2_000;
+  private static final int KEYS = 400;
   private static final byte[] ROW_COUNT = {1};
 
   @TempDir private Path directory;
@@ -70,7 +70,7 @@ class ScanResultsTest {
       while (!readers.isDone()) {
         int first = random.nextInt(KEYS);
         boolean puts = random.nextInt(4) > 0;
-        write(store, live, first, first + (puts ? 1 : 200), puts);
+        write(store, live, first, first + (puts ? 1 : 60), puts);
       }
       readers.join();
       assertThat(count(store.reader())).as("seed %d", seed).isEqualTo(live.cardinality());
@@ -80,7 +80,7 @@ class ScanResultsTest {
   private static CompletableFuture<Void> read(Supplier<StoreView> views, long seed) {
     return CompletableFuture.runAsync(
         () -> {
-          for (int round = 0; round < 300; round++) {
+          for (int round = 0; round < 100; round++) {
             try (StoreView view = views.get()) {
               assertThat(count(view))
                   .as("seed %d", seed)

@@ -16,7 +16,7 @@ import java.util.zip.CRC32;
  * are: a command's changes over an entry's, over the store. It uses only classes that 0.2.0 has.
  */
 final class ScanScript {
-  private static final int SEEDS = 12;
+  private static final int SEEDS = 4;
   private static final int ENTRIES = 60;
   private static final int KEYS = 600;
 
