@@ -88,7 +88,8 @@ run_programs_for_a_moment() {
   simulator=$!
   record quote-proxy -jar "$jars/quote-proxy.jar" quote-proxy --listen "$proxy_at" --source "$simulator_at" --data "$work/proxy"
   proxy=$!
-  set -- -jar "$jars/raft-node.jar" --bootstrap --members "$members"
+  # With an id of its own, it takes no other node for a member, and no saved login for its own.
+  set -- -jar "$jars/raft-node.jar" --cluster-id "recording-$$" --bootstrap --members "$members"
   if await_serving quote-proxy $proxy && await_serving simulator $simulator; then
     set -- "$@" --quote-proxy "$proxy_at" --quote-keys "$work/proxy/quote-keys.txt"
   fi
@@ -100,7 +101,7 @@ run_programs_for_a_moment() {
   console=
   if await_serving raft-node $node && await_serving second-node $second_node; then
     cat >"$work/cluster.json" <<END
-{"clusterId":"rialto","dataDirectory":"","quoteProxy":{"endpoint":"$proxy_at","processId":$proxy,"data":"proxy"},"nodes":[
+{"clusterId":"recording-$$","dataDirectory":"","quoteProxy":{"endpoint":"$proxy_at","processId":$proxy,"data":"proxy"},"nodes":[
 {"id":"n1","endpoint":"$n1_at","processId":$node,"data":"n1"},{"id":"n2","endpoint":"$n2_at","processId":$second_node,"data":"n2"}]}
 END
     record console -jar "$jars/console.jar" console --cluster "$work" --port 0 --machine-keys "$work/machine-keys"
@@ -108,7 +109,7 @@ END
     record rialto -cp "$jars/rialto.jar" io.rialto.launcher.ArchiveRun "$work"
     await_serving console $console || true
     # Writing an archive takes one core for seconds, so the programs write theirs side by side.
-    await_serving rialto $! || true
+    await_serving rialto $! || kill $! 2>/dev/null || true
   fi
   for process in $second_node $simulator $proxy $node $console; do
     kill "$process" 2>/dev/null || true

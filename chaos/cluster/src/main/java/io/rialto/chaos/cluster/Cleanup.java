@@ -45,7 +45,6 @@ public final class Cleanup implements AutoCloseable {
     return keep;
   }
 
-  /** Finds nothing to do after a regular end. */
   /** A message that sends its reader to the logs needs them to be there. */
   public void keepFolderIfNamedBy(Exception failure) {
     if (String.valueOf(failure.getMessage()).contains(folder.toString())) {
@@ -53,6 +52,7 @@ public final class Cleanup implements AutoCloseable {
     }
   }
 
+  /** Finds nothing to do after a regular end. */
   private void cleanAtExit() {
     try {
       clean();
