@@ -86,9 +86,10 @@ final class FollowerSearch {
     } else if (choice < 69) {
       commit();
     } else if (choice < 75) {
-      sendSnapshot();
       if (random.nextBoolean()) {
-        interruptAWrite(false);
+        sendSnapshot();
+      } else {
+        replaceATail();
       }
     } else if (choice < 77) {
       node.raft().storage().takeSnapshot();
@@ -170,6 +171,18 @@ final class FollowerSearch {
     List<InstallSnapshotRequestProto> chunks =
         leader.snapshot(Math.max(0, leader.commitIndex - random.nextInt(3)));
     send(() -> peers.send(chunks));
+  }
+
+  /** A new leader's snapshot replaces flushed entries, whose indexes are then written again. */
+  private void replaceATail() {
+    leader.writeUpTo(leader.lastIndex() + 20);
+    AppendEntriesRequestProto tail = leader.append(peers.firstMissing(leader), leader.lastIndex());
+    send(() -> peers.send(tail));
+    settle();
+    restartIfDown(new Random(random.nextLong()));
+    elect();
+    sendSnapshot();
+    interruptAWrite(false);
   }
 
   /** Stalls the write of a new snapshot or entry, so that a vote, an append or a kill meets it. */
