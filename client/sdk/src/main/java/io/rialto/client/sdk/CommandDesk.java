@@ -57,6 +57,9 @@ final class CommandDesk implements LeaderLink.Listener {
   private boolean ticking;
   private long ticks;
 
+  /** No unfinished command has an earlier deadline. */
+  private long earliestDeadlineNanos;
+
   /** Whether a look at the end of a hold is due. */
   private boolean holding;
 
@@ -230,6 +233,9 @@ final class CommandDesk implements LeaderLink.Listener {
 
   private void takeIn() {
     for (PendingCommand command : inbox.take()) {
+      if (unfinished.isEmpty() || command.deadlineNanos - earliestDeadlineNanos < 0) {
+        earliestDeadlineNanos = command.deadlineNanos;
+      }
       unfinished.add(command);
       waiting.put(command.order, command);
     }
@@ -240,7 +246,7 @@ final class CommandDesk implements LeaderLink.Listener {
     inbox.gather();
     if (!holding) {
       holding = true;
-      wires.loop().after(CommandStream.HOLD_MILLIS_MAX, this::endHold);
+      wires.loop().after(CommandStream.HOLD_STEP_MILLIS, this::endHold);
     }
   }
 
@@ -264,11 +270,17 @@ final class CommandDesk implements LeaderLink.Listener {
       }
       giveUp(oldest, "no final reply by the deadline");
     }
-    if (++ticks % TICKS_A_SWEEP == 0) {
+    if (++ticks % TICKS_A_SWEEP == 0 && earliestDeadlineNanos - now <= 0) {
       unfinished.stream()
           .filter(command -> command.deadlineNanos - now <= 0)
           .toList()
           .forEach(command -> giveUp(command, "no final reply by the deadline"));
+      earliestDeadlineNanos =
+          now
+              + unfinished.stream()
+                  .mapToLong(command -> command.deadlineNanos - now)
+                  .min()
+                  .orElse(0);
     }
     queue.endPauses(now);
     link.tick();

@@ -42,8 +42,11 @@ final class CommandStream extends ClientCall.Listener<ReplyBatch> {
   /** With so many commands unanswered, answers come often enough to send a batch after each. */
   private static final int OUTSTANDING_MANY = 32;
 
+  /** Each batch without an answer is held back so much longer, which spares a busy node. */
+  static final long HOLD_STEP_MILLIS = 5;
+
   /** So long a batch is held back at most: some answers take seconds. */
-  static final long HOLD_MILLIS_MAX = 5;
+  static final long HOLD_MILLIS_MAX = 50;
 
   final String endpoint;
   final Set<PendingCommand> outstanding = new LinkedHashSet<>();
@@ -96,8 +99,8 @@ final class CommandStream extends ClientCall.Listener<ReplyBatch> {
    */
   boolean holdsBack() {
     int ahead = outstanding.size() < OUTSTANDING_MANY ? BATCHES_AHEAD : 1;
-    return batchesSinceReply >= ahead
-        && wires.now() - sentNanos < HOLD_MILLIS_MAX * Wires.NANOS_PER_MILLI;
+    long holdMillis = Math.min(HOLD_MILLIS_MAX, HOLD_STEP_MILLIS * (batchesSinceReply - ahead + 1));
+    return holdMillis > 0 && wires.now() - sentNanos < holdMillis * Wires.NANOS_PER_MILLI;
   }
 
   void send(CommandBatch batch) {

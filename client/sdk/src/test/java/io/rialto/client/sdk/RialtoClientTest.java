@@ -118,7 +118,9 @@ class RialtoClientTest {
     }
     virtual.advance(Duration.ofMillis(2 * CommandStream.HOLD_MILLIS_MAX));
     assertThat(node.received()).hasSize(count);
-    assertThat(node.batches).hasSizeLessThanOrEqualTo(5 + count / 5);
+    assertThat(node.batches)
+        .as("four at once, then after 5, 10, 15, ... ms")
+        .hasSizeBetween(10, 14);
   }
 
   @Test
