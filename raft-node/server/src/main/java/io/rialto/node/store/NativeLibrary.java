@@ -1,8 +1,17 @@
 package io.rialto.node.store;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.JarURLConnection;
+import java.net.URL;
+import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 import org.rocksdb.util.Environment;
@@ -13,16 +22,53 @@ import org.rocksdb.util.Environment;
  */
 public final class NativeLibrary {
 
+  /** The name that {@link RocksDB#loadLibrary(List)} looks for, which differs from the jar's. */
+  private static final String FILE = Environment.getJniLibraryFileName("rocksdbjni");
+
   private NativeLibrary() {}
 
-  public static void load(Path directory) throws IOException {
+  public static synchronized void load(Path directory) throws IOException {
     Files.createDirectories(directory);
+    if (RocksDB.rocksdbVersion() != null) {
+      return;
+    }
+    String name = Environment.getJniLibraryFileName("rocksdb");
+    URL bundled = RocksDB.class.getResource("/" + name);
+    if (bundled == null) {
+      loadFromSystem(directory);
+      return;
+    }
+    // RocksDB's own loader, which earlier releases use, leaves this one after a kill.
+    Files.deleteIfExists(directory.resolve(name));
+    unpack(bundled, directory.resolve(FILE));
+    RocksDB.loadLibrary(List.of(directory.toAbsolutePath().toString()));
+  }
+
+  /** Keeps a file that has the jar entry's checksum, since that is far quicker to check. */
+  static void unpack(URL bundled, Path file) throws IOException {
+    URLConnection entry = bundled.openConnection();
+    if (entry instanceof JarURLConnection jar && hasChecksum(file, jar.getJarEntry().getCrc())) {
+      return;
+    }
+    try (InputStream content = entry.getInputStream()) {
+      Files.copy(content, file, StandardCopyOption.REPLACE_EXISTING);
+    }
+  }
+
+  private static boolean hasChecksum(Path file, long crc) {
+    try (CheckedInputStream content =
+        new CheckedInputStream(Files.newInputStream(file), new CRC32())) {
+      content.transferTo(OutputStream.nullOutputStream());
+      return content.getChecksum().getValue() == crc;
+    } catch (IOException missingOrUnreadable) {
+      return false;
+    }
+  }
+
+  private static void loadFromSystem(Path directory) throws IOException {
     try {
       NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
     } catch (RuntimeException e) {
-      if (RocksDB.class.getResource("/" + Environment.getJniLibraryFileName("rocksdb")) != null) {
-        throw e;
-      }
       throw new IOException(
           "this installation has no RocksDB for "
               + System.getProperty("os.name")
