@@ -133,6 +133,7 @@ class LauncherJvmTest {
         .isSubsetOf(
             "IgnoreUnrecognizedVMOptions",
             "InlineSmallCode",
+            "CompileCommand",
             "ExitOnOutOfMemoryError",
             "UsePerfData",
             "MaxGCPauseMillis",

@@ -3,7 +3,10 @@ package io.rialto.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A JVM silently ignores an archive that does not fit, and then only starts more slowly. */
 class ClassDataSharingIT {
@@ -26,5 +29,24 @@ class ClassDataSharingIT {
     } else {
       assertThat(source).contains("shared objects file");
     }
+  }
+
+  @Tag("extended")
+  @ParameterizedTest
+  @CsvSource({
+    "raft-node, io.rialto.node.raft.ratis.Sender",
+    "raft-node, io.rialto.node.trading.quotes.QuoteDesk$Answer",
+    "rialto, io.rialto.admin.cluster.HashComparison"
+  })
+  void theRecordingReachesReplicationAQuoteAndItsLastSubcommand(String program, String name)
+      throws Exception {
+    BuiltPrograms.find();
+    Path archive = Path.of(System.getenv("RIALTO_ARCHIVES"), program + ".jsa");
+
+    String classes =
+        BuiltPrograms.java(
+            program, "-XX:SharedArchiveFile=" + archive, "-XX:+PrintSharedArchiveAndExit");
+
+    assertThat(classes.lines().filter(line -> line.contains(name + " "))).as(name).isNotEmpty();
   }
 }

@@ -246,25 +246,40 @@ public final class ProcessCluster implements Cluster {
 
   @Override
   public void start() throws ClusterException, InterruptedException {
+    start(() -> {});
+  }
+
+  /** The same; {@code meanwhile} runs when the voters have been launched. */
+  public void start(Runnable meanwhile) throws ClusterException, InterruptedException {
     if (file().quoteSimulator() != null) {
       launchIfDown(QUOTE_SIMULATOR);
     }
-    startWithoutSimulator();
+    startProxy();
+    startNodes(meanwhile);
   }
 
   /** Starts the proxy and the nodes, and waits until these are ready. */
   public void startWithoutSimulator() throws ClusterException, InterruptedException {
+    startProxy();
+    startNodes();
+  }
+
+  private void startProxy() throws ClusterException, InterruptedException {
     launchIfDown(QUOTE_PROXY);
     Path keys = Programs.quoteKeys(file());
     watch.await("the quote proxy's key", List.of(QUOTE_PROXY), () -> Files.exists(keys));
-    startNodes();
   }
 
   /** Starts the nodes alone and waits until all are ready; commands that need a price wait. */
   public void startNodes() throws ClusterException, InterruptedException {
+    startNodes(() -> {});
+  }
+
+  private void startNodes(Runnable meanwhile) throws ClusterException, InterruptedException {
     for (String node : nodes()) {
       launchIfDown(node);
     }
+    meanwhile.run();
     awaitMembers();
     remember(true);
     for (String replica : readReplicas()) {

@@ -30,8 +30,8 @@ public final class Companions {
 
   private Companions() {}
 
-  /** Starts both, which go on by themselves; returns at once. */
-  public static void start(Path directory, Programs programs) throws IOException {
+  /** Starts both, which go on by themselves; returns the helper at once. */
+  public static ProcessMark start(Path directory, Programs programs) throws IOException {
     stop(directory);
     List<String> command = new ArrayList<>();
     if (Files.isExecutable(NICE)) {
@@ -39,7 +39,8 @@ public final class Companions {
       command.addAll(List.of(NICE.toString(), "-n", "10"));
     }
     command.addAll(programs.verb(List.of("cluster", "helper", directory.toString())));
-    Launch.start(command, Map.of(), directory, directory.resolve(LOG));
+    return ProcessMark.of(
+        Launch.start(command, Map.of(), directory, directory.resolve(LOG)).toHandle());
   }
 
   /** Where the page is, once it can be opened; empty if that takes too long. */

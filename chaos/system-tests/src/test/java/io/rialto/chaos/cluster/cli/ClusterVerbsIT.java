@@ -297,6 +297,10 @@ class ClusterVerbsIT {
     assertThat(said.exitCode()).isEqualTo(1);
     assertThat(said.error()).contains("leads and answers").contains(inTheWay.toString());
     assertThat(launcher(data).running()).isEmpty();
+    assertThat(
+            ProcessHandle.allProcesses().flatMap(process -> process.info().commandLine().stream()))
+        .as("the console and its helper")
+        .noneMatch(line -> line.contains("helper " + data));
     Files.delete(inTheWay);
   }
 

@@ -170,6 +170,8 @@ final class ClusterUpVerb implements Callable<Integer> {
   @Option(names = "--json", description = "Print the cluster's status as one JSON object.")
   private boolean json;
 
+  private ConsoleStart console;
+
   @Override
   public Integer call() throws InterruptedException {
     PrintWriter error = spec.commandLine().getErr();
@@ -186,6 +188,7 @@ final class ClusterUpVerb implements Callable<Integer> {
       if (emptied != null) {
         cluster.allowEmpty(emptied);
       }
+      console = new ConsoleStart(cluster.directory(), !withoutConsole, error);
       startWithMachine(cluster);
       print(cluster);
       return ExitCodes.DONE;
@@ -332,13 +335,16 @@ final class ClusterUpVerb implements Callable<Integer> {
     Runtime.getRuntime()
         .addShutdownHook(new Thread(() -> stopUnless(settled, cluster), "undo-cluster-up"));
     try {
-      prices.start(cluster);
+      // With authentication or a public URL, the console must find them set up.
+      boolean isPlain = cluster.file().tls() == null && !contest.hasPublicUrl(cluster);
+      prices.start(cluster, isPlain ? console::launch : () -> {});
       setUpAccess(cluster);
       // Nobody would find it if this failed.
       CurrentCluster.become(Checkout.root(), cluster.directory());
       settled.set(true);
     } finally {
       if (settled.compareAndSet(false, true)) {
+        console.cancel();
         cluster.stop();
       }
     }
@@ -371,24 +377,14 @@ final class ClusterUpVerb implements Callable<Integer> {
     ClusterAccess.close(cluster.file(), PasswordOptions.in(file).strip());
   }
 
-  private static void stopUnless(AtomicBoolean settled, ProcessCluster cluster) {
+  private void stopUnless(AtomicBoolean settled, ProcessCluster cluster) {
     if (settled.compareAndSet(false, true)) {
       try {
         cluster.stopByForce();
       } catch (ClusterException e) {
         System.err.println("cluster up: " + e.getMessage());
       }
-    }
-  }
-
-  /** Where its page is. A cluster without one is still a cluster. */
-  private Optional<String> startConsole(ProcessCluster cluster) throws InterruptedException {
-    try {
-      Companions.start(cluster.directory(), Programs.below(Checkout.root()));
-      return Companions.await(cluster.directory());
-    } catch (IOException e) {
-      spec.commandLine().getErr().println("cluster up: there is no console: " + Reason.of(e));
-      return Optional.empty();
+      console.cancel();
     }
   }
 
@@ -432,6 +428,7 @@ final class ClusterUpVerb implements Callable<Integer> {
 
   private void print(ProcessCluster cluster) throws InterruptedException, IOException {
     PrintWriter out = spec.commandLine().getOut();
+    console.launch();
     ClusterReport report = ClusterReport.of(cluster);
     SymbolRules expected =
         symbols == null && report.quoteSimulator() == null ? SymbolRules.EXCHANGE : symbols;
@@ -445,7 +442,7 @@ final class ClusterUpVerb implements Callable<Integer> {
                     "this existing cluster keeps its "
                         + actual.word()
                         + " symbols: see ./rialto cluster symbols --help"));
-    Optional<String> page = withoutConsole ? Optional.empty() : startConsole(cluster);
+    Optional<String> page = console.awaitAddress();
     if (json) {
       ObjectNode object = ClusterReportText.json(report);
       object.put("directory", cluster.directory().toString());

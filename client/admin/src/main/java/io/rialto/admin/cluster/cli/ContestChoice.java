@@ -106,6 +106,10 @@ final class ContestChoice {
     ConsoleUrl.of(PUBLIC_URL, publicUrl).save(cluster.directory());
   }
 
+  boolean hasPublicUrl(ProcessCluster cluster) throws IOException {
+    return publicUrl != null || ConsoleUrl.saved(cluster.directory()).isPresent();
+  }
+
   /** The invitation, if this start has created one. */
   Optional<String> link(ProcessCluster cluster) throws IOException {
     String url = ConsoleUrl.ofCluster(cluster.directory());

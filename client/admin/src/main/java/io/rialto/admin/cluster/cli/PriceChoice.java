@@ -99,7 +99,7 @@ final class PriceChoice {
    * only once its nodes have said that it has no real prices: simulated ones would fire its
    * triggers.
    */
-  void start(ProcessCluster cluster) throws IOException, InterruptedException {
+  void start(ProcessCluster cluster, Runnable meanwhile) throws IOException, InterruptedException {
     if (!PriceSettings.areStored(cluster.file())) {
       if (StoredCluster.hasData(cluster.file())) {
         cluster.startWithoutSimulator();
@@ -107,7 +107,7 @@ final class PriceChoice {
       }
       PriceSettings.of(cluster.file()).save(cluster.file());
     }
-    cluster.start();
+    cluster.start(meanwhile);
   }
 
   private static void requireNoRealPrices(ProcessCluster cluster)
