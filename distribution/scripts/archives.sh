@@ -51,6 +51,19 @@ run_java() {
   (cd "$work" && unset RIALTO_TOKEN && exec "$java_home/bin/java" "@$root/$common_flags" $jvm_flags -XX:TieredStopAtLevel=1 \
     "-Drialto.root=$root" "-Drialto.state=$work" "$@") >"$output.out" 2>"$output.err" </dev/null &
   recording="$recording $!"
+  # In a subshell, so that nobody waits for it.
+  (end_with_launcher "${recording##* }" &) >/dev/null 2>&1 </dev/null
+}
+
+# Kills process $1 if it outlives the launcher, which runs no trap after SIGKILL.
+end_with_launcher() {
+  while kill -0 "$1"; do
+    if ! kill -0 $$; then
+      kill -9 "$1"
+      return
+    fi
+    sleep 1
+  done
 }
 
 # The same, such that it leaves the archive of program $1 when it ends.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rialto.admin.cluster.ProcessMark;
 import io.rialto.launcher.LauncherCheckout.Ended;
 import io.rialto.launcher.LauncherCheckout.Running;
 import java.nio.file.Files;
@@ -184,5 +185,32 @@ class LauncherBuildTest {
 
     assertThat(launcher.waitFor()).isEqualTo(143);
     await().atMost(Duration.ofMinutes(1)).until(() -> started.stream().noneMatch(records));
+  }
+
+  @Test
+  void aKilledLauncherLeavesNoRecordingProcess() throws Exception {
+    LauncherCheckout killed = LauncherCheckout.built(folder.resolve("killed"));
+    killed.script(
+        "jdk/bin/java", "#!/bin/sh\nmkfifo $$\necho $$ >>../../../../started\nread never <$$\n");
+    Path started = killed.write("started", "");
+    LauncherCheckout.Running launcher = killed.start(killed.launcher("--version"));
+    await().atMost(Duration.ofMinutes(1)).until(() -> Files.readAllLines(started).size() == 2);
+    List<ProcessMark> recording =
+        Files.readAllLines(started).stream()
+            .map(id -> ProcessMark.of(ProcessHandle.of(Long.parseLong(id)).orElseThrow()))
+            .toList();
+
+    ProcessHandle.of(launcher.processId()).orElseThrow().destroyForcibly();
+
+    // The second one may be so new that nothing watches it yet.
+    try {
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> recording.stream().anyMatch(process -> !process.isRunning()));
+    } finally {
+      recording.forEach(
+          process ->
+              ProcessHandle.of(process.processId()).ifPresent(ProcessHandle::destroyForcibly));
+    }
   }
 }

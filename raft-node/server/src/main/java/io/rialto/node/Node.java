@@ -52,6 +52,7 @@ public final class Node implements AutoCloseable {
   private final Scrubber scrubber;
   private final HealthReporter health;
   private boolean isClosed;
+  private volatile boolean isStopping;
 
   /**
    * Claims the data directory, repairs it if that is due, and connects the parts. Only the health
@@ -191,7 +192,10 @@ public final class Node implements AutoCloseable {
       health.start();
       admission.started();
     } catch (IOException | ForeignDirectoryException | RuntimeException e) {
-      throw restartIfDamage(repair, e);
+      if (!isStopping) {
+        throw restartIfDamage(repair, e);
+      }
+      LOG.info("stopped while starting: {}", e.toString());
     }
   }
 
@@ -227,6 +231,7 @@ public final class Node implements AutoCloseable {
    * exiting process needs. It must not wait for {@link #start}, in which Ratis may call the exit.
    */
   void stop() {
+    isStopping = true;
     HangingRuleWatch watch = new HangingRuleWatch(raft.machine().blueprint(), failStop);
     try (watch) {
       admission.bootstrap().close();

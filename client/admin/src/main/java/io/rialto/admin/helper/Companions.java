@@ -30,8 +30,8 @@ public final class Companions {
 
   private Companions() {}
 
-  /** Starts both, which go on by themselves; returns the helper at once. */
-  public static ProcessMark start(Path directory, Programs programs) throws IOException {
+  /** Starts both, which go on by themselves; returns at once. */
+  public static void start(Path directory, Programs programs) throws IOException {
     stop(directory);
     List<String> command = new ArrayList<>();
     if (Files.isExecutable(NICE)) {
@@ -39,8 +39,7 @@ public final class Companions {
       command.addAll(List.of(NICE.toString(), "-n", "10"));
     }
     command.addAll(programs.verb(List.of("cluster", "helper", directory.toString())));
-    return ProcessMark.of(
-        Launch.start(command, Map.of(), directory, directory.resolve(LOG)).toHandle());
+    Launch.start(command, Map.of(), directory, directory.resolve(LOG));
   }
 
   /** Where the page is, once it can be opened; empty if that takes too long. */
@@ -62,22 +61,35 @@ public final class Companions {
 
   /** Ends both; returns when they are gone. Does nothing if they are not there. */
   public static void stop(Path directory) throws IOException {
+    if (HelperFile.load(directory).filter(file -> isOf(file.helper(), directory)).isEmpty()) {
+      // A helper that is still starting has not written its file.
+      String arguments = " cluster helper " + directory;
+      end(ProcessHandle.allProcesses().filter(process -> commandLine(process).endsWith(arguments)));
+    }
     Optional<HelperFile> file = HelperFile.load(directory);
     if (file.isEmpty()) {
       return;
     }
-    OrderlyEnd.of(
+    end(
         Stream.of(file.get().helper(), file.get().console())
-            .flatMap(process -> ProcessHandle.of(process).stream())
             .filter(process -> isOf(process, directory))
-            .map(ProcessMark::of)
-            .toList(),
-        System.err::println);
+            .flatMap(process -> ProcessHandle.of(process).stream()));
     Files.deleteIfExists(directory.resolve(HelperFile.NAME));
   }
 
+  private static void end(Stream<ProcessHandle> processes) throws IOException {
+    OrderlyEnd.of(processes.map(ProcessMark::of).toList(), System.err::println);
+  }
+
   /** An id may be another process's by now: only ours name this directory. */
-  private static boolean isOf(ProcessHandle process, Path directory) {
-    return process.info().commandLine().orElse("").contains(directory.toString());
+  private static boolean isOf(long process, Path directory) {
+    return ProcessHandle.of(process)
+        .map(Companions::commandLine)
+        .orElse("")
+        .contains(directory.toString());
+  }
+
+  private static String commandLine(ProcessHandle process) {
+    return process.info().commandLine().orElse("");
   }
 }

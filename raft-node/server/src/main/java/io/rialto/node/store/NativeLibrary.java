@@ -28,7 +28,11 @@ public final class NativeLibrary {
   private NativeLibrary() {}
 
   public static synchronized void load(Path directory) throws IOException {
-    Files.createDirectories(directory);
+    try {
+      Files.createDirectories(directory);
+    } catch (IOException e) {
+      throw unwritable(directory, e);
+    }
     if (RocksDB.rocksdbVersion() != null) {
       return;
     }
@@ -52,7 +56,19 @@ public final class NativeLibrary {
     }
     try (InputStream content = entry.getInputStream()) {
       Files.copy(content, file, StandardCopyOption.REPLACE_EXISTING);
+    } catch (IOException e) {
+      // A part of it would keep a full disk full.
+      file.toFile().delete();
+      throw unwritable(file.getParent(), e);
     }
+  }
+
+  private static IOException unwritable(Path directory, IOException cause) {
+    return new IOException(
+        "cannot unpack RocksDB's library: "
+            + directory
+            + " must be a directory that this user can write, with 20 MB free",
+        cause);
   }
 
   private static boolean hasChecksum(Path file, long crc) {

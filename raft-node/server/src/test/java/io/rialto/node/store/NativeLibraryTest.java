@@ -1,6 +1,7 @@
 package io.rialto.node.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,5 +47,15 @@ class NativeLibraryTest {
 
       assertThat(file).hasBinaryContent(whole);
     }
+  }
+
+  @Test
+  void aDirectoryThatCannotBeWrittenIsNamed() throws IOException {
+    Path inTheWay = Files.createFile(directory.resolve("native"));
+
+    assertThatThrownBy(() -> NativeLibrary.load(inTheWay))
+        .hasMessageContaining(inTheWay + " must be a directory");
+    assertThatThrownBy(() -> NativeLibrary.unpack(ENTRY, inTheWay.resolve("library")))
+        .hasMessageContaining(inTheWay + " must be a directory");
   }
 }

@@ -47,7 +47,8 @@ final class BenchTransfersVerb implements Callable<Integer> {
       names = "--aged",
       description =
           "Compare a cluster after N transfers with one after ten times N, with orders, sessions,"
-              + " logins and archiving between them. Waits for ten minutes, until they expire.")
+              + " logins and archiving between them. Takes about 20 minutes, half of them waiting"
+              + " for rows to expire. N is 10 to 1,000,000, with up to 10,000 accounts.")
   private boolean aged;
 
   @Option(names = "--keep", description = "Keep the cluster directory (data and logs).")

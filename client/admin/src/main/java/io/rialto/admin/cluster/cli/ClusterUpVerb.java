@@ -25,6 +25,7 @@ import io.rialto.files.DurableFiles;
 import io.rialto.machine.plugin.MachineJar;
 import io.rialto.proto.quotes.SpeedPolicy;
 import io.rialto.proto.shape.SymbolRules;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -180,17 +181,21 @@ final class ClusterUpVerb implements Callable<Integer> {
       boolean hasSeedOrMachine = seed != null || machine.path().isPresent();
       contest.check(hasSeedOrMachine);
       prices.checkIfComplete(programs, contest.isAsked());
-      ProcessCluster cluster = lay(programs, line -> ClusterChoice.say(error, line));
-      contest.begin(cluster, hasSeedOrMachine);
-      prices.applyTo(cluster, programs, line -> ClusterChoice.say(error, line));
-      prepare(new HealthPorts(cluster.directory()));
-      cluster.setNodeOptions(nodeOptions());
-      if (emptied != null) {
-        cluster.allowEmpty(emptied);
+      Folders.requireWritable(Checkout.state(Checkout.root()));
+      Closeable lock = StartLock.take(Checkout.state(Checkout.root()), place());
+      try (lock) {
+        ProcessCluster cluster = lay(programs, line -> ClusterChoice.say(error, line));
+        contest.begin(cluster, hasSeedOrMachine);
+        prices.applyTo(cluster, programs, line -> ClusterChoice.say(error, line));
+        prepare(new HealthPorts(cluster.directory()));
+        cluster.setNodeOptions(nodeOptions());
+        if (emptied != null) {
+          cluster.allowEmpty(emptied);
+        }
+        console = new ConsoleStart(cluster.directory(), !withoutConsole, error);
+        startWithMachine(cluster);
+        print(cluster);
       }
-      console = new ConsoleStart(cluster.directory(), !withoutConsole, error);
-      startWithMachine(cluster);
-      print(cluster);
       return ExitCodes.DONE;
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), e.getMessage(), e);
@@ -213,7 +218,7 @@ final class ClusterUpVerb implements Callable<Integer> {
   private ProcessCluster lay(Programs programs, Consumer<String> progress) throws IOException {
     Path place = place();
     Path kept = data == null ? place : data.toAbsolutePath().normalize();
-    for (Path written : List.of(Checkout.state(Checkout.root()), place, kept)) {
+    for (Path written : List.of(place, kept)) {
       Folders.requireWritable(written);
     }
     Optional<StoredCluster> orphaned = StoredCluster.orphaned(kept, place);
@@ -342,6 +347,9 @@ final class ClusterUpVerb implements Callable<Integer> {
       // Nobody would find it if this failed.
       CurrentCluster.become(Checkout.root(), cluster.directory());
       settled.set(true);
+    } catch (IOException e) {
+      // Only the shutdown hook can have settled it, and the failure is of its making.
+      throw settled.get() ? new ClusterException("interrupted; its processes are stopped", e) : e;
     } finally {
       if (settled.compareAndSet(false, true)) {
         console.cancel();

@@ -1,7 +1,5 @@
 package io.rialto.admin.cluster.cli;
 
-import io.rialto.admin.cluster.OrderlyEnd;
-import io.rialto.admin.cluster.ProcessMark;
 import io.rialto.admin.cluster.Programs;
 import io.rialto.admin.helper.Companions;
 import io.rialto.client.cli.Checkout;
@@ -9,7 +7,6 @@ import io.rialto.client.cli.Reason;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /** Starts the console for {@code cluster up}. A cluster without one is still a cluster. */
@@ -20,7 +17,7 @@ final class ConsoleStart {
 
   // Guarded by this, because a shutdown hook may cancel.
   private boolean mayLaunch;
-  private Optional<ProcessMark> helper = Optional.empty();
+  private boolean isLaunched;
 
   ConsoleStart(Path directory, boolean isWanted, PrintWriter error) {
     this.directory = directory;
@@ -33,18 +30,28 @@ final class ConsoleStart {
     if (mayLaunch) {
       mayLaunch = false;
       try {
-        helper = Optional.of(Companions.start(directory, Programs.below(Checkout.root())));
+        Companions.start(directory, Programs.below(Checkout.root()));
+        isLaunched = true;
       } catch (IOException e) {
         report(e);
       }
     }
-    return helper.isPresent();
+    return isLaunched;
   }
 
   /** Launches it if that is still to do, and waits for its page. */
   Optional<String> awaitAddress() throws InterruptedException {
+    if (!launch()) {
+      return Optional.empty();
+    }
     try {
-      return launch() ? Companions.await(directory) : Optional.empty();
+      Optional<String> address = Companions.await(directory);
+      if (address.isEmpty()) {
+        error.println(
+            "cluster up: the console does not answer yet: see console.log and helper.log in "
+                + directory);
+      }
+      return address;
     } catch (IOException e) {
       report(e);
       return Optional.empty();
@@ -54,10 +61,8 @@ final class ConsoleStart {
   /** Ends what was launched, since the cluster did not start. */
   synchronized void cancel() {
     mayLaunch = false;
-    if (helper.isPresent()) {
+    if (isLaunched) {
       try {
-        // It may not have written the file by which it is found.
-        OrderlyEnd.of(List.of(helper.get()), error::println);
         Companions.stop(directory);
       } catch (IOException e) {
         error.println("cluster up: the console may still run: " + Reason.of(e));
