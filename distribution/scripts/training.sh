@@ -75,7 +75,7 @@ train() {
   work=
   helpers=
   trap end_training EXIT
-  say "training, about three minutes, once after a build: later starts begin with what it teaches"
+  say "training, about five minutes on two cores, once after a build: later starts begin with what it teaches"
   if work=$(mktemp -d "$RIALTO_ARCHIVES/training.XXXXXX") && learn && keep_lessons; then
     say "trained. Next: ./rialto bench throughput"
     status=0

@@ -40,8 +40,7 @@ class ClassDataSharingIT {
   })
   void theRecordingReachesReplicationAQuoteAndItsLastSubcommand(String program, String name)
       throws Exception {
-    BuiltPrograms.find();
-    Path archive = Path.of(System.getenv("RIALTO_ARCHIVES"), program + ".jsa");
+    Path archive = LinkedCheckout.archivesOfThisJava().resolve(program + ".jsa");
 
     String classes =
         BuiltPrograms.java(
