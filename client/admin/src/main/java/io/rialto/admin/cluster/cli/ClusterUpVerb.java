@@ -181,7 +181,7 @@ final class ClusterUpVerb implements Callable<Integer> {
       boolean hasSeedOrMachine = seed != null || machine.path().isPresent();
       contest.check(hasSeedOrMachine);
       prices.checkIfComplete(programs, contest.isAsked());
-      Folders.requireWritable(Checkout.state(Checkout.root()));
+      checkBeforeWriting();
       Closeable lock = StartLock.take(Checkout.state(Checkout.root()), place());
       try (lock) {
         ProcessCluster cluster = lay(programs, line -> ClusterChoice.say(error, line));
@@ -215,12 +215,22 @@ final class ClusterUpVerb implements Callable<Integer> {
     return options;
   }
 
+  private void checkBeforeWriting() throws ClusterException {
+    Path place = place();
+    Folders.requireWritable(Checkout.state(Checkout.root()));
+    Folders.requireWritable(place);
+    if (data != null) {
+      Folders.requireWritable(data.toAbsolutePath().normalize());
+    }
+    if (!Files.exists(place)) {
+      // A plan refuses invalid options.
+      plan(place, NODES, contest.isAsked());
+    }
+  }
+
   private ProcessCluster lay(Programs programs, Consumer<String> progress) throws IOException {
     Path place = place();
     Path kept = data == null ? place : data.toAbsolutePath().normalize();
-    for (Path written : List.of(place, kept)) {
-      Folders.requireWritable(written);
-    }
     Optional<StoredCluster> orphaned = StoredCluster.orphaned(kept, place);
     if (orphaned.isPresent()) {
       return layAround(orphaned.get(), place, programs, progress);
