@@ -120,9 +120,20 @@ final class Invariants {
           term == null || term < now.term(),
           () -> "1: " + id + " drops " + entry + " without a later leader");
       trace.require(
-          !Objects.equals(committedTerms.get(entry.getIndex()), entry.getTerm()),
+          !Objects.equals(committedTerms.get(entry.getIndex()), entry.getTerm())
+              || (!seesAllDisks && wasOverwritten(node, entry, term)),
           () -> "4: " + id + " drops the committed " + entry);
     }
+  }
+
+  /**
+   * Whether a leader has sent the node a conflicting entry since it acknowledged this one. That
+   * truncation may reach the disk after a later leader has committed the entry on the other nodes.
+   */
+  private static boolean wasOverwritten(History node, TermIndex entry, Long acknowledgedTerm) {
+    long since = acknowledgedTerm == null ? entry.getTerm() : acknowledgedTerm;
+    return node.received.stream()
+        .anyMatch(other -> other.getIndex() <= entry.getIndex() && other.getTerm() > since);
   }
 
   /** The loss is not the node's fault, but it still must not vote against what it acknowledged. */
@@ -164,6 +175,7 @@ final class Invariants {
         if (!node.received.add(node.lastReceived) && !node.durable.holds(node.lastReceived)) {
           trace.reach(RareState.DUPLICATE_OF_UNSYNCED_ENTRY);
         }
+        append.getEntriesList().forEach(entry -> node.received.add(TermIndex.valueOf(entry)));
       }
       Stream.concat(
               Stream.of(TermIndex.valueOf(append.getPreviousLog())),
