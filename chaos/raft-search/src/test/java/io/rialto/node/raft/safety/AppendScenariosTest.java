@@ -227,4 +227,18 @@ class AppendScenariosTest extends Scenario {
     assertWaitsForTheDisk(reply);
     assertThat(snapshot.join()).isEqualTo(3);
   }
+
+  @Test
+  void anEntryThatIsCommittedElsewhereDuringItsTruncationIsWrittenAgain() {
+    replicate(leader, 0, 5);
+    ScriptedLeader second = leader.successor(2, 3);
+    stalledAt("truncate log_", () -> peers.send(second.append(4, 4)));
+    ScriptedLeader third = leader.successor(3, 5);
+    third.commitIndex = 6;
+
+    assertWaitsForTheDisk(peers.send(third.append(4, 6)));
+
+    assertReached(RareState.TRUNCATION);
+    assertThat(node.durable().holds(leader.at(5))).isTrue();
+  }
 }

@@ -1,5 +1,6 @@
 package io.rialto.node.raft.safety;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -50,6 +51,7 @@ final class Invariants {
     final Set<TermIndex> everDurable = new HashSet<>();
     final Set<String> everDurableVotes = new HashSet<>();
     final Set<TermIndex> received = new HashSet<>();
+    final List<AppendEntriesRequestProto> unanswered = new ArrayList<>();
     TermIndex lastReceived = TermIndex.INITIAL_VALUE;
 
     /** With the latest term in which each was acknowledged. */
@@ -114,6 +116,7 @@ final class Invariants {
       trace.add(id + " drops " + lost);
       trace.reach(RareState.TRUNCATION);
     }
+    Map<TermIndex, Long> acknowledged = lost.isEmpty() ? Map.of() : Map.copyOf(node.acknowledged);
     for (TermIndex entry : lost) {
       Long term = node.acknowledged.remove(entry);
       trace.require(
@@ -121,19 +124,28 @@ final class Invariants {
           () -> "1: " + id + " drops " + entry + " without a later leader");
       trace.require(
           !Objects.equals(committedTerms.get(entry.getIndex()), entry.getTerm())
-              || (!seesAllDisks && wasOverwritten(node, entry, term)),
+              || isBeingOverwritten(node, entry, acknowledged),
           () -> "4: " + id + " drops the committed " + entry);
     }
   }
 
   /**
-   * Whether a leader has sent the node a conflicting entry since it acknowledged this one. That
-   * truncation may reach the disk after a later leader has committed the entry on the other nodes.
+   * Whether the node has yet to answer a leader that conflicts with the entry, and that is later
+   * than all to which it has acknowledged the entry. That truncation may reach the disk after a
+   * still later leader has committed the entry on the other nodes.
    */
-  private static boolean wasOverwritten(History node, TermIndex entry, Long acknowledgedTerm) {
-    long since = acknowledgedTerm == null ? entry.getTerm() : acknowledgedTerm;
-    return node.received.stream()
-        .anyMatch(other -> other.getIndex() <= entry.getIndex() && other.getTerm() > since);
+  private static boolean isBeingOverwritten(
+      History node, TermIndex entry, Map<TermIndex, Long> acknowledged) {
+    long since =
+        acknowledged.entrySet().stream()
+            .filter(last -> last.getKey().getIndex() >= entry.getIndex())
+            .mapToLong(Map.Entry::getValue)
+            .max()
+            .orElse(entry.getTerm());
+    return node.unanswered.stream()
+        .filter(append -> append.getLeaderTerm() > since)
+        .flatMap(append -> append.getEntriesList().stream().map(TermIndex::valueOf))
+        .anyMatch(other -> other.getIndex() <= entry.getIndex() && !node.durable.holds(other));
   }
 
   /** The loss is not the node's fault, but it still must not vote against what it acknowledged. */
@@ -175,7 +187,9 @@ final class Invariants {
         if (!node.received.add(node.lastReceived) && !node.durable.holds(node.lastReceived)) {
           trace.reach(RareState.DUPLICATE_OF_UNSYNCED_ENTRY);
         }
-        append.getEntriesList().forEach(entry -> node.received.add(TermIndex.valueOf(entry)));
+        if (!seesAllDisks) {
+          node.unanswered.add(append);
+        }
       }
       Stream.concat(
               Stream.of(TermIndex.valueOf(append.getPreviousLog())),
@@ -207,6 +221,7 @@ final class Invariants {
 
   synchronized void reply(String id, Object request, Object reply) {
     History node = history(id);
+    node.unanswered.remove(request);
     if (request instanceof AppendEntriesRequestProto append && Messages.isSuccess(reply)) {
       requireDurableTerm(id, append.getLeaderTerm());
       if (append.getEntriesCount() > 0) {
