@@ -1,5 +1,6 @@
 package io.rialto.node.store;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -10,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import org.rocksdb.NativeLibraryLoader;
@@ -38,7 +41,7 @@ public final class NativeLibrary {
     }
     String name = Environment.getJniLibraryFileName("rocksdb");
     URL bundled = RocksDB.class.getResource("/" + name);
-    if (bundled == null) {
+    if (bundled == null || isInstalled(System.getProperty("java.library.path", ""))) {
       loadFromSystem(directory);
       return;
     }
@@ -46,6 +49,20 @@ public final class NativeLibrary {
     Files.deleteIfExists(directory.resolve(name));
     unpack(bundled, directory.resolve(FILE));
     RocksDB.loadLibrary(List.of(directory.toAbsolutePath().toString()));
+  }
+
+  /** Whether RocksDB's own loader would find a library there, which it prefers to the jar's. */
+  private static boolean isInstalled(String libraryPath) {
+    return Stream.of(
+            Environment.getSharedLibraryName("rocksdb"),
+            Environment.getJniLibraryName("rocksdb"),
+            Environment.getFallbackJniLibraryName("rocksdb"))
+        .filter(Objects::nonNull)
+        .map(System::mapLibraryName)
+        .anyMatch(
+            name ->
+                Stream.of(libraryPath.split(File.pathSeparator, -1))
+                    .anyMatch(directory -> Files.exists(Path.of(directory, name))));
   }
 
   /** Keeps a file that has the jar entry's checksum, since that is far quicker to check. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -14,6 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.RocksDB;
+import org.rocksdb.util.Environment;
 
 class NativeLibraryTest {
 
@@ -57,5 +59,37 @@ class NativeLibraryTest {
         .hasMessageContaining(inTheWay + " must be a directory");
     assertThatThrownBy(() -> NativeLibrary.unpack(ENTRY, inTheWay.resolve("library")))
         .hasMessageContaining(inTheWay + " must be a directory");
+  }
+
+  @Test
+  void aLibraryOnTheLibraryPathIsPreferred() throws Exception {
+    String name = Environment.getJniLibraryFileName("rocksdb");
+    NativeLibrary.unpack(RocksDB.class.getResource("/" + name), directory.resolve(name));
+    Path own = directory.resolve("native");
+
+    Process process =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Djava.library.path=" + directory,
+                "-cp",
+                System.getProperty("java.class.path"),
+                Loading.class.getName(),
+                own.toString())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+    assertThat(process.waitFor()).as(output).isZero();
+    assertThat(own).isEmptyDirectory();
+  }
+
+  /** A JVM reads its library path only when it starts. */
+  static final class Loading {
+    private Loading() {}
+
+    public static void main(String[] arguments) throws IOException {
+      NativeLibrary.load(Path.of(arguments[0]));
+      Runtime.getRuntime().halt(0);
+    }
   }
 }
