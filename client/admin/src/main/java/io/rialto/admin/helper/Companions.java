@@ -64,7 +64,10 @@ public final class Companions {
     if (HelperFile.load(directory).filter(file -> isOf(file.helper(), directory)).isEmpty()) {
       // A helper that is still starting has not written its file.
       String arguments = " cluster helper " + directory;
-      end(ProcessHandle.allProcesses().filter(process -> commandLine(process).endsWith(arguments)));
+      end(
+          ProcessHandle.allProcesses()
+              .filter(process -> commandLine(process).endsWith(arguments))
+              .filter(process -> sees(process, directory)));
     }
     Optional<HelperFile> file = HelperFile.load(directory);
     if (file.isEmpty()) {
@@ -75,6 +78,17 @@ public final class Companions {
             .filter(process -> isOf(process, directory))
             .flatMap(process -> ProcessHandle.of(process).stream()));
     Files.deleteIfExists(directory.resolve(HelperFile.NAME));
+  }
+
+  /** In a container, the same path names another directory. Only Linux lists such processes. */
+  private static boolean sees(ProcessHandle process, Path directory) {
+    try {
+      return !Files.exists(Path.of("/proc/self"))
+          || Files.isSameFile(
+              directory, Path.of("/proc/" + process.pid() + "/root" + directory.toAbsolutePath()));
+    } catch (IOException missingOrForeign) {
+      return false;
+    }
   }
 
   private static void end(Stream<ProcessHandle> processes) throws IOException {

@@ -3,8 +3,10 @@ package io.rialto.admin.cluster.cli;
 import io.rialto.admin.cluster.ClusterException;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -19,11 +21,9 @@ final class StartLock {
 
   /** Holds the lock until the result is closed or this process ends. */
   static Closeable take(Path state, Path cluster) throws IOException {
-    Path file = Files.createDirectories(state).resolve("up.lock");
-    if (!Files.isWritable(file) && Files.exists(file)) {
-      // An earlier start with sudo has left it.
-      Files.delete(file);
-    }
+    // Each user has a file, since one that a start with sudo has left could not be locked.
+    String user = URLEncoder.encode(System.getProperty("user.name"), StandardCharsets.UTF_8);
+    Path file = Files.createDirectories(state).resolve("up-" + user + ".lock");
     long position = Integer.toUnsignedLong(cluster.toFile().getCanonicalPath().hashCode());
     FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
