@@ -187,7 +187,7 @@ final class Invariants {
         if (!node.received.add(node.lastReceived) && !node.durable.holds(node.lastReceived)) {
           trace.reach(RareState.DUPLICATE_OF_UNSYNCED_ENTRY);
         }
-        if (!seesAllDisks) {
+        if (!seesAllDisks && append.getLeaderTerm() >= node.durable.term()) {
           node.unanswered.add(append);
         }
       }
@@ -225,6 +225,8 @@ final class Invariants {
     if (request instanceof AppendEntriesRequestProto append && Messages.isSuccess(reply)) {
       requireDurableTerm(id, append.getLeaderTerm());
       if (append.getEntriesCount() > 0) {
+        // Earlier writes are durable now, also those of requests that a crash left unanswered.
+        node.unanswered.removeIf(earlier -> earlier.getLeaderTerm() < append.getLeaderTerm());
         acknowledges(id, Messages.lastEntry(append), append.getLeaderTerm());
       }
     } else if (request instanceof InstallSnapshotRequestProto install) {

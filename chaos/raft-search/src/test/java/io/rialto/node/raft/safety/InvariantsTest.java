@@ -49,7 +49,9 @@ class InvariantsTest {
   @Test
   void aLateRequestOfADeposedLeaderExcusesNoLoss() {
     third.commitIndex = 6;
-    replicate(third, 0, 6);
+    replicate(first, 0, 5);
+    invariants.request("n1", third.append(4, 5));
+    sync(third, 5);
     invariants.request("n1", second.append(4, 4));
 
     assertThatLosingEntriesIsReported();
