@@ -29,6 +29,7 @@ class LimitsReferenceTest {
   private static final List<String> MODULES =
       List.of(
           "proto",
+          "common/machine",
           "raft-node/runtime",
           "raft-node/trading",
           "raft-node/server",
@@ -45,6 +46,8 @@ class LimitsReferenceTest {
           "Sessions and logins",
           "io.rialto.node.machine.chassis.ChassisLimits",
           "Custom state machines",
+          "io.rialto.machine.plugin.RuleLimits",
+          "Jars",
           "io.rialto.node.plugged.PluggedLimits",
           "Orders, transfers and events",
           "io.rialto.node.machine.trading.MachineLimits",

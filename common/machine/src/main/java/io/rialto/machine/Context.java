@@ -7,7 +7,6 @@ package io.rialto.machine;
  *     Service#rewindTime} agrees
  * @param user for whom a command is, or who is logged in and asks a query; else empty
  * @param isAdministrator whether the caller is one; on an open cluster everybody is
- * @param version of the rows, and so of the rules that count: the log's earlier entries are applied
- *     again by later jars
+ * @param version of the rows: see {@link Service#version}
  */
 public record Context(long timeMillis, String user, boolean isAdministrator, int version) {}

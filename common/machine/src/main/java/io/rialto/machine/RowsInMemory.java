@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
 /**
- * Rows for a machine's unit tests. Unlike a node's they keep what a rejected command has written.
- * One thread.
+ * Plain rows, for a model. Unlike those of a node or of {@link MachineInMemory}, they have no
+ * limits and keep what a rejected command has written. One thread.
  */
 public final class RowsInMemory implements RowWriter {
   private final NavigableMap<ByteString, ByteString> rows =

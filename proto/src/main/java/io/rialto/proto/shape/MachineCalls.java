@@ -72,12 +72,8 @@ public final class MachineCalls {
     if (!TYPE.matcher(call.getType()).matches()) {
       return Optional.of("type " + Shown.of(call.getType()) + " is no name of a message");
     }
-    if (call.getBody().size() > ShapeLimits.CALL_BYTES_MAX) {
-      return Optional.of(
-          "a request of "
-              + call.getBody().size()
-              + " bytes is over the limit of "
-              + ShapeLimits.CALL_BYTES_MAX);
+    if (call.getBody().size() > ShapeLimits.LARGE_CALL_BYTES_MAX) {
+      return checkSize(call, ShapeLimits.LARGE_CALL_BYTES_MAX);
     }
     boolean isWhole =
         call.getSignature().isEmpty()
@@ -90,5 +86,13 @@ public final class MachineCalls {
     return call.getUnknownFields().getSerializedSize() == 0
         ? Optional.empty()
         : Optional.of("the call has fields that are not known");
+  }
+
+  /** The same for the limit of one state machine. */
+  public static Optional<String> checkSize(MachineCall call, int bytesMax) {
+    return call.getBody().size() > bytesMax
+        ? Optional.of(
+            "a request of " + call.getBody().size() + " bytes is over the limit of " + bytesMax)
+        : Optional.empty();
   }
 }

@@ -30,6 +30,9 @@ public final class ShapeLimits {
   /** That request. */
   public static final int CALL_BYTES_MAX = 2_048;
 
+  /** The same for a custom state machine of API level 2. */
+  public static final int LARGE_CALL_BYTES_MAX = 65_536;
+
   /** How much of a bad value an error message shows. */
   static final int SHOWN_LENGTH_MAX = 80;
 

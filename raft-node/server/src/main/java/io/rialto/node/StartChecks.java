@@ -2,6 +2,7 @@ package io.rialto.node;
 
 import io.rialto.node.bootstrap.JoinRecord;
 import io.rialto.node.hosting.HostedMachine;
+import io.rialto.node.hosting.TargetFormat;
 import io.rialto.node.offline.JarAdoption;
 import io.rialto.node.ops.AddressException;
 import io.rialto.node.ops.Advice;
@@ -80,7 +81,9 @@ final class StartChecks {
       return;
     }
     Optional<String> unfit =
-        kind instanceof StartKind.New ? machine.whyUnfitFor(machine.mark()) : Optional.empty();
+        kind instanceof StartKind.New
+            ? machine.whyUnfitFor(machine.mark(), TargetFormat.of(0))
+            : Optional.empty();
     if (unfit.isPresent()) {
       throw new IllegalArgumentException("--machine: " + unfit.get());
     }

@@ -55,8 +55,19 @@ public final class AuditLogReader {
   }
 
   /** The same for the log of a machine that is plugged in. */
-  public long readCalls(InputStream xml, Consumer<AuditedCall> visitor) throws AuditLogException {
-    return walk(xml, this::call, visitor);
+  public long readCalls(
+      InputStream xml, Consumer<AuditedCall> calls, Consumer<AuditedCallback> callbacks)
+      throws AuditLogException {
+    return walk(
+        xml,
+        element -> element.equals("callback") ? callback() : call(element),
+        event -> {
+          if (event instanceof AuditedCallback callback) {
+            callbacks.accept(callback);
+          } else {
+            calls.accept((AuditedCall) event);
+          }
+        });
   }
 
   private <E> long walk(InputStream xml, Function<String, E> ofElement, Consumer<E> visitor)
@@ -247,7 +258,16 @@ public final class AuditLogReader {
         text("username"),
         MachineCall.newBuilder().setType(text("type")).setBody(bytes("request")).build(),
         bytes("reply"),
-        optional("errorMessage"));
+        optional("errorMessage"),
+        optional("reason"));
+  }
+
+  private AuditedCallback callback() {
+    return new AuditedCallback(
+        number("logIndex"),
+        number("timestamp"),
+        text("method"),
+        fields.containsKey("since") ? number("since") : 0);
   }
 
   private ByteString bytes(String field) {

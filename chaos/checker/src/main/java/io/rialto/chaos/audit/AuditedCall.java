@@ -16,4 +16,5 @@ public record AuditedCall(
     String user,
     MachineCall call,
     ByteString reply,
-    String rejection) {}
+    String rejection,
+    String reason) {}

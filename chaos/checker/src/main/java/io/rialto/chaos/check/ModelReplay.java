@@ -6,6 +6,7 @@ import com.google.protobuf.TextFormat;
 import io.rialto.chaos.audit.AuditLogException;
 import io.rialto.chaos.audit.AuditLogReader;
 import io.rialto.chaos.audit.AuditedCall;
+import io.rialto.chaos.audit.AuditedCallback;
 import io.rialto.chaos.audit.Discrepancy.Kind;
 import io.rialto.chaos.audit.Findings;
 import io.rialto.chaos.history.Answer;
@@ -13,6 +14,7 @@ import io.rialto.chaos.history.Call;
 import io.rialto.machine.Context;
 import io.rialto.machine.Model;
 import io.rialto.machine.Rejection;
+import io.rialto.machine.ServiceV2;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.machine.plugin.MachineJar;
 import io.rialto.proto.trading.MachineCall;
@@ -44,9 +46,11 @@ final class ModelReplay implements Replay {
   private final Contract contract;
   private final Model model;
   private final int version;
+  private final boolean isLevel2;
   private final PriorityQueue<Read> unread =
       new PriorityQueue<>(Comparator.comparingLong(read -> read.reply().getLogIndex()));
   private final Set<String> users = new HashSet<>();
+  private long toldIndex;
   private long reads;
   private long events;
 
@@ -56,6 +60,7 @@ final class ModelReplay implements Replay {
     contract = machine.contract();
     model = machine.newModel();
     version = machine.service().version();
+    isLevel2 = machine.service() instanceof ServiceV2;
     for (Operation operation : history.operations) {
       if (operation.call instanceof Call.Query query
           && operation.answer instanceof Answer.OfQuery answer
@@ -67,21 +72,40 @@ final class ModelReplay implements Replay {
 
   @Override
   public void run(InputStream xml) throws AuditLogException {
-    events = new AuditLogReader().readCalls(xml, this::accept);
+    events = new AuditLogReader().readCalls(xml, this::accept, this::callBack);
     compareReadsBefore(Long.MAX_VALUE);
+  }
+
+  private void callBack(AuditedCallback logged) {
+    compareReadsBefore(logged.logIndex());
+    switch (logged.method()) {
+      case "restored" -> model.restored(logged.timeMillis());
+      case "resumed" -> model.resumed(logged.timeMillis(), logged.sinceMillis());
+      case "timePassed" -> timePassed(logged.logIndex(), logged.timeMillis());
+      default -> findings.add(Kind.RULE, 0, "there is no callback " + logged.method());
+    }
+  }
+
+  /** A service of API level 2 may work in bounded steps, so the number of calls matters. */
+  private void timePassed(long logIndex, long timeMillis) {
+    if (!isLevel2 || logIndex > toldIndex) {
+      toldIndex = logIndex;
+      model.timePassed(timeMillis);
+    }
   }
 
   private void accept(AuditedCall logged) {
     compareReadsBefore(logged.logIndex());
     users.add(logged.user());
-    model.timePassed(logged.timeMillis());
+    timePassed(logged.logIndex(), logged.timeMillis());
     Context context = new Context(logged.timeMillis(), logged.user(), true, version);
     difference(
             contract.command(logged.call().getType()),
             logged.call(),
             command -> model.execute(command, context),
             logged.reply(),
-            logged.rejection())
+            logged.rejection(),
+            logged.reason())
         .ifPresent(text -> findings.add(Kind.RULE, logged.number(), text));
     match.accept(
         logged.number(),
@@ -97,6 +121,7 @@ final class ModelReplay implements Replay {
             && reply.getLogIndex() == logged.logIndex()
             && reply.getLogTimeMillis() == logged.timeMillis()
             && reply.getBody().equals(logged.reply())
+            && reply.getReason().equals(logged.reason())
             && (reply.getCode() == ResultCode.OK) == logged.rejection().isEmpty();
     if (!isAsLogged) {
       findings.add(
@@ -113,20 +138,26 @@ final class ModelReplay implements Replay {
     while (!unread.isEmpty() && unread.element().reply().getLogIndex() < logIndex) {
       Read read = unread.remove();
       reads++;
-      model.timePassed(read.reply().getLogTimeMillis());
+      timePassed(read.reply().getLogIndex(), read.reply().getLogTimeMillis());
       difference(
               contract.query(read.call().getType()),
               read.call(),
               model::query,
               read.reply().getBody(),
-              read.reply().getMessage())
+              read.reply().getMessage(),
+              read.reply().getReason())
           .ifPresent(text -> findings.add(Kind.READ, 0, text + ": " + read.operation().describe()));
     }
   }
 
   /** In words; empty if the model says the same as the nodes did. */
   private static Optional<String> difference(
-      Contract.Method method, MachineCall call, Rule rule, ByteString reply, String rejection) {
+      Contract.Method method,
+      MachineCall call,
+      Rule rule,
+      ByteString reply,
+      String rejection,
+      String reason) {
     Message request = method.parseRequest(call.getBody());
     Optional<Message> answered =
         rejection.isEmpty() ? Optional.of(method.parseReply(reply)) : Optional.empty();
@@ -139,9 +170,10 @@ final class ModelReplay implements Replay {
               : Optional.of("answers " + shown(expected));
     } catch (Rejection expected) {
       otherwise =
-          isByRule(rejection)
+          isByRule(rejection) && (expected.reason().isEmpty() || expected.reason().equals(reason))
               ? Optional.empty()
-              : Optional.of("rejects it: " + expected.getMessage());
+              : Optional.of(
+                  "rejects it: " + (expected.reason() + " " + expected.getMessage()).strip());
     }
     return otherwise.map(
         words ->

@@ -16,7 +16,7 @@ public final class MachineChoice {
       converter = Loader.class,
       description =
           "A custom state machine to use instead of trading: the path of its jar, or"
-              + " bookstore.")
+              + " bookstore or locks.")
   private MachineJar jar;
 
   /** Empty if none was named. */

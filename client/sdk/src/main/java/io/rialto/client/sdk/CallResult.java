@@ -4,7 +4,7 @@ import io.rialto.proto.trading.Reply;
 import java.util.Optional;
 
 /**
- * How a call of {@link TradingClient} ended.
+ * How a call of {@link TradingClient}, or {@link RialtoClient#call}, ended.
  *
  * @param reply its code, reason and message, and whether it is a duplicate
  * @param body present if the call is done, and for a rejection that concerns an order, a transfer

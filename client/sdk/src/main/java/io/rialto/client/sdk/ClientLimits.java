@@ -40,8 +40,8 @@ final class ClientLimits {
   /** How often a client asks who the cluster's members are. */
   static final long MEMBERS_ASKED_MILLIS = 5_000;
 
-  /** A larger request is rejected unsent; no valid one comes near this. */
-  static final int REQUEST_BYTES_MAX = 64 * 1024;
+  /** A larger request is rejected unsent; no valid one reaches this. */
+  static final int REQUEST_BYTES_MAX = 66 * 1024;
 
   /** A request id is sent for this long after it may have been applied; nodes keep it 10 min. */
   static final long REQUEST_RETRY_MILLIS_MAX = 9 * 60_000;
@@ -58,7 +58,7 @@ final class ClientLimits {
   /** How often a whole ranking is begun, if nodes lose it before its last page. */
   static final int RANKING_ATTEMPTS_MAX = 5;
 
-  /** How long a node holds a request for events while there are none (calls.proto). */
+  /** How long a node holds a long poll, for events or for a change of rows. */
   static final int EVENT_WAIT_MILLIS_MAX = 3_000;
 
   /** Requests of unknown outcome whose retry window a client remembers. */

@@ -135,6 +135,13 @@ public final class GatewayClient implements AutoCloseable {
         token, TradingGrpc.getQueryMethod(), read::request, read::answered, Readings::queryReply);
   }
 
+  /** See {@link RialtoClient#query(Message, Consistency, Duration)}. */
+  public CompletableFuture<QueryReply> query(
+      String token, Message query, Consistency consistency, Duration wait) {
+    QueryRead read = new QueryRead(MachineCalls.of(query), consistency, seenLog);
+    return new WaitingQuery(new Wires(wires, token), options, read, wait, resultThread).start();
+  }
+
   /** Whose token it is; empty if it is nobody's, or if no node tells by the deadline. */
   public CompletableFuture<String> userOf(String token) {
     return whoAmI(token, WhoAmIReply::getUser);

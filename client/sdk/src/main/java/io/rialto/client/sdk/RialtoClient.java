@@ -1,6 +1,7 @@
 package io.rialto.client.sdk;
 
 import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.RewindTimeReply;
 import io.rialto.proto.cluster.ScrubReply;
@@ -13,6 +14,8 @@ import io.rialto.proto.trading.DumpLogRequest;
 import io.rialto.proto.trading.LatestQuote;
 import io.rialto.proto.trading.PriceHistoryRequest;
 import io.rialto.proto.trading.QueryReply;
+import io.rialto.proto.trading.Reply;
+import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummaryReply;
 import io.rialto.proto.trading.TradingGrpc;
 import io.rialto.proto.trading.WatchReply;
@@ -23,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * A connection to a cluster with one session. Thread-safe.
@@ -153,6 +157,31 @@ public final class RialtoClient implements Trader, AutoCloseable {
    */
   public CompletableFuture<QueryReply> query(Message query, Consistency consistency) {
     return sessionless.query(query, consistency);
+  }
+
+  /**
+   * The same, but waits while the state machine says that the query awaits a change, also across a
+   * failover. It takes no thread. Cancelling the future ends the wait with the current poll.
+   *
+   * @param wait after it, the reply has {@code timed_out} and the answer so far. It may be longer
+   *     than the client's deadline, which bounds only the time in which no node answers
+   */
+  public CompletableFuture<QueryReply> query(
+      Message query, Consistency consistency, Duration wait) {
+    return sessionless.query(query, consistency, wait);
+  }
+
+  /**
+   * Executes a command of a custom state machine as {@link #execute} does, and parses its reply.
+   */
+  public <T> CallResult<T> call(String user, Message request, Parser<T> replyParser) {
+    CommandResult result = execute(Commands.call(user, request));
+    // The outcome in a session that has ended can be unknown, although the code is a rejection's.
+    Reply reply =
+        result.kind() == CommandResult.Kind.UNKNOWN
+            ? result.reply().toBuilder().setCode(ResultCode.UNKNOWN_OUTCOME).build()
+            : result.reply();
+    return TradingClient.read(reply, replyParser, Function.identity());
   }
 
   /**

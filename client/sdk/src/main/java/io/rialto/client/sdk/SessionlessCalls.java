@@ -92,4 +92,9 @@ final class SessionlessCalls {
         ending -> future.deliver(Readings.queryReply(ending)));
     return future;
   }
+
+  CompletableFuture<QueryReply> query(Message query, Consistency consistency, Duration wait) {
+    QueryRead read = new QueryRead(MachineCalls.of(query), consistency, seenLog);
+    return new WaitingQuery(wires, options, read, wait, resultThread).start();
+  }
 }

@@ -1,6 +1,7 @@
 package io.rialto.client.sdk;
 
 import io.rialto.proto.shape.CommandShape;
+import io.rialto.proto.shape.ShapeLimits;
 import io.rialto.proto.shape.SymbolRules;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.ResultCode;
@@ -66,8 +67,9 @@ final class Submissions {
     try {
       permit =
           resultThread.isCurrent()
-              ? inFlight.tryAcquire()
-              : inFlight.tryAcquire(options.deadlineNanos(), TimeUnit.NANOSECONDS);
+              ? inFlight.tryAcquire(permitsOf(command))
+              : inFlight.tryAcquire(
+                  permitsOf(command), options.deadlineNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       return refused(
@@ -93,6 +95,12 @@ final class Submissions {
       refuseInbox("the client is closed");
     }
     return pending;
+  }
+
+  /** One for each 2 KB, so that the limit of commands in flight also bounds their bytes. */
+  private int permitsOf(Command command) {
+    int permits = 1 + (command.getCall().getBody().size() - 1) / ShapeLimits.CALL_BYTES_MAX;
+    return Math.min(permits, options.commandsInFlightMax());
   }
 
   private PendingCommand refused(
@@ -141,7 +149,7 @@ final class Submissions {
   void refuseInbox(String reason) {
     for (PendingCommand left : inbox.take()) {
       if (left.holdsPermit) {
-        inFlight.release();
+        inFlight.release(permitsOf(left.command));
       }
       left.future.deliver(
           Readings.notSent(CommandResult.Kind.RETRY, ResultCode.UNAVAILABLE, reason));
@@ -159,7 +167,9 @@ final class Submissions {
   /** On the loop. */
   private void ended(PendingCommand command, CommandResult result) {
     if (command.holdsPermit) {
-      command.future.deliver(result, freePermit);
+      int permits = permitsOf(command.command);
+      command.future.deliver(
+          result, permits == 1 ? freePermit : () -> permitsToRelease.addAndGet(permits));
     } else {
       command.future.deliver(result);
     }

@@ -341,14 +341,14 @@ public final class TradingClient {
         .build();
   }
 
-  private static <R, T> CallResult<T> read(Reply reply, Parser<R> parser, Function<R, T> part) {
+  static <R, T> CallResult<T> read(Reply reply, Parser<R> parser, Function<R, T> part) {
     if (reply.getCode() != ResultCode.OK && reply.getBody().isEmpty()) {
       return new CallResult<>(reply, Optional.empty());
     }
     try {
       return new CallResult<>(reply, Optional.of(part.apply(parser.parseFrom(reply.getBody()))));
     } catch (InvalidProtocolBufferException malformed) {
-      throw new UncheckedIOException("the node's reply does not follow calls.proto", malformed);
+      throw new UncheckedIOException("the node's reply does not follow the schema", malformed);
     }
   }
 }

@@ -2,6 +2,7 @@ package io.rialto.machine.plugin;
 
 import io.rialto.machine.Model;
 import io.rialto.machine.Service;
+import io.rialto.machine.ServiceV2;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.URL;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.function.Predicate;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
@@ -26,12 +28,72 @@ public final class MachineJar {
   private final Service service;
   private final Contract contract;
 
-  private MachineJar(Path path) throws IOException {
+  private MachineJar(Path path, ClassLoader classes) {
     this.path = path;
-    this.classes =
-        new URLClassLoader(new URL[] {path.toUri().toURL()}, Service.class.getClassLoader());
-    this.service = one(Service.class);
+    this.classes = classes;
+    this.service =
+        classes instanceof JarClasses own
+            ? serviceIn(own, path.toString())
+            : ofLevel1(one(Service.class), path.toString());
     this.contract = new Contract(service);
+  }
+
+  /**
+   * A jar of API level 1 keeps the class loader of earlier releases, which prefers Rialto's
+   * libraries, as long as it loads with it.
+   */
+  private static MachineJar open(Path path, boolean isLevel2) throws IOException {
+    if (!isLevel2) {
+      try {
+        return new MachineJar(
+            path,
+            new URLClassLoader(new URL[] {path.toUri().toURL()}, Service.class.getClassLoader()));
+      } catch (IllegalArgumentException | LinkageError e) {
+        if (e instanceof IllegalArgumentException
+            && !(e.getCause() instanceof ServiceConfigurationError)) {
+          throw e;
+        }
+      }
+    }
+    return new MachineJar(path, new JarClasses(Files.readAllBytes(path)));
+  }
+
+  /**
+   * The service of a jar in memory, as a node runs it.
+   *
+   * @param name of the jar, for messages
+   * @throws IllegalArgumentException if the jar does not name one that can be constructed
+   */
+  public static Service serviceOf(byte[] jar, String name) throws IOException {
+    return serviceIn(new JarClasses(jar), name);
+  }
+
+  private static Service serviceIn(JarClasses classes, String name) {
+    if (!classes.names(ServiceV2.class)) {
+      return ofLevel1(only(Service.class, classes, name), name);
+    }
+    if (classes.names(Service.class)) {
+      throw new IllegalArgumentException(
+          name
+              + " names services of two API levels: delete META-INF/services/"
+              + Service.class.getName()
+              + ", and build it with `mvn clean package`");
+    }
+    return ContextLoader.wrap(ServiceV2.class, classes, () -> only(ServiceV2.class, classes, name));
+  }
+
+  private static Service ofLevel1(Service service, String name) {
+    if (service instanceof ServiceV2) {
+      throw new IllegalArgumentException(
+          name
+              + " implements ServiceV2: rename its file in META-INF/services to "
+              + ServiceV2.class.getName());
+    }
+    return service;
+  }
+
+  private static <T> T only(Class<T> type, JarClasses classes, String name) {
+    return single(type, providers(type, classes, name, provider -> true), name);
   }
 
   /**
@@ -58,19 +120,23 @@ public final class MachineJar {
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
-                        "there is no state machine " + named + ": name its jar, or bookstore"));
-    requireJar(path);
+                        "there is no state machine "
+                            + named
+                            + ": name its jar, or bookstore or locks"));
+    boolean isLevel2 = isLevel2(path);
     try {
-      return new MachineJar(path.toAbsolutePath().normalize());
+      return open(path.toAbsolutePath().normalize(), isLevel2);
     } catch (IOException | LinkageError e) {
       throw new IllegalArgumentException(path + " cannot be loaded: " + e, e);
     }
   }
 
-  /** A class loader treats a file that it cannot open as an empty jar. */
-  private static void requireJar(Path path) {
-    try {
-      new ZipFile(path.toFile()).close();
+  /**
+   * Also checks the file, because a class loader treats a file that it cannot open as an empty jar.
+   */
+  private static boolean isLevel2(Path path) {
+    try (ZipFile zip = new ZipFile(path.toFile())) {
+      return zip.getEntry("META-INF/services/" + ServiceV2.class.getName()) != null;
     } catch (ZipException | EOFException e) {
       throw new IllegalArgumentException(
           path + " is not a jar, or only part of one: build or copy it again", e);
@@ -95,7 +161,9 @@ public final class MachineJar {
 
   /** One that has executed nothing; throws {@link IllegalArgumentException} if the jar has none. */
   public Model newModel() {
-    return one(Model.class);
+    return service instanceof ServiceV2
+        ? ContextLoader.wrap(Model.class, classes, () -> one(Model.class))
+        : one(Model.class);
   }
 
   /** Programs that come with the machine, to be run as verbs. */
@@ -104,10 +172,13 @@ public final class MachineJar {
   }
 
   private <T> T one(Class<T> type) {
-    List<T> found = all(type);
+    return single(type, all(type), path.toString());
+  }
+
+  private static <T> T single(Class<T> type, List<T> found, String name) {
     if (found.size() != 1) {
       throw new IllegalArgumentException(
-          path
+          name
               + " has to name one class in META-INF/services/"
               + type.getName()
               + ", and names "
@@ -117,14 +188,20 @@ public final class MachineJar {
   }
 
   private <T> List<T> all(Class<T> type) {
+    return providers(
+        type, classes, path.toString(), provider -> classes.equals(provider.getClassLoader()));
+  }
+
+  private static <T> List<T> providers(
+      Class<T> type, ClassLoader classes, String name, Predicate<Class<?>> isWanted) {
     try {
       return ServiceLoader.load(type, classes).stream()
-          .filter(provider -> classes.equals(provider.type().getClassLoader()))
+          .filter(provider -> isWanted.test(provider.type()))
           .map(ServiceLoader.Provider::get)
           .toList();
     } catch (ServiceConfigurationError e) {
       throw new IllegalArgumentException(
-          path + ": " + e.getMessage() + (e.getCause() == null ? "" : ": " + e.getCause()), e);
+          name + ": " + e.getMessage() + (e.getCause() == null ? "" : ": " + e.getCause()), e);
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.rialto.node.bootstrap;
 
 import io.grpc.ManagedChannel;
+import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Transport;
@@ -93,6 +94,7 @@ public final class JoinRequester implements AutoCloseable {
                 JoinRequest.newBuilder()
                     .setClusterId(membership.clusterId())
                     .setNewcomer(self)
+                    .setNewestRowForm(Chassis.DEVELOPMENT_FORM)
                     .setAppliedLogIndex(appliedIndex.getAsLong())
                     .build());
     return reply.getHasVote() ? Optional.empty() : Optional.of(LISTENS);

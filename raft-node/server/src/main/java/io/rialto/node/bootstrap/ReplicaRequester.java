@@ -5,6 +5,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.rialto.files.DurableFiles;
+import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Transport;
@@ -57,7 +58,11 @@ public final class ReplicaRequester implements AutoCloseable {
     this.leader = new LeaderQuestions(membership, transport);
     this.isReady = isReady;
     this.removed = removed;
-    request = ReadReplicaRequest.newBuilder().setClusterId(membership.clusterId()).setReplica(self);
+    request =
+        ReadReplicaRequest.newBuilder()
+            .setClusterId(membership.clusterId())
+            .setReplica(self)
+            .setNewestRowForm(Chassis.DEVELOPMENT_FORM);
     if (Files.exists(file)) {
       request.setAdmission(readAdmission());
     }

@@ -38,8 +38,11 @@ public interface HostedMachine extends Blueprint {
     return false;
   }
 
-  /** Why its code cannot be put in force on rows of that version; empty if it can. */
-  default Optional<String> whyUnfitFor(MachineMark rows) {
+  /**
+   * Why its code cannot be put in force on rows of that version and storage format; empty if it
+   * can.
+   */
+  default Optional<String> whyUnfitFor(MachineMark rows, int format) {
     return Optional.empty();
   }
 

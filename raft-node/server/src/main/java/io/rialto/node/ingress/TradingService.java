@@ -278,6 +278,7 @@ final class TradingService extends TradingGrpc.TradingImplBase {
 
   /** Ends all streams; what they have sent so far has been answered. */
   void endStreams() {
+    reads.endWaits();
     watches.close();
     Status stopping = Failures.status(Refusal.unavailable("this node is stopping"));
     List.copyOf(streams)

@@ -114,6 +114,12 @@ public final class Limits {
    */
   public static final int COMMANDS_UNANSWERED_MAX = 65_536;
 
+  /** The unanswered commands above 2 KB on a node, and as much again for queries. */
+  public static final int LARGE_REQUESTS_BYTES_MAX = 33_554_432;
+
+  /** One caller's share of those. */
+  public static final int USER_LARGE_REQUESTS_BYTES_MAX = 16_777_216;
+
   /** Commands of one stream accepted whose reply is not yet sent; then no more are read from it. */
   public static final int STREAM_UNANSWERED_MAX = 8_192;
 
@@ -382,6 +388,18 @@ public final class Limits {
   /** A query that has not returned by then is answered with RULE_FAILED. */
   public static final long QUERY_MILLIS_MAX = 8_000;
 
+  /**
+   * A custom query that has taken so long, with its wait, is also rejected just before its call's
+   * deadline. The SDKs allow 5 s.
+   */
+  public static final long QUERY_MILLIS_SURE = 4_000;
+
+  /** How long a node holds a query that awaits a change. */
+  public static final int QUERY_WAIT_MILLIS_MAX = 3_000;
+
+  /** Woken queries that run or are queued at one time, so that other queries find room. */
+  public static final int QUERIES_WOKEN_MAX = 16;
+
   /** A large ranking is shared for so many times as long as it took to compute. */
   public static final int RANKING_SHARED_TIMES = 4;
 
@@ -483,7 +501,10 @@ public final class Limits {
    */
   public static final int WATCH_AT_ONCE_MAX = 1_000;
 
-  /** Long polls for events that wait on one node; fewer than it takes queries. */
+  /**
+   * Long polls, for events or for a change of rows, that wait on one node; fewer than it takes
+   * queries.
+   */
   public static final int EVENT_POLLS_MAX = 3_072;
 
   /** Those of one user who is no administrator: half of that user's share of queries. */

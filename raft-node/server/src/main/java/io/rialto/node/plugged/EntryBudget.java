@@ -1,5 +1,6 @@
 package io.rialto.node.plugged;
 
+import io.rialto.machine.plugin.RuleLimits;
 import io.rialto.node.machine.chassis.Rows;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -13,7 +14,7 @@ import java.util.Map;
 final class EntryBudget {
 
   private final Map<ByteBuffer, Integer> bytesByKey = new HashMap<>();
-  private long left = PluggedLimits.ENTRY_ROW_BYTES_MAX;
+  private long left = RuleLimits.ENTRY_ROW_BYTES_MAX;
 
   /** Takes room for all of these or for none; a row that changes again counts once. */
   boolean take(List<Rows.Row> changed) {

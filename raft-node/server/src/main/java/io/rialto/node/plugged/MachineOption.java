@@ -13,7 +13,7 @@ public final class MachineOption {
       paramLabel = "JAR",
       description =
           "A custom state machine to use instead of trading: the path of its jar, or"
-              + " bookstore.")
+              + " bookstore or locks.")
   private String named;
 
   /**

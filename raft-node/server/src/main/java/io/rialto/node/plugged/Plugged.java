@@ -5,6 +5,7 @@ import io.rialto.machine.Context;
 import io.rialto.machine.Service;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.machine.plugin.MachineJar;
+import io.rialto.machine.plugin.RuleGuard;
 import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.hosting.Takeovers;
 import io.rialto.node.machine.chassis.Answer;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /**
  * A custom state machine, as a program was configured with it. The configured code runs only on
@@ -93,6 +95,10 @@ public final class Plugged implements HostedMachine {
     return configured.contract();
   }
 
+  public Rules configured() {
+    return configured;
+  }
+
   /** The code that applies entries at the moment. */
   public Rules inForce() {
     return inForce;
@@ -129,7 +135,7 @@ public final class Plugged implements HostedMachine {
   }
 
   @Override
-  public Optional<String> whyUnfitFor(MachineMark rows) {
+  public Optional<String> whyUnfitFor(MachineMark rows, int format) {
     if (mark().version() < rows.version()) {
       return Optional.of("the jar is " + mark() + ", and the rows have version " + rows.version());
     }
@@ -140,7 +146,7 @@ public final class Plugged implements HostedMachine {
     }
     try {
       code.ifPresent(jar -> loaded.computeIfAbsent(jar.digest(), digest -> Rules.of(jar)));
-      return Optional.empty();
+      return configured.whyUnfitFor(format);
     } catch (IllegalArgumentException e) {
       return Optional.of(e.getMessage());
     }
@@ -214,15 +220,28 @@ public final class Plugged implements HostedMachine {
    * Answers a query by a view of the rows; throws {@link IllegalArgumentException} if it is none.
    */
   public Answer query(MachineCall call, Context context, StateReader view) {
+    return query(call, context, view, Optional.empty());
+  }
+
+  /** The same; {@code awaited} is told what the query waits for, unless the rule rejects it. */
+  public Answer query(
+      MachineCall call,
+      Context context,
+      StateReader view,
+      Optional<Consumer<List<String>>> awaited) {
     Rules rules = rulesOf(StoredCode.digestIn(view), view);
+    rules.requireSize(call);
     Contract.Method method = rules.contract().query(call.getType());
     Message query = method.parseRequest(call.getBody());
+    Service service = rules.service();
+    PluggedRows rows = new PluggedRows(view, rules.isLevel2());
+    RuleGuard.Rule rule =
+        () -> {
+          Message reply = service.query(query, context, rows);
+          awaited.ifPresent(told -> told.accept(RuleGuard.awaits(service, query, context, rows)));
+          return reply;
+        };
     return watch.inQuery(
-        method.name(),
-        () ->
-            ServiceCallGuard.ofQuery(
-                method,
-                new PluggedRows(view),
-                rows -> rules.service().query(query, context, rows)));
+        method.name(), () -> ServiceCallGuard.ofQuery(service, method, rows, rule));
   }
 }

@@ -18,9 +18,18 @@ import java.util.function.Consumer;
 public final class PluggedAudit {
   private static final int COMMAND = 1;
   private static final int CHANGED = 2;
+  private static final int CALLBACK = 3;
 
   /** A command that was executed, under its transaction number. */
   public record Executed(long logIndex, PluggedCommand command, Answer answer) {}
+
+  /**
+   * A call of {@code restored}, of {@code resumed}, or of a {@code timePassed} that has changed
+   * rows; from API level 2 on.
+   *
+   * @param sinceMillis the argument of {@code resumed}; else 0
+   */
+  public record Callback(String method, long sinceMillis) {}
 
   private PluggedAudit() {}
 
@@ -32,6 +41,10 @@ public final class PluggedAudit {
     PluggedReply.FORM.write(answer.body(), event);
   }
 
+  static void callback(Step step, String method, long sinceMillis) {
+    step.audit().begin(CALLBACK, step.audit().placeOf(""), 0).text(method).number(sinceMillis);
+  }
+
   static void changed(Step step, byte[] key) {
     step.audit().begin(CHANGED, step.audit().placeOf(""), 0).block(key);
   }
@@ -40,7 +53,10 @@ public final class PluggedAudit {
    * Hands on a block's events, in log order; throws {@link IllegalStateException} if it is damaged.
    */
   public static void read(
-      AuditBlock block, Consumer<Executed> commands, Consumer<String> changedKeys) {
+      AuditBlock block,
+      Consumer<Executed> commands,
+      Consumer<Callback> callbacks,
+      Consumer<String> changedKeys) {
     RowDecoder in = block.events();
     for (long left = block.count(); left > 0; left--) {
       int type = in.byte1();
@@ -49,6 +65,7 @@ public final class PluggedAudit {
       switch (type) {
         case COMMAND -> commands.accept(executed(in, user, number));
         case CHANGED -> changedKeys.accept(in.text());
+        case CALLBACK -> callbacks.accept(new Callback(in.text(), in.number()));
         default -> throw new IllegalStateException("an audit event of unknown type " + type);
       }
     }

@@ -2,8 +2,13 @@ package io.rialto.node.plugged;
 
 import com.google.protobuf.Message;
 import io.rialto.machine.Context;
+import io.rialto.machine.ServiceV2;
 import io.rialto.machine.plugin.Contract;
+import io.rialto.machine.plugin.RuleGuard;
+import io.rialto.machine.plugin.RuleLimits;
 import io.rialto.node.machine.chassis.Answer;
+import io.rialto.node.machine.chassis.Feature;
+import io.rialto.node.machine.chassis.Interruption;
 import io.rialto.node.machine.chassis.KnownUsers;
 import io.rialto.node.machine.chassis.Machine;
 import io.rialto.node.machine.chassis.MachineCommand;
@@ -23,10 +28,11 @@ final class PluggedMachine implements Machine {
   private final Supplier<Rules> inForce;
   private final RuleWatch watch;
   private final Rows state;
-  private final PluggedRows rows;
+  private PluggedRows rows;
   private Rules rules;
   private Step step;
   private EntryBudget room;
+  private long changedIndex;
 
   /**
    * Starts with the code that is in force.
@@ -36,14 +42,14 @@ final class PluggedMachine implements Machine {
   PluggedMachine(Supplier<Rules> inForce, RuleWatch watch, Rows state) {
     this.inForce = inForce;
     this.watch = watch;
-    this.rules = inForce.get();
     this.state = state;
-    this.rows = new PluggedRows(state);
+    codeChanged();
   }
 
   @Override
   public void codeChanged() {
     rules = inForce.get();
+    rows = new PluggedRows(state, rules.isLevel2());
   }
 
   @Override
@@ -71,21 +77,68 @@ final class PluggedMachine implements Machine {
   }
 
   @Override
-  public void timePassed(Step now) {
+  public void resume(Step now, Interruption interruption) {
+    if (!(rules.service() instanceof ServiceV2 service)) {
+      return;
+    }
     step = now;
-    room = new EntryBudget();
-    run("timePassed", () -> rules.service().timePassed(ownContext(step.version()), rows));
+    Context context = ownContext(step.version());
+    long sinceMillis = interruption.sinceMillis();
+    if (interruption.isRestored()) {
+      PluggedAudit.callback(step, "restored", 0);
+      run("restored", () -> service.restored(context, rows));
+    }
+    if (context.timeMillis() - sinceMillis > RuleLimits.ENTRY_GAP_MILLIS_MAX) {
+      PluggedAudit.callback(step, "resumed", sinceMillis);
+      run("resumed", () -> service.resumed(context, sinceMillis, rows));
+    }
   }
 
-  private void run(String name, Runnable rule) {
-    keep(
+  @Override
+  public void timePassed(Step now) {
+    if (rules.isLevel2() && !state.has(Feature.API_LEVEL_2)) {
+      // In storage format 5 the configured jar runs, which no upgrade has checked.
+      throw new IllegalStateException(rules.whyUnfitFor(0).orElseThrow());
+    }
+    step = now;
+    room = new EntryBudget();
+    boolean hasChanged =
+        run("timePassed", () -> rules.service().timePassed(ownContext(step.version()), rows));
+    if (hasChanged && rules.isLevel2()) {
+      PluggedAudit.callback(step, "timePassed", 0);
+    }
+  }
+
+  @Override
+  public long nextDueMillis() {
+    if (!(rules.service() instanceof ServiceV2 service)) {
+      return Long.MAX_VALUE;
+    }
+    long index = step.moment().index();
+    long dueMillis =
+        watch.inEntry(
+            index,
+            "nextDueMillis",
+            () ->
+                RuleGuard.nextDueMillis(
+                    service, ownContext(step.version()), rows, changedIndex == index));
+    // Drops what it has written through a cast.
+    rows.take();
+    return dueMillis;
+  }
+
+  /** Returns whether the rule has changed rows. */
+  private boolean run(String name, Runnable rule) {
+    List<Rows.Row> changed =
         watch.inEntry(
             step.moment().index(),
             name,
             () -> {
               rule.run();
               return rows.take();
-            }));
+            });
+    keep(changed);
+    return !changed.isEmpty();
   }
 
   private Context ownContext(int version) {
@@ -98,13 +151,7 @@ final class PluggedMachine implements Machine {
     Answer answer = decide(command, caller);
     List<Rows.Row> changed = rows.take();
     if (!answer.isRejected() && !room.take(changed)) {
-      answer =
-          Answer.rejected(
-              Outcome.RULE_FAILED,
-              Contract.FAILURE
-                  + "the rows that one log entry changes are over the limit of "
-                  + PluggedLimits.ENTRY_ROW_BYTES_MAX
-                  + " bytes");
+      answer = ServiceCallGuard.rejected(RuleGuard.entryFull(rules.service()));
     }
     PluggedAudit.command(step, number, command, answer);
     if (!answer.isRejected()) {
@@ -153,10 +200,10 @@ final class PluggedMachine implements Machine {
         method.name(),
         () ->
             ServiceCallGuard.of(
+                rules.service(),
                 method,
-                PluggedLimits.REPLY_BYTES_MAX,
                 rows,
-                own -> rules.service().execute(request, context, own)));
+                () -> rules.service().execute(request, context, rows)));
   }
 
   private long newestFactMillis(MachineCall call) {
@@ -181,6 +228,7 @@ final class PluggedMachine implements Machine {
         state.put(row.table(), row.key(), row.value());
       }
       PluggedAudit.changed(step, row.key());
+      changedIndex = step.moment().index();
     }
   }
 }

@@ -5,6 +5,8 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import io.rialto.machine.Messages;
 import io.rialto.machine.RowWriter;
+import io.rialto.machine.plugin.RuleGuard;
+import io.rialto.machine.plugin.RuleLimits;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.rows.RowEncoder;
 import io.rialto.node.machine.rows.StateReader;
@@ -25,9 +27,15 @@ public final class PluggedRows implements RowWriter {
   private static final int BEHIND = 0xFF;
 
   private final Rows rows;
+  private final boolean isLevel2;
   private RuntimeException storeFailure;
 
   public PluggedRows(StateReader state) {
+    this(state, false);
+  }
+
+  PluggedRows(StateReader state, boolean isLevel2) {
+    this.isLevel2 = isLevel2;
     this.rows = new Rows(state);
   }
 
@@ -43,12 +51,15 @@ public final class PluggedRows implements RowWriter {
 
   /** Visits rows as they are stored, until the visitor returns false. */
   public void scanBytes(String prefix, BiPredicate<String, ByteString> visitor) {
-    RowEncoder from = new RowEncoder().rawText(prefix);
+    scanBytes(prefix, prefix, visitor);
+  }
+
+  private void scanBytes(String prefix, String first, BiPredicate<String, ByteString> visitor) {
     try {
       rows.scan(
           Table.PLUGGED,
-          from.toBytes(),
-          from.byte1(BEHIND).toBytes(),
+          new RowEncoder().rawText(first).toBytes(),
+          new RowEncoder().rawText(prefix).byte1(BEHIND).toBytes(),
           (key, value) ->
               visitor.test(new String(key, StandardCharsets.UTF_8), ByteString.copyFrom(value)));
     } catch (StoreException e) {
@@ -67,22 +78,25 @@ public final class PluggedRows implements RowWriter {
   }
 
   @Override
+  public <T> void scanFrom(
+      String prefix, String from, Parser<T> parser, BiPredicate<String, T> visitor) {
+    RuleGuard.scanStart(isLevel2, prefix, from)
+        .ifPresent(
+            first ->
+                scanBytes(
+                    prefix, first, (key, row) -> visitor.test(key, Messages.parse(parser, row))));
+  }
+
+  @Override
   public void put(String key, Message row) {
-    requireWithin(row.getSerializedSize(), PluggedLimits.ROW_BYTES_MAX, "bytes in a row");
-    requireWithin(key.length(), PluggedLimits.KEY_LENGTH_MAX, "characters in a key");
+    RuleGuard.checkPut(isLevel2, key, row);
     rows.put(Table.PLUGGED, key.getBytes(StandardCharsets.UTF_8), row.toByteArray());
   }
 
   @Override
   public void delete(String key) {
-    if (key.length() <= PluggedLimits.KEY_LENGTH_MAX) {
+    if (key.length() <= RuleLimits.KEY_LENGTH_MAX) {
       rows.delete(Table.PLUGGED, key.getBytes(StandardCharsets.UTF_8));
-    }
-  }
-
-  private static void requireWithin(int count, int most, String what) {
-    if (count > most) {
-      throw new IllegalArgumentException(count + " " + what + " are over the limit of " + most);
     }
   }
 

@@ -1,13 +1,19 @@
 package io.rialto.node.plugged;
 
+import com.google.protobuf.Message;
 import io.rialto.machine.Service;
+import io.rialto.machine.ServiceV2;
 import io.rialto.machine.plugin.Contract;
+import io.rialto.machine.plugin.MachineJar;
+import io.rialto.machine.plugin.RuleLimits;
+import io.rialto.node.hosting.TargetFormat;
 import io.rialto.node.machine.chassis.Code;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.MachineMark;
+import io.rialto.proto.shape.MachineCalls;
+import io.rialto.proto.trading.MachineCall;
 import java.io.IOException;
-import java.util.List;
-import java.util.ServiceConfigurationError;
-import java.util.ServiceLoader;
+import java.util.Optional;
 
 /** The loaded code of one jar. Any thread. */
 public record Rules(Service service, Contract contract) {
@@ -20,16 +26,37 @@ public record Rules(Service service, Contract contract) {
   /** Throws {@link IllegalArgumentException} if the jar cannot be used; says why. */
   static Rules of(Code jar) {
     try {
-      List<ServiceLoader.Provider<Service>> named =
-          ServiceLoader.load(Service.class, new JarClasses(jar.bytes())).stream().toList();
-      if (named.size() != 1) {
-        throw new IllegalArgumentException(
-            "jar " + jar + " has to name one state machine, and names " + named.size());
-      }
-      return new Rules(named.get(0).get());
-    } catch (IOException | LinkageError | ServiceConfigurationError e) {
+      return new Rules(MachineJar.serviceOf(jar.bytes(), "jar " + jar));
+    } catch (IOException | LinkageError e) {
       throw new IllegalArgumentException("jar " + jar + " cannot be loaded on its own: " + e, e);
     }
+  }
+
+  boolean isLevel2() {
+    return service instanceof ServiceV2;
+  }
+
+  /** Throws {@link IllegalArgumentException} unless this code takes the call as a command. */
+  public Message parseCommand(MachineCall call) {
+    requireSize(call);
+    return contract.command(call.getType()).parseKnownRequest(call.getBody());
+  }
+
+  void requireSize(MachineCall call) {
+    Optional<String> fault = MachineCalls.checkSize(call, RuleLimits.requestBytesMax(service));
+    if (fault.isPresent()) {
+      throw new IllegalArgumentException(fault.get());
+    }
+  }
+
+  /** Why this code cannot run in a storage format; empty if it can. */
+  Optional<String> whyUnfitFor(int format) {
+    return isLevel2() && !Feature.API_LEVEL_2.isIn(format)
+        ? Optional.of(
+            "a jar of API level 2 needs storage format 8, which a cluster gets only when it is created or upgraded with "
+                + TargetFormat.VARIABLE
+                + "=8 on every node (docs/reference/machines.md)")
+        : Optional.empty();
   }
 
   /** The state machine's name, and the newest version that this code can write. */

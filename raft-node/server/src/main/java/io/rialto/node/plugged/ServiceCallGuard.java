@@ -1,9 +1,13 @@
 package io.rialto.node.plugged;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.rialto.machine.Rejection;
+import io.rialto.machine.Service;
 import io.rialto.machine.plugin.Contract;
+import io.rialto.machine.plugin.RuleGuard;
 import io.rialto.node.machine.chassis.Answer;
+import io.rialto.node.machine.chassis.Body;
 import io.rialto.node.machine.chassis.Outcome;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,21 +20,15 @@ import org.slf4j.LoggerFactory;
 final class ServiceCallGuard {
   private static final Logger LOG = LoggerFactory.getLogger(ServiceCallGuard.class);
 
-  /** A service at work on one request. */
-  interface Rule {
-    Message apply(PluggedRows rows) throws Rejection;
-  }
-
   private ServiceCallGuard() {}
 
   /** Throws only what the store has thrown, whatever the service made of that. */
-  static Answer of(Contract.Method method, int replyBytesMax, PluggedRows rows, Rule rule) {
+  static Answer of(Service service, Contract.Method method, PluggedRows rows, RuleGuard.Rule rule) {
     try {
-      return done(method, rule.apply(rows), replyBytesMax);
+      Message reply = RuleGuard.call(service, method, rule, bug -> log(method, bug));
+      return Answer.done(new PluggedReply(reply.toByteString()));
     } catch (Rejection rejection) {
-      return rejected(rejection.getMessage());
-    } catch (RuntimeException bug) {
-      return failed(method, bug);
+      return rejected(rejection);
     } finally {
       rows.requireSound();
     }
@@ -40,40 +38,25 @@ final class ServiceCallGuard {
    * Also rejects on an {@link Error}. In a command that halts the node, because stack and heap
    * differ between nodes; a query changes nothing, so no other node has to agree.
    */
-  static Answer ofQuery(Contract.Method method, PluggedRows rows, Rule rule) {
+  static Answer ofQuery(
+      Service service, Contract.Method method, PluggedRows rows, RuleGuard.Rule rule) {
     try {
-      return of(method, PluggedLimits.QUERY_REPLY_BYTES_MAX, rows, rule);
+      return of(service, method, rows, rule);
     } catch (Error bug) {
-      return failed(method, bug);
+      log(method, bug);
+      return rejected(RuleGuard.failure(service, bug));
     }
   }
 
-  private static Answer failed(Contract.Method method, Throwable bug) {
+  private static void log(Contract.Method method, Throwable bug) {
     LOG.warn("the state machine failed at {}", method.name(), bug);
-    // Its message depends on the JVM.
-    return rejected(Contract.FAILURE + bug.getClass().getName() + "; the node's log says where");
   }
 
-  private static Answer done(Contract.Method method, Message reply, int bytesMax) {
-    if (!method.reply().getClass().isInstance(reply)) {
-      return rejected(
-          Contract.FAILURE
-              + "its reply is no "
-              + method.reply().getDescriptorForType().getFullName());
-    }
-    return reply.getSerializedSize() > bytesMax
-        ? rejected(
-            Contract.FAILURE
-                + "a reply of "
-                + reply.getSerializedSize()
-                + " bytes is over the limit of "
-                + bytesMax)
-        : Answer.done(new PluggedReply(reply.toByteString()));
-  }
-
-  private static Answer rejected(String why) {
-    return Answer.rejected(
-        Outcome.RULE_FAILED,
-        why.substring(0, Math.min(why.length(), PluggedLimits.REJECTION_LENGTH_MAX)));
+  static Answer rejected(Rejection rejection) {
+    Body reason =
+        rejection.reason().isEmpty()
+            ? Body.NONE
+            : new PluggedReply(ByteString.copyFromUtf8(rejection.reason()));
+    return Answer.rejected(Outcome.RULE_FAILED, rejection.getMessage(), reason);
   }
 }

@@ -20,6 +20,7 @@ final class Answers {
   private final Attempts attempts = new Attempts();
   private final AtomicInteger owed = new AtomicInteger();
   private final Map<String, Integer> owedByCaller = new ConcurrentHashMap<>();
+  private final LargeRequests large = new LargeRequests();
   private final AnswerFigures figures = new AnswerFigures();
 
   Answers(Consumer<List<Runnable>> responder, ExternalInput input) {
@@ -30,15 +31,22 @@ final class Answers {
   /**
    * Takes the debt on. A user who is owed little is served however much others are. Any thread.
    *
-   * @param sure whether the operations are of one who asks for little, and taken in any case
+   * @param sure whether the operations are of one who asks for little, and taken unless they are
+   *     large
    * @return false if that is more than may be owed; then the operations are to be sent back
    */
   boolean owe(List<Waiting> operations, boolean sure) {
-    operations.forEach(operation -> attempts.begin(operation.attempt()));
+    boolean fits = true;
+    for (Waiting operation : operations) {
+      attempts.begin(operation.attempt());
+      fits &=
+          !operation.mayBeLarge() || large.add(operation.caller(), operation.command().getCall());
+    }
     int owedToCaller = countByCaller(operations, 1);
-    return owed.addAndGet(operations.size()) <= Limits.COMMANDS_UNANSWERED_MAX
-        || sure
-        || owedToCaller <= Limits.STREAM_UNANSWERED_SURE;
+    return (owed.addAndGet(operations.size()) <= Limits.COMMANDS_UNANSWERED_MAX
+            || sure
+            || owedToCaller <= Limits.STREAM_UNANSWERED_SURE)
+        && fits;
   }
 
   /** Adds or subtracts the operations, a caller's run at once; returns the last caller's count. */
@@ -123,6 +131,11 @@ final class Answers {
   private void deliver(List<Waiting> operations, List<Runnable> answers) {
     owed.addAndGet(-answers.size());
     countByCaller(operations, -1);
+    for (Waiting operation : operations) {
+      if (operation.mayBeLarge()) {
+        large.remove(operation.caller(), operation.command().getCall());
+      }
+    }
     if (!answers.isEmpty()) {
       answers.add(() -> figures.answered(operations));
       responder.accept(answers);

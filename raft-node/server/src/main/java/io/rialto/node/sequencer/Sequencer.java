@@ -1,5 +1,6 @@
 package io.rialto.node.sequencer;
 
+import io.rialto.machine.plugin.RuleLimits;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.ops.Limits;
@@ -65,6 +66,9 @@ public final class Sequencer implements AutoCloseable {
   /** What is due is more than one entry may end: the next one must not wait for a tick. */
   private volatile boolean moreIsDue;
 
+  /** The log time at which the state machine wants an entry. */
+  private volatile long nextDueMillis = Long.MAX_VALUE;
+
   private volatile long operationsApplied;
   private long operationsSeen;
 
@@ -107,6 +111,7 @@ public final class Sequencer implements AutoCloseable {
           assembly.applied(result);
           answers.termApplied(result.term());
           moreIsDue = result.moreIsDue();
+          nextDueMillis = result.nextDueMillis();
         });
     machine.onLeadershipChange(ignored -> loop.execute(this::lookAtLeadership));
     loop.execute(this::lookAtLeadership);
@@ -128,7 +133,9 @@ public final class Sequencer implements AutoCloseable {
   public void accept(List<Waiting> operations, boolean sure) {
     if (!answers.owe(operations, sure)) {
       Refusal refusal =
-          Refusal.overloaded(Limits.COMMANDS_UNANSWERED_MAX + " commands wait on this node");
+          Refusal.overloaded(
+              Limits.COMMANDS_UNANSWERED_MAX
+                  + " commands wait on this node, or too many large ones");
       loop.execute(() -> answers.sendBack(operations, refusal, refusal));
     } else {
       loop.execute(() -> enqueue(operations));
@@ -272,7 +279,21 @@ public final class Sequencer implements AutoCloseable {
   /** Until the next entry may be due, at most. */
   private long waitMillis() {
     long holdMillis = TimeUnit.NANOSECONDS.toMillis(holdNanos());
-    return holdMillis > 0 ? holdMillis + 1 : Limits.TICK_MILLIS / 4;
+    return holdMillis > 0
+        ? holdMillis + 1
+        : Math.max(1, Math.min(Limits.TICK_MILLIS / 4, millisUntilDue()));
+  }
+
+  /** Until the entry that the state machine has asked for. An entry in flight will ask again. */
+  private long millisUntilDue() {
+    long dueMillis = nextDueMillis;
+    if (dueMillis == Long.MAX_VALUE || !inFlight.isEmpty() || !takesCommands()) {
+      return Long.MAX_VALUE;
+    }
+    long pausedMillis = TimeUnit.NANOSECONDS.toMillis(clock.nanos() - lastSubmitNanos);
+    return Math.max(
+        RuleLimits.DUE_PAUSE_MILLIS_MIN - pausedMillis,
+        dueMillis - assembly.logTimeAt(stamps.millis()));
   }
 
   /** For how long no entry is submitted, because a follower is behind. */
@@ -405,7 +426,10 @@ public final class Sequencer implements AutoCloseable {
 
   private boolean tickDue() {
     return inFlight.isEmpty()
-        && (moreIsDue || rewind.isRequested() || clock.nanos() - lastSubmitNanos >= TICK_NANOS);
+        && (moreIsDue
+            || millisUntilDue() <= 0
+            || rewind.isRequested()
+            || clock.nanos() - lastSubmitNanos >= TICK_NANOS);
   }
 
   private EntryBuilder assemble() {

@@ -2,6 +2,7 @@ package io.rialto.node.sequencer;
 
 import io.rialto.node.ops.Limits;
 import io.rialto.proto.log.LoggedOperation;
+import io.rialto.proto.shape.ShapeLimits;
 import io.rialto.proto.trading.Command;
 
 /**
@@ -79,6 +80,11 @@ public record Waiting(
   /** An operation that has just been received. */
   static Waiting of(LoggedOperation operation, Attempt attempt, ReplyTo replyTo) {
     return of(operation, attempt, replyTo, System.nanoTime());
+  }
+
+  /** Whether it may be one of the {@link LargeRequests}. */
+  boolean mayBeLarge() {
+    return bytes > ShapeLimits.CALL_BYTES_MAX && command != null;
   }
 
   /** The session, or 0 for an operation outside any. */

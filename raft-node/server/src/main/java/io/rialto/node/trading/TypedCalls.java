@@ -19,6 +19,8 @@ import io.rialto.node.sequencer.RefusedException;
 import io.rialto.node.sequencer.Replies;
 import io.rialto.proto.calls.ListEventsRequest;
 import io.rialto.proto.shape.CommandShape;
+import io.rialto.proto.shape.MachineCalls;
+import io.rialto.proto.shape.ShapeLimits;
 import io.rialto.proto.trading.MachineCall;
 import io.rialto.proto.trading.QueryReply;
 import java.util.Optional;
@@ -103,6 +105,10 @@ record TypedCalls(
   }
 
   private static <Q extends Message> Q parse(DeclaredCall<Q> declared, MachineCall call) {
+    Optional<String> fault = MachineCalls.checkSize(call, ShapeLimits.CALL_BYTES_MAX);
+    if (fault.isPresent()) {
+      throw new IllegalArgumentException(fault.get());
+    }
     if (!call.getSignature().isEmpty()) {
       throw new IllegalArgumentException(call.getType() + " takes no signature");
     }

@@ -3,6 +3,7 @@ package io.rialto.node.plugged;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rialto.machine.plugin.RuleLimits;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Entry;
@@ -95,7 +96,7 @@ class PluggedMachineTest {
   @Tag("P7")
   @Test
   void anEntryChangesNoMoreThanFitsIntoMemory() {
-    int fitting = PluggedLimits.ENTRY_ROW_BYTES_MAX / 250_100;
+    int fitting = RuleLimits.ENTRY_ROW_BYTES_MAX / 250_100;
     Operation[] posters =
         IntStream.concat(IntStream.rangeClosed(0, fitting), IntStream.of(0))
             .mapToObj(i -> pin("", Board.note("poster" + i)))
@@ -113,7 +114,7 @@ class PluggedMachineTest {
   @Test
   void aKeyThatIsTooLongHasNoRowToDelete() {
     PluggedRows rows = new PluggedRows(state);
-    rows.delete("k".repeat(PluggedLimits.KEY_LENGTH_MAX + 1));
+    rows.delete("k".repeat(RuleLimits.KEY_LENGTH_MAX + 1));
     assertThat(rows.take()).isEmpty();
   }
 

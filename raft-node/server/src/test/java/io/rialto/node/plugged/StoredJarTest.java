@@ -103,7 +103,8 @@ class StoredJarTest {
   void aJarOverTheLimitIsNotPutInForce() {
     Plugged large =
         Plugged.of(new Code(Arrays.copyOf(FIRST.bytes(), PluggedLimits.JAR_BYTES_MAX + 1)));
-    assertThat(large.whyUnfitFor(large.mark()).orElseThrow()).contains("over the limit");
+    assertThat(large.whyUnfitFor(large.mark(), Chassis.NEWEST_FORM).orElseThrow())
+        .contains("over the limit");
   }
 
   @Test

@@ -94,7 +94,8 @@ class FixtureCoverageTest {
       }
     }
     assertThat(unwritten)
-        .containsExactlyInAnyOrder("UPGRADE_TO_SECOND", "UPGRADE", "SLOTTED", "MACHINE", "CODE");
+        .containsExactlyInAnyOrder(
+            "UPGRADE_TO_SECOND", "UPGRADE", "SLOTTED", "MACHINE", "CODE", "INTERRUPTION");
   }
 
   @Test

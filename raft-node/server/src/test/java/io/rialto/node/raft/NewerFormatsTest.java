@@ -59,7 +59,7 @@ class NewerFormatsTest {
     }
     assertRefused(
         "STORE the state cannot be opened: found storage format 9,"
-            + " and the newest that this version supports is 7");
+            + " and the newest that this version supports is 8");
   }
 
   @Test

@@ -15,7 +15,8 @@ class PriceBoardTest {
     PriceBoard board = new PriceBoard();
     board.know(Map.of("VALID", NOW - 60_000, "EXPIRED", NOW - 120_000, "OLD", NOW - 120_001));
     board.applied(
-        new EntryResult(1, 1, NOW, new byte[32], List.of(), List.of(), 7, 6, 1, false, null));
+        new EntryResult(
+            1, 1, NOW, new byte[32], List.of(), List.of(), 7, 6, 1, false, Long.MAX_VALUE, null));
 
     assertThat(board.valid("VALID", NOW)).isTrue();
     // What the board has not forgotten is valid at its own time.

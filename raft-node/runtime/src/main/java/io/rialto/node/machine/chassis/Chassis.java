@@ -23,8 +23,11 @@ import java.util.function.Function;
  */
 public final class Chassis {
 
-  /** The newest form of rows that this version can write. */
+  /** The newest storage format that is frozen. */
   public static final int NEWEST_FORM = 7;
+
+  /** It can also run this one, which may still change. Only a development option selects it. */
+  public static final int DEVELOPMENT_FORM = 8;
 
   /** Rows of earlier formats are converted before they get here. */
   private static final int OLDEST_FORM = 4;
@@ -118,6 +121,9 @@ public final class Chassis {
       clock = clock.moved(applied.logTimeMillis(), moment, rows);
     }
     numbering.beginEntry(entry);
+    if (rows.has(Feature.API_LEVEL_2) && applied.index() > 0) {
+      resume(entry, step, runsRules);
+    }
     if (runsRules) {
       machine.timePassed(step);
     }
@@ -126,6 +132,7 @@ public final class Chassis {
     List<? extends Fact> acceptedFacts = machine.takeFacts(entry);
     List<Result> results = applyOperations(entry, moment, withBodies);
     machine.endEntry();
+    long nextDueMillis = runsRules ? machine.nextDueMillis() : Long.MAX_VALUE;
     numbering.endEntry();
     sessions.endEntry(moment);
     access.endEntry(moment);
@@ -147,6 +154,7 @@ public final class Chassis {
             || requests.isDue(moment)
             || sessions.isMoreDue(moment)
             || archive.isMoreDue(),
+        nextDueMillis,
         changes);
   }
 
@@ -195,13 +203,22 @@ public final class Chassis {
     return sessions.count();
   }
 
-  /** The form of the rows: 4 to 7. */
+  /** The form of the rows: 4 to 8. */
   public int rowForm() {
     return Math.max(OLDEST_FORM, rows.form());
   }
 
   public boolean has(Feature feature) {
     return rows.has(feature);
+  }
+
+  private void resume(Entry entry, Step step, boolean runsRules) {
+    Interruption interruption = Interruption.before(entry, applied.logTimeMillis(), rows);
+    if (runsRules) {
+      machine.resume(step, interruption);
+    } else {
+      interruption.keepIn(rows);
+    }
   }
 
   private boolean asksForRewind(Entry entry) {
@@ -257,10 +274,10 @@ public final class Chassis {
   /** Formats after 5 need no migration of stored rows, and keep the cluster incarnation. */
   private void raiseFormat(Entry entry) {
     if (entry.rowForm() > rows.form()) {
-      if (entry.rowForm() > NEWEST_FORM || !rows.has(Feature.INCARNATIONS)) {
+      if (entry.rowForm() > DEVELOPMENT_FORM || !rows.has(Feature.INCARNATIONS)) {
         throw new IllegalStateException(
             "entry %d raises storage format %d to %d; this version knows formats up to %d"
-                .formatted(entry.index(), rows.form(), entry.rowForm(), NEWEST_FORM));
+                .formatted(entry.index(), rows.form(), entry.rowForm(), DEVELOPMENT_FORM));
       }
       rows.have(entry.rowForm());
     }
@@ -323,13 +340,14 @@ public final class Chassis {
 
   private void checkFormat(StateReader reader) {
     long form = Rows.formOf(reader);
-    boolean known = applied.index() == 0 ? form == 0 : form >= OLDEST_FORM && form <= NEWEST_FORM;
+    boolean known =
+        applied.index() == 0 ? form == 0 : form >= OLDEST_FORM && form <= DEVELOPMENT_FORM;
     if (!known) {
       throw new IllegalStateException(
           "found storage format "
               + form
               + ", and the newest that this version supports is "
-              + NEWEST_FORM);
+              + DEVELOPMENT_FORM);
     }
   }
 }

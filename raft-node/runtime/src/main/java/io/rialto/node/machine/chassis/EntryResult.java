@@ -15,6 +15,7 @@ import java.util.List;
  * @param rowForm the storage format after the entry
  * @param machineVersion of the machine's own rows after the entry
  * @param moreIsDue whether something is due that the next entry has to end
+ * @param nextDueMillis see {@link Machine#nextDueMillis}
  */
 public record EntryResult(
     long index,
@@ -27,4 +28,5 @@ public record EntryResult(
     int rowForm,
     int machineVersion,
     boolean moreIsDue,
+    long nextDueMillis,
     Changes changes) {}

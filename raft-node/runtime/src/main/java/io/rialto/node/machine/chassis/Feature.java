@@ -65,7 +65,10 @@ public enum Feature {
   /** An entry may set log time back. */
   TIME_REWIND(7),
   /** The archive's moves and losses: see {@link ArchiveHoldings}. */
-  ARCHIVE_HOLDINGS(7);
+  ARCHIVE_HOLDINGS(7),
+
+  /** Jars of API level 2, and the record of an {@link Interruption}. */
+  API_LEVEL_2(8);
 
   private final int firstFormat;
 

@@ -49,6 +49,9 @@ public final class Keys {
   /** The {@link LogClock}; since storage format 7. */
   static final byte[] CLOCK = {20};
 
+  /** An {@link Interruption}, while a jar is arriving. */
+  static final byte[] INTERRUPTION = {21};
+
   /** Trading's settings; since storage format 7. */
   public static final byte[] RULES = {30};
 

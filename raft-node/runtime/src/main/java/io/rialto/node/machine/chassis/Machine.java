@@ -20,6 +20,9 @@ public interface Machine {
   /** Adapts the state to the step's earlier log time, or changes nothing and returns false. */
   boolean rewind(Step step, long fromMillis);
 
+  /** From storage format 8 on; usually the interruption is just the time between two entries. */
+  default void resume(Step step, Interruption interruption) {}
+
   /** An entry begins: ends what is due by its log time. */
   void timePassed(Step step);
 
@@ -58,6 +61,11 @@ public interface Machine {
 
   /** Writes the rows that were changed in memory alone. */
   default void endEntry() {}
+
+  /** The log time at which it wants an entry; only a hint to the leader. */
+  default long nextDueMillis() {
+    return Long.MAX_VALUE;
+  }
 
   /** Whether something was left for the next entry, which then comes at once. */
   default boolean isMoreDue() {

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** What a node's port does otherwise for each machine. Any thread. */
@@ -57,6 +58,13 @@ public interface MachineAdapter {
 
   /** Answers a query; throws {@link IllegalArgumentException} if the machine has no such one. */
   QueryReply.Builder query(AskedQuery query);
+
+  /**
+   * The same for a caller who will wait: {@code awaited} may be told the key prefixes to wait for.
+   */
+  default QueryReply.Builder query(AskedQuery query, Consumer<List<String>> awaited) {
+    return query(query);
+  }
 
   /** Completes when a query is to be answered: at once, unless it is a long poll. */
   default CompletableFuture<Void> whenDue(MachineCall query, Identity asker) {

@@ -10,8 +10,10 @@ import io.rialto.node.ingress.watch.WatchReplies;
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.chassis.AuditReader;
+import io.rialto.node.machine.chassis.Body;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.MachineMark;
+import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Limits;
@@ -40,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,13 +77,13 @@ public final class PluggedAdapter implements MachineAdapter {
     Rules rules = plugged.inForce();
     int since;
     try {
-      Message request = rules.contract().command(call.getType()).parseKnownRequest(call.getBody());
+      Message request = rules.parseCommand(call);
       since = rules.service().since(request);
       signersByType.computeIfAbsent(
           call.getType(),
           type -> List.copyOf(rules.service().signers(request.getDescriptorForType())));
     } catch (IllegalArgumentException e) {
-      return isKnownTo(plugged.contract(), call) && !isKnownTo(rules.contract(), call)
+      return isKnownTo(plugged.configured(), call) && !isKnownTo(rules, call)
           ? Refusal.overloaded(call.getType() + " needs this node's jar: ./rialto cluster upgrade")
           : Refusal.invalid(e.getMessage());
     } catch (RuntimeException bug) {
@@ -95,9 +98,9 @@ public final class PluggedAdapter implements MachineAdapter {
         : signatureFault(call);
   }
 
-  private static boolean isKnownTo(Contract contract, MachineCall call) {
+  private static boolean isKnownTo(Rules rules, MachineCall call) {
     try {
-      contract.command(call.getType()).parseKnownRequest(call.getBody());
+      rules.parseCommand(call);
       return true;
     } catch (IllegalArgumentException unknown) {
       return false;
@@ -129,7 +132,12 @@ public final class PluggedAdapter implements MachineAdapter {
 
   @Override
   public Reply reply(Result result) {
-    return Replies.envelope(result).setBody(PluggedReply.bytesOf(result.reply().body())).build();
+    Outcome outcome = result.reply().outcome();
+    Body body = result.reply().body();
+    return Replies.envelope(result)
+        .setBody(PluggedReply.replyOf(outcome, body))
+        .setReason(PluggedReply.reasonOf(outcome, body))
+        .build();
   }
 
   @Override
@@ -149,18 +157,27 @@ public final class PluggedAdapter implements MachineAdapter {
 
   @Override
   public QueryReply.Builder query(AskedQuery query) {
-    return query(query.call(), query.asker(), query.view());
+    return query(query, Optional.empty());
   }
 
-  private QueryReply.Builder query(MachineCall call, Identity asker, StateView view) {
+  @Override
+  public QueryReply.Builder query(AskedQuery query, Consumer<List<String>> awaited) {
+    return query(query, Optional.of(awaited));
+  }
+
+  private QueryReply.Builder query(AskedQuery query, Optional<Consumer<List<String>>> awaited) {
+    StateView view = query.view();
+    Identity asker = query.asker();
     Context context =
         new Context(
             view.applied().logTimeMillis(),
             asker.caller().user(),
             asker.isAdministrator(),
             MachineMark.in(view).version());
-    Answer answer = plugged.query(call, context, view);
-    return Replies.envelope(answer).setBody(PluggedReply.bytesOf(answer.body()));
+    Answer answer = plugged.query(query.call(), context, view, awaited);
+    return Replies.envelope(answer)
+        .setBody(PluggedReply.replyOf(answer.outcome(), answer.body()))
+        .setReason(PluggedReply.reasonOf(answer.outcome(), answer.body()));
   }
 
   @Override
@@ -173,7 +190,21 @@ public final class PluggedAdapter implements MachineAdapter {
             writeCall(block, executed, xml);
           }
         },
+        callback -> {
+          if (user.isEmpty()) {
+            writeCallback(block, callback, xml);
+          }
+        },
         key -> {});
+  }
+
+  private static void writeCallback(
+      AuditBlock block, PluggedAudit.Callback callback, AuditXml xml) {
+    xml.begin("callback", block.logTimeMillis(), block.server(), 0);
+    xml.field("logIndex", Long.toString(block.index()));
+    xml.field("method", callback.method());
+    xml.text("since", callback.sinceMillis() == 0 ? "" : Long.toString(callback.sinceMillis()));
+    xml.end("callback");
   }
 
   /** A command of a machine that is plugged in; the schema of trading does not know these. */
@@ -188,8 +219,10 @@ public final class PluggedAdapter implements MachineAdapter {
       xml.field("signedAt", Long.toString(call.getSignedAtMillis()));
       xml.bytes("signature", call.getSignature());
     }
-    xml.bytes("reply", PluggedReply.bytesOf(executed.answer().body()));
-    xml.text("errorMessage", executed.answer().message());
+    Answer answer = executed.answer();
+    xml.bytes("reply", PluggedReply.replyOf(answer.outcome(), answer.body()));
+    xml.text("errorMessage", answer.message());
+    xml.text("reason", PluggedReply.reasonOf(answer.outcome(), answer.body()));
     xml.end("call");
   }
 
@@ -201,7 +234,7 @@ public final class PluggedAdapter implements MachineAdapter {
             view,
             index,
             Limits.WATCH_ENTRIES_MAX,
-            block -> PluggedAudit.read(block, executed -> {}, keys::add));
+            block -> PluggedAudit.read(block, executed -> {}, callback -> {}, keys::add));
     return isWhole ? Optional.of(new ChangedRows(new PluggedRows(view), keys)) : Optional.empty();
   }
 

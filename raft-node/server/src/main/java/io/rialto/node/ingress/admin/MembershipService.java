@@ -143,7 +143,7 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
       refuse(replies, Status.INVALID_ARGUMENT, e.getMessage(), e);
       return;
     }
-    String objection = objection(request.getClusterId(), newcomer);
+    String objection = objection(request.getClusterId(), newcomer, request.getNewestRowForm());
     if (objection != null) {
       refuse(replies, Status.FAILED_PRECONDITION, objection, null);
       return;
@@ -170,7 +170,7 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
     String objection =
         request.hasAdmission()
             ? notLeaderOf(request.getClusterId())
-            : objection(request.getClusterId(), replica);
+            : objection(request.getClusterId(), replica, request.getNewestRowForm());
     if (objection == null && !node.machine().standing().has(Feature.READ_REPLICAS)) {
       objection = "read replicas need storage format 6: run `rialto cluster upgrade` first";
     }
@@ -250,10 +250,18 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
     return null;
   }
 
-  private String objection(String clusterId, Member newcomer) {
+  private String objection(String clusterId, Member newcomer, int newestFormat) {
     String notLeader = notLeaderOf(clusterId);
     if (notLeader != null) {
       return notLeader;
+    }
+    int format = node.machine().standing().rowForm();
+    // Releases before that feature do not name their newest format.
+    if (Feature.API_LEVEL_2.isIn(format) && newestFormat < format) {
+      return newcomer.id()
+          + " cannot run storage format "
+          + format
+          + ": give it the cluster's version";
     }
     for (Member replica : membership.readReplicas()) {
       if (!replica.equals(newcomer) && replica.raft().equals(newcomer.raft())) {

@@ -1,6 +1,8 @@
 package io.rialto.node.ingress.peers;
 
+import io.rialto.node.hosting.TargetFormat;
 import io.rialto.node.ingress.IngressOptions;
+import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.sequencer.Leaders;
 import io.rialto.node.sequencer.Refusal;
@@ -44,7 +46,11 @@ public record Peers(
 
   private CompletableFuture<Void> refuseIfAny(List<String> objections) {
     List<String> lacking = new ArrayList<>(objections);
-    machine.blueprint().whyUnfitFor(machine.standing().machine()).ifPresent(lacking::add);
+    Standing state = machine.standing();
+    machine
+        .blueprint()
+        .whyUnfitFor(state.machine(), TargetFormat.of(state.rowForm()))
+        .ifPresent(lacking::add);
     return lacking.isEmpty()
         ? CompletableFuture.completedFuture(null)
         : CompletableFuture.failedFuture(

@@ -57,7 +57,7 @@ final class PolicyTable {
     row(TradingGrpc.getResolveMethod(), USER, LEADER, SMALL, 65_536, 4_096);
     row(TradingGrpc.getSummaryMethod(), OWNER, BY_CONSISTENCY, SMALL, 4_096, 256);
     row(TradingGrpc.getSummariesMethod(), VIEWER, BY_CONSISTENCY, SMALL, 64, 2);
-    row(TradingGrpc.getQueryMethod(), USER, BY_CONSISTENCY, SMALL, 4_096, 256);
+    row(TradingGrpc.getQueryMethod(), USER, BY_CONSISTENCY, MEDIUM + SMALL, 4_096, 256);
     row(TradingGrpc.getDumpLogMethod(), OWNER, REPLICA, SMALL, 64, 2);
     row(TradingGrpc.getWatchMethod(), OWNER, REPLICA, SMALL, 1_024, 384);
 

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  * gets no further thread while it runs. Thread-safe.
  */
 public final class QueryThreads implements AutoCloseable {
-  private static final long LOOK_MILLIS = 250;
+  private static final long LOOK_MILLIS = 100;
 
   private final LongSupplier nanos;
   private final Set<Query<?>> running = ConcurrentHashMap.newKeySet();
@@ -47,11 +47,12 @@ public final class QueryThreads implements AutoCloseable {
    *
    * @param overdue gives the answer in its place at the time limit
    */
-  <R> CompletableFuture<R> run(MachineCall call, Supplier<R> work, Supplier<R> overdue) {
+  <R> CompletableFuture<R> run(
+      MachineCall call, long limitMillis, Supplier<R> work, Supplier<R> overdue) {
     if (!isWatched.getAndSet(true)) {
       watch.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
-    Query<R> query = new Query<>(call, work, overdue);
+    Query<R> query = new Query<>(call, limitMillis, work, overdue);
     pool.execute(query);
     return query.answer;
   }
@@ -59,7 +60,7 @@ public final class QueryThreads implements AutoCloseable {
   private void look() {
     long slow = running.stream().filter(query -> query.ranFor(Limits.QUERY_SLOW_MILLIS)).count();
     pool.setCorePoolSize(Limits.READ_THREADS + (int) Math.min(slow, Limits.SLOW_QUERIES_MAX));
-    running.stream().filter(query -> query.ranFor(Limits.QUERY_MILLIS_MAX)).forEach(Query::giveUp);
+    running.stream().filter(query -> query.ranFor(query.limitMillis)).forEach(Query::giveUp);
   }
 
   @Override
@@ -71,28 +72,38 @@ public final class QueryThreads implements AutoCloseable {
 
   private final class Query<R> implements Runnable {
     private final MachineCall call;
+    private final long limitMillis;
     private final Supplier<R> work;
     private final Supplier<R> overdue;
     private final CompletableFuture<R> answer = new CompletableFuture<>();
     private volatile long sinceNanos;
 
-    Query(MachineCall call, Supplier<R> work, Supplier<R> overdue) {
+    Query(MachineCall call, long limitMillis, Supplier<R> work, Supplier<R> overdue) {
       this.call = call;
+      this.limitMillis = limitMillis;
       this.work = work;
       this.overdue = overdue;
     }
 
     @Override
     public void run() {
-      if (hasTwinOlderThan(Limits.QUERY_MILLIS_MAX)) {
+      if (hasTwinOlderThan(limitMillis)) {
         giveUp();
       } else if (hasTwinOlderThan(Limits.QUERY_SLOW_MILLIS)) {
         answer.completeExceptionally(
             new RefusedException(Refusal.overloaded("the same query is still running")));
       } else {
-        sinceNanos = nanos.getAsLong();
-        running.add(this);
-        answer.completeAsync(work, Runnable::run);
+        answer.completeAsync(this::watched, Runnable::run);
+      }
+    }
+
+    /** Ends before the answer is known, so that a waiting query's next run is not its twin. */
+    private R watched() {
+      sinceNanos = nanos.getAsLong();
+      running.add(this);
+      try {
+        return work.get();
+      } finally {
         running.remove(this);
       }
     }

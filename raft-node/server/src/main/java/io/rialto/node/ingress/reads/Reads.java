@@ -3,20 +3,14 @@ package io.rialto.node.ingress.reads;
 import com.google.protobuf.Message;
 import io.grpc.Context;
 import io.grpc.stub.ServerCallStreamObserver;
-import io.rialto.machine.plugin.Contract;
 import io.rialto.node.archive.Archive;
 import io.rialto.node.ingress.Failures;
-import io.rialto.node.ingress.adapter.AskedQuery;
 import io.rialto.node.ingress.adapter.MachineAdapter;
 import io.rialto.node.ingress.auth.Authentication;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.auth.StreamLogin;
-import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.ClusterLife;
-import io.rialto.node.machine.chassis.MachineMark;
-import io.rialto.node.machine.chassis.Outcome;
-import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.ReplicatedMachine;
@@ -27,11 +21,9 @@ import io.rialto.node.sequencer.Replies;
 import io.rialto.node.sequencer.Sequencer;
 import io.rialto.proto.cluster.BarrierReply;
 import io.rialto.proto.shape.CommandShape;
-import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.shape.SymbolRules;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.LatestQuote;
-import io.rialto.proto.trading.MachineCall;
 import io.rialto.proto.trading.PriceHistoryRequest;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.QueryRequest;
@@ -44,7 +36,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -65,8 +56,7 @@ public final class Reads {
   private final Sequencer sequencer;
   private final Supplier<CompletableFuture<BarrierReply>> leaderBarrier;
   private final ReadThreads threads;
-  private final QueryThreads queries;
-  private final Archive archive;
+  private final Queries queries;
   private final Semaphore waiting = new Semaphore(Limits.READS_WAITING_MAX);
 
   public Reads(
@@ -77,8 +67,7 @@ public final class Reads {
       ReadThreads threads,
       QueryThreads queries,
       Archive archive) {
-    this.archive = archive;
-    this.queries = queries;
+    this.queries = new Queries(machine, adapter, queries, archive);
     this.machine = machine;
     this.adapter = adapter;
     this.sequencer = sequencer;
@@ -139,19 +128,9 @@ public final class Reads {
 
   public void query(QueryRequest request, ServerCallStreamObserver<QueryReply> out) {
     out.setOnCancelHandler(() -> LOG.debug("a reader hung up"));
-    MachineCall call = request.getCall();
-    Identity identity = Authentication.identity();
-    Executor inCall = Context.current().fixedContextExecutor(Runnable::run);
-    CompletableFuture<Void> reached =
-        MachineCalls.check(call)
-            .map(fault -> refused(Refusal.invalid(fault)))
-            .orElseGet(() -> adapter.whenDue(call, identity))
-            .thenComposeAsync(
-                due -> reach(request.getConsistency(), request.getMinLogIndex()), inCall);
     answerWhen(
-        reached
-            .thenCompose(
-                ready -> queries.run(call, () -> replyTo(request, identity), () -> overdue(call)))
+        queries
+            .answer(request, () -> reach(request.getConsistency(), request.getMinLogIndex()))
             .thenAccept(
                 reply -> {
                   out.onNext(reply);
@@ -161,35 +140,9 @@ public final class Reads {
         out);
   }
 
-  private QueryReply replyTo(QueryRequest request, Identity identity) {
-    try (StateView view = machine.view()) {
-      Identity asker = identity.in(view);
-      require(asker.refusal());
-      boolean isEmpty = view.applied().index() == 0 || MachineMark.in(view).version() == 0;
-      require(isEmpty ? Refusal.unavailable("this node has no rows yet") : null);
-      AskedQuery query =
-          new AskedQuery(
-              request.getCall(),
-              asker,
-              view,
-              request.getConsistency() == Consistency.STRICT,
-              archive);
-      return Replies.queryReply(adapter.query(query), view.applied(), ClusterLife.idIn(view));
-    } catch (IllegalArgumentException e) {
-      throw new CompletionException(new RefusedException(Refusal.invalid(e.getMessage())));
-    }
-  }
-
-  /** A rejection, so that clients do not take the query to the next node. */
-  private QueryReply overdue(MachineCall call) {
-    Standing now = machine.standing();
-    String why =
-        "%s%s has not returned within %d ms; the node's log says where it hangs"
-            .formatted(Contract.FAILURE, call.getType(), Limits.QUERY_MILLIS_MAX);
-    return Replies.queryReply(
-        Replies.envelope(Answer.rejected(Outcome.RULE_FAILED, why)),
-        now.applied(),
-        now.clusterLife());
+  /** The node stops. */
+  public void endWaits() {
+    queries.close();
   }
 
   /** Turns a read's failure into its reply, or into the call's status if it has none. */

@@ -20,8 +20,11 @@ import java.util.List;
 
 /** Turns what is in the log into what the machine takes. One thread at a time. */
 public final class EntryDecoder {
-  /** Since storage format 7; entries of earlier versions mean the same in it. */
-  private static final int NEWEST_VERSION = 4;
+  /** Since storage format 8; entries of earlier versions mean the same in it. */
+  private static final int NEWEST_VERSION = 5;
+
+  /** That of storage format 7. */
+  private static final int VERSION_WITH_REVISION = 4;
 
   private final HostedMachine.Decoder own;
 
@@ -43,7 +46,7 @@ public final class EntryDecoder {
               + ", this version reads up to "
               + NEWEST_VERSION);
     }
-    if (logged.getFormatVersion() == NEWEST_VERSION
+    if (logged.getFormatVersion() == VERSION_WITH_REVISION
         && logged.getFormatRevision() != Rows.REVISION) {
       throw new OtherRevisionException("entry " + index, logged.getFormatRevision());
     }

@@ -107,7 +107,7 @@ public final class TakeoverGate {
     boolean switches = entry.code() != null && entry.code().isLast();
     String inForce = switches ? entry.code().digest() : state.codeDigest();
     isTakingOver = false;
-    while (!inForce.isEmpty() && !mayGoOn(index, inForce, state)) {
+    while (!inForce.isEmpty() && !mayGoOn(entry, inForce, state)) {
       if (!isWanted.getAsBoolean()) {
         waits = null;
         return Optional.empty();
@@ -143,8 +143,9 @@ public final class TakeoverGate {
     }
   }
 
-  private boolean mayGoOn(long index, String inForce, Standing state)
+  private boolean mayGoOn(Entry entry, String inForce, Standing state)
       throws IOException, InterruptedException {
+    long index = entry.index();
     boolean hasOtherJar = !configured.digest().equals(inForce);
     if (!hasAsked && (hasOtherJar || haltedIndex != 0 || !isInformed())) {
       hasAsked = askAtStart(hasOtherJar);
@@ -156,7 +157,7 @@ public final class TakeoverGate {
         progress.heldIndex() == index || (hasOtherJar && suspects.contains(index));
     return !isInQuestion
         || machine.takeovers().at(index).isPresent()
-        || agree(index, inForce, state);
+        || agree(entry, inForce, state);
   }
 
   /** Whether this directory knows the takeovers from before it was made. */
@@ -233,12 +234,14 @@ public final class TakeoverGate {
     }
   }
 
-  private boolean agree(long index, String inForce, Standing state)
+  private boolean agree(Entry entry, String inForce, Standing state)
       throws IOException, InterruptedException {
+    long index = entry.index();
     if (progress.heldIndex() != index) {
       progress.hold(index);
     }
-    Optional<String> unfit = machine.whyUnfitFor(state.machine());
+    Optional<String> unfit =
+        machine.whyUnfitFor(state.machine(), Math.max(state.rowForm(), entry.rowForm()));
     waitingIndex = unfit.isEmpty() ? index : 0;
     Map<Member, JarReport> reports = ask(new LinkedHashSet<>(membership.others()));
     if (!learn(reports)) {

@@ -201,6 +201,7 @@ class MachineStateTest {
         result.rowForm(),
         result.machineVersion(),
         result.moreIsDue(),
+        result.nextDueMillis(),
         writer -> {
           assertEffectsHaveReplies(state, 1);
           result.changes().forEach(writer);

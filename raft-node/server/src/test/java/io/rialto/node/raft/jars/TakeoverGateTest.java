@@ -156,7 +156,8 @@ class TakeoverGateTest {
   private static EntryResult result(int hashStart) {
     byte[] hash = new byte[32];
     hash[0] = (byte) hashStart;
-    return new EntryResult(HALTING, 1, 0, hash, List.of(), List.of(), 7, 6, 1, false, null);
+    return new EntryResult(
+        HALTING, 1, 0, hash, List.of(), List.of(), 7, 6, 1, false, Long.MAX_VALUE, null);
   }
 
   /** The digest of the jar with which the node begins the entry, if it does after one look. */

@@ -93,6 +93,7 @@ class UpkeepTest {
         4,
         1,
         false,
+        Long.MAX_VALUE,
         writer -> {});
   }
 }

@@ -1,6 +1,7 @@
-package io.rialto.node.plugged;
+package io.rialto.machine.plugin;
 
 import io.rialto.machine.Service;
+import io.rialto.machine.ServiceV2;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,6 +26,8 @@ final class JarClasses extends ClassLoader {
   private static final List<String> SHARED =
       List.of("java.", "javax.", "io.rialto.machine.", "com.google.protobuf.", "org.slf4j.");
 
+  private static final String SERVICES = "META-INF/services/";
+
   private final Map<String, byte[]> files = new HashMap<>();
 
   JarClasses(byte[] jar) throws IOException {
@@ -34,6 +37,10 @@ final class JarClasses extends ClassLoader {
         files.put(file.getName(), zip.readAllBytes());
       }
     }
+  }
+
+  boolean names(Class<?> service) {
+    return files.containsKey(SERVICES + service.getName());
   }
 
   /** A bundled library comes before the node's copy of it, which changes with Rialto's version. */
@@ -61,12 +68,24 @@ final class JarClasses extends ClassLoader {
     return defineClass(name, bytes, 0, bytes.length);
   }
 
-  /** The state machine is the one that this jar names, whatever else is on the class path. */
   @Override
   public Enumeration<URL> getResources(String name) throws IOException {
-    return name.equals("META-INF/services/" + Service.class.getName())
+    return name.equals(SERVICES + Service.class.getName()) || isOwn(name)
         ? findResources(name)
         : super.getResources(name);
+  }
+
+  @Override
+  public URL getResource(String name) {
+    return isOwn(name) ? findResource(name) : super.getResource(name);
+  }
+
+  /**
+   * From API level 2 on, the node's resources and service providers cannot take the place of the
+   * jar's.
+   */
+  private boolean isOwn(String name) {
+    return names(ServiceV2.class) && (name.startsWith(SERVICES) || files.containsKey(name));
   }
 
   @Override
