@@ -30,6 +30,7 @@
     <module>raft-node/tools</module>
     <module>quote-proxy</module>
     <module>examples/bookstore</module>
+    <module>examples/locks</module>
     <module>client</module>
     <module>workloads</module>
     <module>chaos</module>

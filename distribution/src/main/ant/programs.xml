@@ -37,6 +37,7 @@
       <fileset dir="." includes="jvm/*,scripts/*"/>
       <fileset file="../rialto"/>
       <fileset file="../examples/bookstore/target/bookstore.jar"/>
+      <fileset file="../examples/locks/target/locks.jar"/>
     </checksum>
     <echo file="${programs}/build" message="${sum}${line.separator}"/>
   </target>

@@ -29,6 +29,11 @@
       <outputDirectory>machines</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
+    <file>
+      <source>../examples/locks/target/locks.jar</source>
+      <outputDirectory>machines</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
   </files>
   <fileSets>
     <fileSet>

@@ -1,0 +1,139 @@
+package io.rialto.locks;
+
+import com.google.protobuf.Message;
+import io.rialto.machine.Context;
+import io.rialto.machine.Model;
+import io.rialto.machine.Rejection;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/** The same rules on one list, for administrators and valid names. */
+public final class LocksModel implements Model {
+  /** In the order of their tokens. Here the ends are in log time. */
+  private final List<Lease.Builder> leases = new ArrayList<>();
+
+  private long lastToken;
+  private long nowMillis;
+
+  @Override
+  public Message execute(Message command, Context context) throws Rejection {
+    if (command instanceof AcquireRequest acquire) {
+      return acquire(acquire);
+    }
+    if (command instanceof RenewRequest renew) {
+      return renew(live(renew.getLock(), renew.getOwner()));
+    }
+    ReleaseRequest release = (ReleaseRequest) command;
+    leases.remove(live(release.getLock(), release.getOwner()));
+    return Released.getDefaultInstance();
+  }
+
+  private Claim acquire(AcquireRequest request) throws Rejection {
+    if (request.getLeaseMillis() < 5_000) {
+      throw new Rejection("BAD_LEASE", "too short");
+    }
+    String lock = request.getLock();
+    String owner = request.getOwner();
+    find(lock, owner).filter(this::isOver).ifPresent(leases::remove);
+    if (find(lock, owner).isEmpty()) {
+      leases.add(
+          Lease.newBuilder()
+              .setPlace(Place.newBuilder().setLock(lock).setOwner(owner).setToken(++lastToken)));
+    }
+    return renew(find(lock, owner).orElseThrow().setMillis(request.getLeaseMillis()));
+  }
+
+  private Claim renew(Lease.Builder lease) {
+    return claimOf(lease.setEndMillis(nowMillis + lease.getMillis()));
+  }
+
+  @Override
+  public Message query(Message query) throws Rejection {
+    if (query instanceof CheckRequest check) {
+      return claimOf(live(check.getLock(), check.getOwner()));
+    }
+    QueueRequest request = (QueueRequest) query;
+    Places.Builder places = Places.newBuilder();
+    queue(request.getLock()).stream()
+        .map(Lease.Builder::getPlace)
+        .filter(place -> place.getToken() >= request.getFromToken())
+        .limit(100)
+        .forEach(places::addPlaces);
+    return places.build();
+  }
+
+  @Override
+  public void timePassed(long timeMillis) {
+    nowMillis = timeMillis;
+    leases.removeAll(
+        leases.stream()
+            .filter(this::isOver)
+            .sorted(Comparator.comparingLong(Lease.Builder::getEndMillis))
+            .limit(100)
+            .toList());
+  }
+
+  @Override
+  public void resumed(long timeMillis, long sinceMillis) {
+    leases.forEach(lease -> lease.setEndMillis(lease.getEndMillis() + timeMillis - sinceMillis));
+  }
+
+  @Override
+  public void restored(long timeMillis) {
+    leases.forEach(lease -> lease.setEndMillis(lease.getEndMillis() - 3_600_000));
+    lastToken = Math.max(lastToken, timeMillis * 1_000);
+  }
+
+  @Override
+  public Message nextCommand(RandomGenerator random) {
+    String lock = "lock" + random.nextInt(40);
+    String owner = "owner" + random.nextInt(8);
+    return switch (random.nextInt(4)) {
+      case 0 -> RenewRequest.newBuilder().setLock(lock).setOwner(owner).build();
+      case 1 -> ReleaseRequest.newBuilder().setLock(lock).setOwner(owner).build();
+      default ->
+          AcquireRequest.newBuilder()
+              .setLock(lock)
+              .setOwner(owner)
+              .setLeaseMillis(random.nextInt(4_900, 8_000))
+              .build();
+    };
+  }
+
+  @Override
+  public Message nextQuery(RandomGenerator random) {
+    String lock = "lock" + random.nextInt(40);
+    return random.nextBoolean()
+        ? CheckRequest.newBuilder().setLock(lock).setOwner("owner" + random.nextInt(8)).build()
+        : QueueRequest.newBuilder().setLock(lock).setFromToken(random.nextInt(2_000)).build();
+  }
+
+  private Claim claimOf(Lease.Builder lease) {
+    Place place = lease.getPlace();
+    boolean isFirst = queue(place.getLock()).get(0).getPlace().equals(place);
+    return Claim.newBuilder().setToken(place.getToken()).setHeld(isFirst).build();
+  }
+
+  private Lease.Builder live(String lock, String owner) throws Rejection {
+    return find(lock, owner)
+        .filter(lease -> !isOver(lease))
+        .orElseThrow(() -> new Rejection("NO_CLAIM", "there is none"));
+  }
+
+  private Optional<Lease.Builder> find(String lock, String owner) {
+    return queue(lock).stream()
+        .filter(lease -> lease.getPlace().getOwner().equals(owner))
+        .findAny();
+  }
+
+  private List<Lease.Builder> queue(String lock) {
+    return leases.stream().filter(lease -> lease.getPlace().getLock().equals(lock)).toList();
+  }
+
+  private boolean isOver(Lease.Builder lease) {
+    return lease.getEndMillis() <= nowMillis;
+  }
+}
