@@ -13,14 +13,18 @@ import io.rialto.machine.plugin.Contract;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.access.WhoAmIRequest;
+import io.rialto.proto.shape.DurationText;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -31,6 +35,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
 
 /**
  * A verb that sends one command or query of a machine's contract; the request's fields are its
@@ -40,6 +45,7 @@ import picocli.CommandLine.Spec;
 final class MachineVerb implements Callable<Integer> {
   private static final String USER = "--user";
   private static final String CONSISTENCY = "--consistency";
+  private static final String WAIT = "--wait";
 
   private final Contract.Method method;
   private final RequestOptions request = new RequestOptions();
@@ -51,11 +57,14 @@ final class MachineVerb implements Callable<Integer> {
   @Option(names = "--json", description = "Print the reply as one JSON object.")
   private boolean json;
 
+  /** How a call ended. Only a query with a wait can time out. */
+  private record Outcome(Reply reply, boolean hasTimedOut) {}
+
   private MachineVerb(Contract.Method method) {
     this.method = method;
   }
 
-  static CommandSpec spec(Contract.Method method) {
+  static CommandSpec spec(Contract.Method method, boolean isCustom) {
     MachineVerb verb = new MachineVerb(method);
     CommandSpec spec = CommandSpec.forAnnotatedObject(verb);
     spec.name(method.name().replaceAll("(?<=[a-z0-9])(?=[A-Z])", "-").toLowerCase(Locale.ROOT));
@@ -84,6 +93,9 @@ final class MachineVerb implements Callable<Integer> {
               .build());
       spec.addMixin("request", CommandSpec.forAnnotatedObject(verb.request));
     }
+    if (method.isQuery() && isCustom) {
+      addWait(spec);
+    }
     for (FieldDescriptor field : verb.fields()) {
       spec.addPositional(
           PositionalParamSpec.builder()
@@ -97,6 +109,31 @@ final class MachineVerb implements Callable<Integer> {
     return spec;
   }
 
+  private static void addWait(CommandSpec spec) {
+    spec.addOption(
+        OptionSpec.builder(WAIT)
+            .type(Duration.class)
+            .converters(MachineVerb::parseWait)
+            .paramLabel("DURATION")
+            .description(
+                "Wait up to this long, such as 30s or 5m, for the change that the query awaits."
+                    + " --deadline then limits only the time in which no node answers.")
+            .build());
+    Map<String, String> codes = TradingCommands.exitCodes();
+    codes.put(String.valueOf(ExitCodes.RETRY), "--wait or the deadline has run out: safe to retry");
+    spec.usageMessage().exitCodeList(codes);
+  }
+
+  private static Duration parseWait(String text) {
+    return DurationText.parse(text)
+        .orElseThrow(
+            () -> new TypeConversionException("give 1 to 999999 and s, m, h or d, such as 30s"));
+  }
+
+  private Optional<Duration> waitTime() {
+    return Optional.ofNullable(spec.findOption(WAIT)).map(OptionSpec::getValue);
+  }
+
   private List<FieldDescriptor> fields() {
     return method.request().getDescriptorForType().getFields();
   }
@@ -108,18 +145,21 @@ final class MachineVerb implements Callable<Integer> {
     try (RialtoClient client = cluster.connect()) {
       String requestId =
           method.isQuery() ? null : request.id().orElseGet(() -> UUID.randomUUID().toString());
-      Reply reply = method.isQuery() ? ask(client, message) : send(client, requestId, message);
-      CommandResult.Kind kind = CommandResult.Kind.of(reply.getCodeValue());
+      Outcome outcome =
+          method.isQuery()
+              ? ask(client, message)
+              : new Outcome(send(client, requestId, message), false);
+      CommandResult.Kind kind = CommandResult.Kind.of(outcome.reply().getCodeValue());
       if (json) {
-        console.printJson(json(kind, reply, requestId));
+        console.printJson(json(kind, outcome, requestId));
       } else {
         print(
             kind,
-            reply,
+            outcome,
             requestId == null ? "ask again" : RepeatAdvice.of(client, requestId),
             console);
       }
-      return ExitCodes.of(kind);
+      return outcome.hasTimedOut() ? ExitCodes.RETRY : ExitCodes.of(kind);
     } catch (NoClusterException fault) {
       console.complain(spec.name() + ": " + fault.getMessage());
       return ExitCodes.USAGE;
@@ -159,23 +199,30 @@ final class MachineVerb implements Callable<Integer> {
     return client.request(requestId, command).join().reply();
   }
 
-  private Reply ask(RialtoClient client, Message query) {
+  private Outcome ask(RialtoClient client, Message query) {
     Consistency consistency = spec.findOption(CONSISTENCY).getValue();
     if (consistency == Consistency.UNRECOGNIZED) {
       throw new ParameterException(spec.commandLine(), CONSISTENCY + " must be strict or stale");
     }
-    QueryReply reply = client.query(query, consistency).join();
-    return Reply.newBuilder()
-        .setCodeValue(reply.getCodeValue())
-        .setMessage(reply.getMessage())
-        .setLogIndex(reply.getLogIndex())
-        .setBody(reply.getBody())
-        .setReason(reply.getReason())
-        .build();
+    QueryReply reply =
+        waitTime()
+            .map(wait -> client.query(query, consistency, wait))
+            .orElseGet(() -> client.query(query, consistency))
+            .join();
+    return new Outcome(
+        Reply.newBuilder()
+            .setCodeValue(reply.getCodeValue())
+            .setMessage(reply.getMessage())
+            .setLogIndex(reply.getLogIndex())
+            .setBody(reply.getBody())
+            .setReason(reply.getReason())
+            .build(),
+        reply.getTimedOut());
   }
 
-  private ObjectNode json(CommandResult.Kind kind, Reply reply, String requestId)
+  private ObjectNode json(CommandResult.Kind kind, Outcome outcome, String requestId)
       throws IOException {
+    Reply reply = outcome.reply();
     ObjectNode object =
         JsonNodeFactory.instance
             .objectNode()
@@ -192,6 +239,9 @@ final class MachineVerb implements Callable<Integer> {
     if (kind != CommandResult.Kind.DONE) {
       return object.putNull("reply");
     }
+    if (waitTime().isPresent()) {
+      object.put("timedOut", outcome.hasTimedOut());
+    }
     String body =
         JsonFormat.printer()
             .alwaysPrintFieldsWithNoPresence()
@@ -200,15 +250,17 @@ final class MachineVerb implements Callable<Integer> {
   }
 
   private void print(
-      CommandResult.Kind kind, Reply reply, String adviceIfUnknown, Console console) {
+      CommandResult.Kind kind, Outcome outcome, String adviceIfUnknown, Console console) {
+    Reply reply = outcome.reply();
+    String reason = reply.getReason().isEmpty() ? "" : " (" + reply.getReason() + ")";
     String ending =
         switch (kind) {
           case DONE ->
-              console.good("done")
+              (outcome.hasTimedOut() ? console.doubtful("timed out") : console.good("done"))
                   + (reply.getDuplicate() ? " before" : "")
                   + ", at log index "
                   + reply.getLogIndex();
-          case REJECTED -> console.bad("rejected") + ", " + reply.getMessage();
+          case REJECTED -> console.bad("rejected") + ", " + reply.getMessage() + reason;
           case RETRY -> console.doubtful("nothing happened") + ", " + reply.getMessage();
           case UNKNOWN ->
               console.doubtful("unknown") + ", " + reply.getMessage() + "; " + adviceIfUnknown;

@@ -63,12 +63,19 @@ public final class MachineVerbs {
 
   /** The same of any contract. */
   public static List<CommandSpec> ofContract(Contract contract) {
-    return contract.methods().stream().map(MachineVerb::spec).toList();
+    return contract.methods().stream()
+        .map(method -> MachineVerb.spec(method, isCustom(contract)))
+        .toList();
   }
 
   /** Trading's typed calls, which clients treat as they do a custom state machine's methods. */
   public static Contract tradingCalls() {
     return Contract.of("trading", CallsProto.getDescriptor().findServiceByName("TradingCalls"));
+  }
+
+  /** Whether a contract is another than trading's. */
+  public static boolean isCustom(Contract contract) {
+    return !contract.name().equals("trading");
   }
 
   /** Each verb with what it takes, such as {@code restock ITEM COPIES}. */

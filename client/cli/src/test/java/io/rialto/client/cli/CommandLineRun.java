@@ -29,7 +29,7 @@ record CommandLineRun(int exitCode, String out, String error) {
     return run(line(CommandSpec.wrapWithoutInspection(connector)), all.toArray(String[]::new));
   }
 
-  private static CommandLineRun run(CommandLine line, String... arguments) {
+  static CommandLineRun run(CommandLine line, String... arguments) {
     StringWriter out = new StringWriter();
     StringWriter error = new StringWriter();
     line.setOut(new PrintWriter(out));

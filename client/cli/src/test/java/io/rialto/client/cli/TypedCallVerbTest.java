@@ -1,5 +1,6 @@
 package io.rialto.client.cli;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,11 +11,15 @@ import io.rialto.client.sdk.Commands;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.proto.testcalls.TestCallsProto;
 import io.rialto.proto.testcalls.TopUpRequest;
+import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -42,6 +47,70 @@ class TypedCallVerbTest {
           .isEqualTo(Commands.call("ann", TopUpRequest.newBuilder().setTargetCents(500).build()));
       assertThat(exitCode).isOne();
       assertThat(out.toString()).contains("\"detail\":\"ALREADY_FUNDED\"");
+    }
+  }
+
+  private static CommandLineRun readCash(ScriptedNode node, String options) {
+    Contract calls =
+        Contract.of("custom", TestCallsProto.getDescriptor().findServiceByName("TestCalls"));
+    return CommandLineRun.run(
+        new CommandLine(MachineVerbs.ofContract(calls).get(2)),
+        ("ann --endpoints " + node.endpoint() + " " + options).split(" ", -1));
+  }
+
+  @Test
+  void aQueryWaitsForItsChange() throws IOException {
+    try (ScriptedNode node = new ScriptedNode(new ScriptedLog())) {
+      AtomicInteger polls = new AtomicInteger();
+      node.queries =
+          query ->
+              completedFuture(
+                  QueryReply.newBuilder().setTimedOut(polls.incrementAndGet() < 3).build());
+
+      CommandLineRun run = readCash(node, "--wait 5m --json");
+
+      assertThat(run.exitCode()).isZero();
+      assertThat(run.out()).contains("\"timedOut\":false");
+      assertThat(readCash(node, "--json").out()).doesNotContain("timedOut");
+      assertThat(readCash(node, "--wait 5").error()).contains("give 1 to 999999 and s, m, h or d");
+    }
+  }
+
+  @Test
+  void aWaitThatRunsOutHasExitCode3AndTheAnswerSoFar() throws IOException {
+    try (ScriptedNode node = new ScriptedNode(new ScriptedLog())) {
+      node.queries =
+          query ->
+              new CompletableFuture<QueryReply>()
+                  .completeOnTimeout(
+                      QueryReply.newBuilder().setTimedOut(true).build(),
+                      query.getWaitMillis(),
+                      TimeUnit.MILLISECONDS);
+
+      CommandLineRun run = readCash(node, "--wait 1s");
+
+      assertThat(run.exitCode()).isEqualTo(3);
+      assertThat(run.out()).contains("read-cash: timed out, at log index", "cash 0.00");
+      assertThat(readCash(node, "--wait 1s --json").out()).contains("\"timedOut\":true");
+    }
+  }
+
+  @Test
+  void textShowsTheReasonOfARejection() throws IOException {
+    try (ScriptedNode node = new ScriptedNode(new ScriptedLog())) {
+      node.queries =
+          query ->
+              completedFuture(
+                  QueryReply.newBuilder()
+                      .setCode(ResultCode.RULE_FAILED)
+                      .setMessage("it has ended")
+                      .setReason("NO_CLAIM")
+                      .build());
+
+      CommandLineRun run = readCash(node, "--wait 5m");
+
+      assertThat(run.exitCode()).isOne();
+      assertThat(run.out()).contains("rejected, it has ended (NO_CLAIM)");
     }
   }
 
