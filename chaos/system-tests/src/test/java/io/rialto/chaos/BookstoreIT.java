@@ -3,8 +3,11 @@ package io.rialto.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
+import io.rialto.admin.helper.Companions;
 import io.rialto.chaos.cluster.GuardedServer;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.console.ConsoleServer;
@@ -21,6 +24,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -96,6 +100,27 @@ class BookstoreIT {
             new LinkedCheckout.Ended(1, "lookup: rejected, RULE_FAILED: there is no item 9\n"));
     assertThat(checkout.run("rialto", "add", "alice", "1").words())
         .contains("whose subcommands are search TOPIC");
+  }
+
+  @Test
+  void restartStartsAConsoleAndThenReplacesItOnItsPort() throws Exception {
+    try {
+      JsonNode first = restartConsole();
+      JsonNode second = restartConsole();
+
+      assertThat(second.get("console")).isNotEqualTo(first.get("console"));
+      URI description = URI.create(first.get("address").asText() + "api/v1/openapi.yaml");
+      try (InputStream served = description.toURL().openStream()) {
+        assertThat(served).asString(StandardCharsets.UTF_8).contains("/methods/Restock");
+      }
+    } finally {
+      Companions.stop(directory);
+    }
+  }
+
+  private static JsonNode restartConsole() throws IOException, InterruptedException {
+    assertThat(rialto("cluster restart console")).contains("restarted console");
+    return new ObjectMapper().readTree(directory.resolve("helper.json").toFile());
   }
 
   /** A tool from before Rialto had a subcommand of this name. */

@@ -42,6 +42,20 @@ public final class Companions {
     Launch.start(command, Map.of(), directory, directory.resolve(LOG));
   }
 
+  /**
+   * Ends the console, which its helper starts again on the same port. Without a helper it starts
+   * both. Does not wait for the new console.
+   */
+  public static void restartConsole(Path directory, Programs programs) throws IOException {
+    Optional<HelperFile> file =
+        HelperFile.load(directory).filter(found -> isOf(found.helper(), directory));
+    if (file.isEmpty()) {
+      start(directory, programs);
+    } else if (isOf(file.get().console(), directory)) {
+      end(ProcessHandle.of(file.get().console()).stream());
+    }
+  }
+
   /** Where the page is, once it can be opened; empty if that takes too long. */
   public static Optional<String> await(Path directory) throws IOException, InterruptedException {
     long deadline = System.nanoTime() + START_NANOS_MAX;

@@ -20,6 +20,9 @@ final class ConsoleKeeper {
 
   private static final int EARLY_DEATHS_MAX = 3;
 
+  /** The exit code after SIGTERM, as from a restart, which may come at any time. */
+  private static final int TERMINATED = 143;
+
   private final Path directory;
   private final Programs programs;
   private final int port;
@@ -60,8 +63,9 @@ final class ConsoleKeeper {
         console = started;
       }
       onStart.accept(started.pid());
-      started.waitFor();
-      earlyDeaths = System.nanoTime() - startedNanos < LIFE_NANOS_MIN ? earlyDeaths + 1 : 0;
+      boolean hasFailed = started.waitFor() != TERMINATED;
+      earlyDeaths =
+          hasFailed && System.nanoTime() - startedNanos < LIFE_NANOS_MIN ? earlyDeaths + 1 : 0;
     }
     System.err.println("helper: the console dies at once; console.log says why");
   }

@@ -26,6 +26,24 @@ class CompanionsTest {
     }
   }
 
+  @Test
+  void aRestartEndsTheConsoleAndLeavesTheHelperThatHasItsPort(@TempDir Path directory)
+      throws Exception {
+    Process helper = waitingAsHelperOf(directory);
+    Process console = waitingAsHelperOf(directory);
+    try {
+      new HelperFile(0, "", helper.pid(), console.pid(), "").save(directory);
+
+      Companions.restartConsole(directory, null);
+
+      assertThat(console.waitFor(1, TimeUnit.MINUTES)).isTrue();
+      assertThat(helper.isAlive()).isTrue();
+    } finally {
+      helper.destroyForcibly();
+      console.destroyForcibly();
+    }
+  }
+
   private static Process waitingAsHelperOf(Path directory) throws IOException {
     Process process =
         new ProcessBuilder(

@@ -4,7 +4,11 @@ import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.PriceSettings;
 import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.Programs;
+import io.rialto.admin.helper.Companions;
 import io.rialto.client.cli.Checkout;
+import io.rialto.client.cli.Reason;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -53,12 +57,23 @@ final class ClusterRestartVerb extends MemberVerb {
   }
 
   @Override
+  String resolve(String said, ProcessCluster cluster) throws IOException, InterruptedException {
+    return said.equals(Companions.CONSOLE) ? said : super.resolve(said, cluster);
+  }
+
+  @Override
   void act(ProcessCluster cluster, String id) throws ClusterException, InterruptedException {
+    if (bootstrap || !abandoned.isEmpty()) {
+      requireNode(cluster, id);
+    }
+    if (id.equals(Companions.CONSOLE)) {
+      restartConsole(cluster.directory());
+      return;
+    }
     if (id.equals(ProcessCluster.QUOTE_PROXY)) {
       requireKey(cluster);
     }
     if (!abandoned.isEmpty()) {
-      requireNode(cluster, id);
       for (String voter : abandoned) {
         if (voter.equals(id) || !cluster.nodes().contains(voter)) {
           throw new ClusterException(
@@ -71,12 +86,24 @@ final class ClusterRestartVerb extends MemberVerb {
       cluster.kill(id);
     }
     if (bootstrap) {
-      requireNode(cluster, id);
       cluster.launchBlank(id);
     } else {
       cluster.launch(id);
     }
     cluster.awaitServing(id);
+  }
+
+  private static void restartConsole(Path directory) throws ClusterException, InterruptedException {
+    try {
+      Companions.restartConsole(directory, Programs.below(Checkout.root()));
+      if (Companions.await(directory).isPresent()) {
+        return;
+      }
+    } catch (IOException e) {
+      throw new ClusterException("the console was not restarted: " + Reason.of(e), e);
+    }
+    throw new ClusterException(
+        "the console does not answer: see console.log and helper.log in " + directory);
   }
 
   /** A proxy that could not start again is left running. */

@@ -27,7 +27,7 @@ abstract class MemberVerb implements Callable<Integer> {
       paramLabel = "NODE",
       description =
           "A node (such as 1 or n1), leader or follower. kill, restart, pause and resume also take"
-              + " quote-proxy and quote-simulator.")
+              + " quote-proxy and quote-simulator, and restart takes console.")
   private String member;
 
   @Mixin private ClusterChoice choice;
@@ -78,10 +78,15 @@ abstract class MemberVerb implements Callable<Integer> {
     }
   }
 
+  /** The id of the member that the user means. */
+  String resolve(String said, ProcessCluster cluster) throws IOException, InterruptedException {
+    return NodeChoice.resolve(said, cluster);
+  }
+
   /** Acts on the member that the user means; returns its id. */
   String actOn(String said, PrintWriter error) throws IOException, InterruptedException {
     ProcessCluster cluster = choice.openRunning(error);
-    String id = NodeChoice.resolve(said, cluster);
+    String id = resolve(said, cluster);
     warn(cluster, id, error);
     act(cluster, id);
     return id;
