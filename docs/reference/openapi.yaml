@@ -422,13 +422,16 @@ paths:
     post:
       operationId: callMethod
       summary: Makes a typed call of trading or of a custom state machine, in Protocol Buffers JSON.
-      description: A gateway's own `/openapi.yaml` also lists each of its methods, with its schemas.
+      description: |
+        A gateway's own `/openapi.yaml` also lists each of its methods, with its schemas. For a custom state machine the body may
+        have 262,144 bytes. A rejection by its rules has status 409, and its reason, if it gives one, is the `detail`.
       parameters:
         - {name: method, in: path, required: true, description: As the .proto file names it., schema: {type: string}}
         - {name: user, in: query, description: Required for a command; not allowed for a query., schema: {type: string}}
         - {name: Idempotency-Key, in: header, description: Required for a command., schema: {$ref: "#/components/schemas/Key"}}
         - $ref: "#/components/parameters/SentMillis"
         - $ref: "#/components/parameters/Consistency"
+        - $ref: "#/components/parameters/Wait"
       requestBody:
         required: true
         content: {application/json: {schema: {type: object, additionalProperties: true}}}
@@ -459,6 +462,11 @@ components:
       in: query
       description: For reads. `strict` is linearizable; `stale` works without a quorum.
       schema: {type: string, enum: [strict, stale]}
+    Wait:
+      name: wait
+      in: query
+      description: For a custom state machine's query. How many milliseconds it may wait for the change that it awaits.
+      schema: {type: integer, format: int32, minimum: 0, maximum: 60000}
     IdempotencyKey: {name: Idempotency-Key, in: header, required: true, schema: {$ref: "#/components/schemas/Key"}}
     SentMillis:
       name: Rialto-Sent-Millis
@@ -1145,3 +1153,4 @@ components:
             logIndex: {$ref: "#/components/schemas/Count"}
             duplicate: {type: boolean}
             reply: {type: object, additionalProperties: true}
+            timedOut: {type: boolean, description: "Only with `wait`. If true, the change has not come, and `reply` is the answer so far."}

@@ -1,6 +1,7 @@
 package io.rialto.client.console;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.rialto.client.cli.MachineVerbs;
 import io.rialto.client.console.access.AccessCalls;
 import io.rialto.client.console.access.InvitationCalls;
 import io.rialto.client.console.access.UserCalls;
@@ -157,7 +158,11 @@ public final class ConsoleServer implements AutoCloseable {
     router = new Router(routes(sockets));
     context.setHandler(
         new PolicyFilter(
-            router, new RequestCredentials(access, cookie, reports, api), sockets, refusals));
+            router,
+            new RequestCredentials(access, cookie, reports, api),
+            sockets,
+            refusals,
+            machine.filter(MachineVerbs::isCustom).isPresent()));
     gracefulStop = new GracefulStop(context);
     server.setHandler(new ThreadChoice(new OriginGuard(options, refusals, gracefulStop)));
     start();

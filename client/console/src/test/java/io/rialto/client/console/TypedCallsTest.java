@@ -163,6 +163,19 @@ class TypedCallsTest {
   }
 
   @Test
+  void tradingTakesNeitherAWaitNorALargeBody() throws Exception {
+    try (ScriptedNode node = new ScriptedNode(new ScriptedLog());
+        ConsoleServer gateway = gatewayOf(node, "TestCalls")) {
+      HttpRequest.Builder query = to(gateway, "/api/v1/methods/ReadCash?wait=1");
+
+      query.POST(HttpRequest.BodyPublishers.ofString("{}"));
+      assertThat(checked(gateway, query.build()).body()).contains("wait is unknown");
+      query.POST(HttpRequest.BodyPublishers.ofString("{}" + " ".repeat(16_384)));
+      assertThat(checked(gateway, query.build()).statusCode()).isEqualTo(413);
+    }
+  }
+
+  @Test
   void aRateLimitIs429ExceptOnTheReleasedRoutesOfCustomStateMachines() throws Exception {
     try (ScriptedNode node = new ScriptedNode(new ScriptedLog());
         ConsoleServer trading = gatewayOf(node, "TestCalls");

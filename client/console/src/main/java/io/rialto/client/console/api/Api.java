@@ -54,6 +54,7 @@ public final class Api implements AutoCloseable {
   private final GatewayClient cluster;
 
   private final EventStreams streams;
+  private final PollConnections waiting;
   private final AccessCalls access;
   private final TokenOwners owners;
   private final Contract machine;
@@ -65,6 +66,13 @@ public final class Api implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool(Api::daemon);
 
   /**
+   * Parses large bodies, which would hold up the thread that reads all connections. It takes one at
+   * a time, because a JSON tree can be many times as large as its text. The route policy bounds its
+   * queue.
+   */
+  private final ExecutorService largeBodies = Executors.newSingleThreadExecutor(Api::daemon);
+
+  /**
    * @param machine of a custom state machine, whose methods are served instead of trading's typed
    *     calls
    */
@@ -73,6 +81,7 @@ public final class Api implements AutoCloseable {
     ClientOptions options = nodes.withDeadline(Duration.ofMillis(ConsoleLimits.CALL_MILLIS_MAX));
     this.cluster = GatewayClient.connect(options, reads);
     this.streams = new EventStreams(() -> GatewayClient.connect(options, reads));
+    this.waiting = new PollConnections(() -> GatewayClient.connect(options, reads));
     this.access = access;
     this.owners = new TokenOwners(cluster);
     this.machine = machine.orElseGet(MachineVerbs::tradingCalls);
@@ -84,10 +93,11 @@ public final class Api implements AutoCloseable {
     return thread;
   }
 
-  /** By their paths. Event streams end while the gateway drains. */
+  /** By their paths. Event streams and waits end while the gateway drains. */
   public Map<String, Request.Handler> routes(BooleanSupplier isDraining) throws IOException {
     KeyOperations keys = new KeyOperations(cluster, threads);
     CommandOperations commands = new CommandOperations(cluster, machine);
+    QueryWaits waits = new QueryWaits(waiting, isDraining);
     HistoryPages history = new HistoryPages(cluster, threads, owners, new HistoryQueue());
     Map<String, Request.Handler> routes = new HashMap<>(resources(isDraining));
     routes.putAll(
@@ -105,7 +115,7 @@ public final class Api implements AutoCloseable {
             V1 + "commands",
             route(HttpMethod.POST, commands::trade),
             V1 + "methods/*",
-            route(HttpMethod.POST, commands::call),
+            route(HttpMethod.POST, request -> commands.call(request, waits)),
             V1 + "summary",
             route(HttpMethod.GET, commands::summary),
             V1 + "history",
@@ -234,7 +244,7 @@ public final class Api implements AutoCloseable {
       }
       RequestBody.read(request)
           .thenCompose(
-              bytes -> answer(operation, new ApiRequest(request, ByteString.copyFrom(bytes))))
+              bytes -> dispatch(operation, new ApiRequest(request, ByteString.copyFrom(bytes))))
           .thenAccept(answer -> write(answer, request, response, callback))
           .exceptionally(
               failure -> {
@@ -243,6 +253,13 @@ public final class Api implements AutoCloseable {
               });
       return true;
     };
+  }
+
+  private CompletableFuture<JsonAnswer> dispatch(Operation operation, ApiRequest request) {
+    return request.body().size() <= ConsoleLimits.CALL_BYTES_MAX
+        ? answer(operation, request)
+        : CompletableFuture.completedFuture(request)
+            .thenComposeAsync(large -> answer(operation, large), largeBodies);
   }
 
   private static CompletableFuture<JsonAnswer> answer(Operation operation, ApiRequest request) {
@@ -306,7 +323,9 @@ public final class Api implements AutoCloseable {
   @Override
   public void close() {
     threads.shutdownNow();
+    largeBodies.shutdownNow();
     streams.close();
+    waiting.close();
     cluster.close();
   }
 }

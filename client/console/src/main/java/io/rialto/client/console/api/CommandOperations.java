@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
+import io.rialto.client.cli.MachineVerbs;
 import io.rialto.client.cli.ReplyJson;
 import io.rialto.client.cli.SummaryJson;
 import io.rialto.client.console.ops.ConsoleLimits;
@@ -129,16 +130,12 @@ record CommandOperations(GatewayClient cluster, Contract machine) {
   }
 
   /** A typed command or query, in Protocol Buffers' JSON. */
-  CompletableFuture<JsonAnswer> call(ApiRequest request) {
+  CompletableFuture<JsonAnswer> call(ApiRequest request, QueryWaits waits) {
     String path = Request.getPathInContext(request.http());
     Contract.Method method = method(path.substring(path.lastIndexOf('/') + 1));
     Message message = parse(method, request.body().toByteArray());
     if (method.isQuery()) {
-      Consistency consistency = ApiRequest.consistency(request.parameters("consistency"));
-      return request
-          .via(cluster)
-          .query(request.token(), message, consistency)
-          .thenApply(reply -> answer(method, reply));
+      return query(request, method, message, waits);
     }
     Command command = Commands.call(ApiRequest.user(request.parameters("user")), message);
     return send(request, command)
@@ -146,7 +143,30 @@ record CommandOperations(GatewayClient cluster, Contract machine) {
         .thenApply(answer -> isTrading() ? answer : answer.withReleasedStatus());
   }
 
-  /** The same for the page, which has the method, user and request id beside the request. */
+  private CompletableFuture<JsonAnswer> query(
+      ApiRequest request, Contract.Method method, Message query, QueryWaits waits) {
+    Map<String, String> given =
+        isTrading() ? request.parameters("consistency") : request.parameters("consistency", "wait");
+    Consistency consistency = ApiRequest.consistency(given);
+    if (!given.containsKey("wait")) {
+      return request
+          .via(cluster)
+          .query(request.token(), query, consistency)
+          .thenApply(reply -> answer(method, reply));
+    }
+    return waits
+        .query(request.http(), query, consistency, QueryWaits.parse(given.get("wait")))
+        .thenApply(
+            reply -> {
+              JsonAnswer answer = answer(method, reply);
+              if (answer.kind() == CommandResult.Kind.DONE) {
+                answer.body().put("timedOut", reply.getTimedOut());
+              }
+              return answer;
+            });
+  }
+
+  /** A typed call of the page, which has the method, user and request id beside the request. */
   CompletableFuture<JsonAnswer> callOfPage(PageCalls.Question question) {
     Contract.Method method = method(question.text("method"));
     Message message =
@@ -180,7 +200,7 @@ record CommandOperations(GatewayClient cluster, Contract machine) {
   }
 
   private boolean isTrading() {
-    return machine.name().equals("trading");
+    return !MachineVerbs.isCustom(machine);
   }
 
   private Message parse(Contract.Method method, byte[] body) {

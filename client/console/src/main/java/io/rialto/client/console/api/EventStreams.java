@@ -3,7 +3,6 @@ package io.rialto.client.console.api;
 import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.console.web.JsonAnswer;
 import io.rialto.client.sdk.GatewayClient;
-import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -15,20 +14,13 @@ import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 
-/**
- * What a gateway's event streams share. Each keeps a call to a node open, and a node takes only so
- * many on a connection, so they have connections of their own and leave that of the commands alone.
- * Thread-safe.
- */
+/** What a gateway's event streams share. Thread-safe. */
 final class EventStreams implements AutoCloseable {
-  private final Supplier<GatewayClient> connect;
+  private final PollConnections connections;
   private final PageBudget budget = new PageBudget(ConsoleLimits.STREAM_FETCHED_EVENTS_MAX);
 
-  /** How many streams use each. The route policy bounds their sum. Guarded by this. */
-  private final Map<GatewayClient, Integer> clients = new LinkedHashMap<>();
-
   EventStreams(Supplier<GatewayClient> connect) {
-    this.connect = connect;
+    connections = new PollConnections(connect);
   }
 
   static boolean isWantedBy(Request request) {
@@ -47,30 +39,14 @@ final class EventStreams implements AutoCloseable {
     String resumed = request.http().getHeaders().get("Last-Event-ID");
     String after =
         resumed == null || resumed.isEmpty() ? ResourceOperations.filter(given, "after") : resumed;
-    GatewayClient client = enter();
-    Request.addCompletionListener(request.http(), failure -> leave(client));
-    TypedCalls calls = new TypedCalls(client, request);
+    TypedCalls calls = new TypedCalls(connections.reserve(request.http()), request);
     return calls.withUserOrAll(
         given.get("user"),
         user -> new EventStream(this, calls, response, isDraining).follow(user, after));
   }
 
-  private synchronized GatewayClient enter() {
-    GatewayClient client =
-        clients.keySet().stream()
-            .filter(open -> clients.get(open) < ConsoleLimits.STREAMS_PER_CONNECTION_MAX)
-            .findFirst()
-            .orElseGet(connect);
-    clients.merge(client, 1, Integer::sum);
-    return client;
-  }
-
-  private synchronized void leave(GatewayClient client) {
-    clients.merge(client, -1, Integer::sum);
-  }
-
-  synchronized int count() {
-    return clients.values().stream().mapToInt(Integer::intValue).sum();
+  int count() {
+    return connections.count();
   }
 
   /** The least time between a stream's polls: one commit can wake all streams. */
@@ -83,7 +59,7 @@ final class EventStreams implements AutoCloseable {
   }
 
   @Override
-  public synchronized void close() {
-    clients.keySet().forEach(GatewayClient::close);
+  public void close() {
+    connections.close();
   }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.rialto.client.cli.MachineVerbs;
 import io.rialto.machine.plugin.Contract;
 import java.io.IOException;
 import java.io.InputStream;
@@ -59,16 +60,21 @@ final class OpenApi {
   }
 
   private String extend(String file, Contract calls) {
-    String routes = calls.methods().stream().map(this::route).collect(Collectors.joining());
+    List<String> ofQuery =
+        MachineVerbs.isCustom(calls) ? List.of("Consistency", "Wait") : List.of("Consistency");
+    String routes =
+        calls.methods().stream()
+            .map(method -> route(method, ofQuery))
+            .collect(Collectors.joining());
     StringBuilder text =
         new StringBuilder(file).insert(file.indexOf(COMPONENTS) + 1, routes.indent(2));
     schemas.forEach((name, schema) -> text.append((name + ": " + schema).indent(4)));
     return text.toString();
   }
 
-  private String route(Contract.Method method) {
+  private String route(Contract.Method method, List<String> ofQuery) {
     List<String> parameters =
-        method.isQuery() ? List.of("Consistency") : List.of("User", "IdempotencyKey", "SentMillis");
+        method.isQuery() ? ofQuery : List.of("User", "IdempotencyKey", "SentMillis");
     return String.format(
         Locale.ROOT,
         ROUTE,

@@ -51,6 +51,12 @@ public final class ConsoleLimits {
   /** A larger request is refused. */
   public static final int CALL_BYTES_MAX = 16_384;
 
+  /** The same for a custom state machine's method: four times its largest request, for JSON. */
+  public static final int API_METHOD_BYTES_MAX = 262_144;
+
+  /** How long a custom state machine's query may wait for a change. */
+  public static final int API_WAIT_MILLIS_MAX = 60_000;
+
   /** How long nodes are tried for one request; the page asks again, with the same request id. */
   public static final int CALL_MILLIS_MAX = 8_000;
 
@@ -142,7 +148,7 @@ public final class ConsoleLimits {
   /** Events that are being fetched for streams that catch up. */
   public static final int STREAM_FETCHED_EVENTS_MAX = 800;
 
-  /** Event streams that share a connection to a node, which takes 256 calls on each. */
+  /** Event streams, or waiting queries, on one connection to a node, which takes 256 calls. */
   public static final int STREAMS_PER_CONNECTION_MAX = 240;
 
   /** Polls for short pages, of all event streams together. */

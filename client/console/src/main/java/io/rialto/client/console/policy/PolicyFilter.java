@@ -5,6 +5,7 @@ import io.rialto.client.console.ops.Refusals.Reason;
 import io.rialto.client.console.policy.ConcurrencyLimiter.Permit;
 import io.rialto.client.console.web.PageCalls;
 import io.rialto.client.console.web.PlainText;
+import io.rialto.client.console.web.Query;
 import io.rialto.client.console.web.RemoteAddress;
 import io.rialto.client.console.web.Router;
 import java.util.Optional;
@@ -35,10 +36,22 @@ public final class PolicyFilter extends Handler.Abstract {
   private final Credentials credentials;
   private final ServerWebSocketContainer sockets;
   private final Refusals refusals;
+  private final boolean hasCustomMachine;
   private final ConcurrencyLimiter limiter = new ConcurrencyLimiter();
 
   public PolicyFilter(
       Router router, Credentials credentials, ServerWebSocketContainer sockets, Refusals refusals) {
+    this(router, credentials, sockets, refusals, false);
+  }
+
+  /** The methods of a custom state machine may wait, and may have large bodies. */
+  public PolicyFilter(
+      Router router,
+      Credentials credentials,
+      ServerWebSocketContainer sockets,
+      Refusals refusals,
+      boolean hasCustomMachine) {
+    this.hasCustomMachine = hasCustomMachine;
     this.router = router;
     this.credentials = credentials;
     this.sockets = sockets;
@@ -58,21 +71,46 @@ public final class PolicyFilter extends Handler.Abstract {
       refusals.add(Reason.NO_ROUTE);
       return Router.notFound(response, callback);
     }
-    if (route != Route.MACHINE && request.getLength() > route.bodyBytesMax) {
+    if (!hasCustomMachine || !Route.matches(Route.METHODS, path)) {
+      return admit(route, route, request, response, callback);
+    }
+    return Query.text(request, "wait").isEmpty()
+        ? admit(route, Route.API_LARGE, request, response, callback)
+        : admit(Route.API_WAIT, Route.API_LARGE_WAIT, request, response, callback);
+  }
+
+  /**
+   * @param large the row for a body above the route's limit; the route itself if it takes none
+   */
+  private boolean admit(
+      Route route, Route large, Request request, Response response, Callback callback) {
+    if (route != Route.MACHINE && request.getLength() > large.bodyBytesMax) {
       refusals.add(Reason.TOO_LARGE);
       return PlainText.refuseAndDrain(
           HttpStatus.PAYLOAD_TOO_LARGE_413, TOO_LARGE, response, callback);
     }
-    if (!limiter.tryAcquire(route, permit(request, response), credentials.isOpen())) {
+    Permit permit = permit(request, response);
+    if (!limiter.tryAcquire(route, permit, credentials.isOpen())) {
       refusals.add(Reason.CONCURRENCY);
       return overloaded(route, request, response, callback);
     }
+    boolean mayOutgrow =
+        route != Route.MACHINE
+            && !route.isWebSocket()
+            && (request.getLength() < 0 || request.getLength() > route.bodyBytesMax);
+    return authorize(
+        route,
+        mayOutgrow ? new Bounded(request, route, large, permit) : request,
+        response,
+        callback);
+  }
+
+  private boolean authorize(Route route, Request request, Response response, Callback callback) {
     try {
       credentials
           .satisfy(route.caller, request)
           .thenApply(
-              may ->
-                  may ? pass(route, request, response, callback) : deny(route, response, callback))
+              may -> may ? pass(request, response, callback) : deny(route, response, callback))
           .exceptionally(failure -> PageCalls.refuse(failure, response, callback));
     } catch (RejectedExecutionException busy) {
       refusals.add(Reason.CONCURRENCY);
@@ -90,10 +128,9 @@ public final class PolicyFilter extends Handler.Abstract {
         identity.orElseGet(() -> RemoteAddress.of(request)), identity.isEmpty(), usage::lasts);
   }
 
-  private boolean pass(Route route, Request request, Response response, Callback callback) {
-    boolean isChunked = route != Route.MACHINE && !route.isWebSocket() && request.getLength() < 0;
+  private boolean pass(Request request, Response response, Callback callback) {
     try {
-      return router.handle(isChunked ? new Bounded(request, route) : request, response, callback);
+      return router.handle(request, response, callback);
     } catch (Exception failure) {
       Response.writeError(request, response, callback, failure);
       return true;
@@ -158,26 +195,48 @@ public final class PolicyFilter extends Handler.Abstract {
     }
   }
 
-  /** A body of unknown length, which fails when it exceeds the route's limit. */
+  /** A body that needs a second permit above its route's limit, and fails above the large row's. */
   private final class Bounded extends Request.Wrapper {
-    private long bytesLeft;
+    private final Route route;
+    private final Route large;
+    private final Permit permit;
+    private long bytesRead;
+    private boolean hasRoom = true;
 
-    Bounded(Request request, Route route) {
+    Bounded(Request request, Route route, Route large, Permit permit) {
       super(request);
-      bytesLeft = route.bodyBytesMax;
+      this.route = route;
+      this.large = large;
+      this.permit = permit;
     }
 
     @Override
     public Content.Chunk read() {
-      Content.Chunk chunk = super.read();
-      bytesLeft -= chunk == null ? 0 : chunk.remaining();
-      if (chunk == null || bytesLeft >= 0) {
-        return chunk;
+      for (Content.Chunk chunk = super.read(); chunk != null; chunk = super.read()) {
+        boolean wasSmall = bytesRead <= route.bodyBytesMax;
+        bytesRead += chunk.remaining();
+        if (bytesRead > large.bodyBytesMax) {
+          chunk.release();
+          refusals.add(Reason.TOO_LARGE);
+          return Content.Chunk.from(
+              new HttpException.RuntimeException(HttpStatus.PAYLOAD_TOO_LARGE_413, TOO_LARGE));
+        }
+        if (wasSmall && bytesRead > route.bodyBytesMax) {
+          hasRoom = limiter.tryAcquire(large, permit, credentials.isOpen());
+        }
+        if (hasRoom || Content.Chunk.isFailure(chunk)) {
+          return chunk;
+        }
+        // The rest is discarded first: a client that is still sending would lose the answer.
+        chunk.release();
+        if (chunk.isLast()) {
+          refusals.add(Reason.CONCURRENCY);
+          return Content.Chunk.from(
+              new HttpException.RuntimeException(
+                  HttpStatus.SERVICE_UNAVAILABLE_503, "too many large requests are in flight"));
+        }
       }
-      chunk.release();
-      refusals.add(Reason.TOO_LARGE);
-      return Content.Chunk.from(
-          new HttpException.RuntimeException(HttpStatus.PAYLOAD_TOO_LARGE_413, TOO_LARGE));
+      return null;
     }
   }
 

@@ -1,5 +1,6 @@
 package io.rialto.client.console.policy;
 
+import static io.rialto.client.console.ops.ConsoleLimits.API_METHOD_BYTES_MAX;
 import static io.rialto.client.console.ops.ConsoleLimits.CALL_BYTES_MAX;
 import static io.rialto.client.console.ops.ConsoleLimits.LOGINS_MAX;
 import static io.rialto.client.console.ops.ConsoleLimits.MACHINES_MAX;
@@ -44,6 +45,12 @@ public enum Route {
       1_024,
       128,
       512),
+  /** A custom state machine's query with a wait counts here instead of in {@link #API}. */
+  API_WAIT(Route.METHODS, Caller.NODE_DECIDES, CALL_BYTES_MAX, 1_536, 1_024, 1_280),
+  /** Its call counts here too, once the body has outgrown {@link #API}. */
+  API_LARGE(Route.METHODS, Caller.NODE_DECIDES, API_METHOD_BYTES_MAX, 128, 32, 64),
+  /** The same for {@link #API_WAIT}, so that waits cannot keep large commands out. */
+  API_LARGE_WAIT(Route.METHODS, Caller.NODE_DECIDES, API_METHOD_BYTES_MAX, 32, 8, 16),
   API_HISTORY("/api/v1/history", Caller.NODE_DECIDES, 0, 32, 12, 16),
   API_RESOURCES(
       "/api/v1/orders /api/v1/orders/* /api/v1/transfers /api/v1/quotes/* /api/v1/rules",
@@ -91,6 +98,8 @@ public enum Route {
   /** Its body never ends, so the size is that of a line. A broken connection lingers a while. */
   MACHINE("/machine", Caller.MACHINE_KEY, MACHINE_LINE_BYTES_MAX, 2 * MACHINES_MAX, 4, 32);
 
+  static final String METHODS = "/api/v1/methods/*";
+
   @SuppressWarnings("ImmutableEnumChecker") // List.of makes an immutable one.
   private final List<String> patterns;
 
@@ -115,7 +124,7 @@ public enum Route {
     this.anonymousMax = anonymousMax;
   }
 
-  /** The row of a path; empty if it has none. */
+  /** The first row of a path; empty if it has none. */
   static Optional<Route> of(String path) {
     for (Route route : values()) {
       for (String pattern : route.patterns) {

@@ -97,8 +97,9 @@ public record JsonAnswer(int status, ObjectNode body, long retryAfterSeconds) {
         : this;
   }
 
+  /** A custom state machine may give a rejection the same {@code detail}. */
   public boolean isRateLimited() {
-    return body.path("detail").asText().equals(RATE_LIMITED);
+    return kind() == CommandResult.Kind.RETRY && body.path("detail").asText().equals(RATE_LIMITED);
   }
 
   public CommandResult.Kind kind() {

@@ -1,5 +1,6 @@
 package io.rialto.client.console.web;
 
+import io.rialto.client.console.ops.ConsoleLimits;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
@@ -12,7 +13,7 @@ import org.eclipse.jetty.util.Callback;
  */
 public final class PlainText {
 
-  private static final int DRAINED_BYTES_MAX = 65_536;
+  private static final int DRAINED_BYTES_MAX = 2 * ConsoleLimits.API_METHOD_BYTES_MAX;
 
   private PlainText() {}
 

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeoutException;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.util.Promise;
 
-/** Reads the body of a call without blocking. */
+/** Reads the body of a call without blocking. The route policy enforces each route's own limit. */
 public final class RequestBody {
   private RequestBody() {}
 
@@ -15,7 +15,7 @@ public final class RequestBody {
   public static CompletableFuture<byte[]> read(Content.Source request) {
     CompletableFuture<byte[]> body = new CompletableFuture<>();
     Content.Source.asByteArrayAsync(
-        request, ConsoleLimits.CALL_BYTES_MAX, Promise.Invocable.toPromise(body));
+        request, ConsoleLimits.API_METHOD_BYTES_MAX, Promise.Invocable.toPromise(body));
     return body.exceptionallyCompose(
         failure ->
             CompletableFuture.failedFuture(

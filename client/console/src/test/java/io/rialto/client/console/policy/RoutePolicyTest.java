@@ -149,7 +149,12 @@ class RoutePolicyTest {
         Locale.ROOT,
         "| %s%s | %s | %,d | %,d | %,d | %,d |",
         route.patterns().stream().collect(Collectors.joining("`, `", "`", "`")),
-        route.isWebSocket() ? " (WebSocket)" : "",
+        switch (route) {
+          case API_WAIT -> " (waiting)";
+          case API_LARGE -> " (large)";
+          case API_LARGE_WAIT -> " (large and waiting)";
+          default -> route.isWebSocket() ? " (WebSocket)" : "";
+        },
         route.caller.name().toLowerCase(Locale.ROOT).replace('_', ' '),
         route.bodyBytesMax,
         route.inFlightMax,
