@@ -389,7 +389,9 @@ class ArrowsTest {
     noClasses()
         .that()
         .haveNameNotMatching(
-            ".*\\.(Rows|Feature|Chassis|RowsUpgrade|Lives|ClusterService|History\\$Header)")
+            ".*\\.(Rows|Feature|Chassis|RowsUpgrade|Lives|ClusterService|History\\$Header"
+                // These ask whether a node or a jar can run a format.
+                + "|UpgradeCheck|Peers|TakeoverGate|MembershipService)")
         .should()
         .accessTargetWhere(
             describe(

@@ -35,12 +35,16 @@ final class Readings {
 
   /**
    * Whether the sender was turned away before anybody looked for an earlier attempt's result. That
-   * attempt may have met another log-in, or a leader who knows other signers.
+   * attempt may have met another log-in, or a leader who knows other signers, or another jar.
    */
   static boolean hidesEarlierAttempts(Command command, Reply reply) {
     return isAboutTheCaller(reply)
         || (reply.getCode() == ResultCode.INVALID_ARGUMENT
-            && !command.getCall().getSignature().isEmpty());
+            && (!command.getCall().getSignature().isEmpty() || isCustom(command)));
+  }
+
+  private static boolean isCustom(Command command) {
+    return command.hasCall() && !command.getCall().getType().startsWith("rialto.calls.");
   }
 
   private static boolean isAboutTheCaller(Reply reply) {

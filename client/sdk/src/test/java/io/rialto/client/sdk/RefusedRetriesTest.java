@@ -74,6 +74,20 @@ class RefusedRetriesTest {
   }
 
   @Test
+  void aRequestThatANewJarCannotTakeMayHaveBeenAppliedByTheOldOne() {
+    node.refusal =
+        () ->
+            ScriptedLog.refusal(
+                node.requests.size() == 1
+                    ? ResultCode.UNKNOWN_OUTCOME
+                    : ResultCode.INVALID_ARGUMENT);
+    Command custom = Commands.call("alice", Reply.getDefaultInstance());
+
+    assertThat(client.request("retried", custom).join().kind()).isEqualTo(Kind.UNKNOWN);
+    assertThat(client.request("fresh", custom).join().kind()).isEqualTo(Kind.REJECTED);
+  }
+
+  @Test
   void aRequestWithoutAnIdIsRetriedUnderOne() {
     node.refusal =
         () -> node.requests.size() == 1 ? ScriptedLog.refusal(ResultCode.UNKNOWN_OUTCOME) : null;

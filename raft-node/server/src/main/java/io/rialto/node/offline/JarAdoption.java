@@ -2,6 +2,7 @@ package io.rialto.node.offline;
 
 import com.google.protobuf.ByteString;
 import io.rialto.files.DurableFiles;
+import io.rialto.machine.ServiceV2;
 import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.hosting.Takeovers;
 import io.rialto.node.machine.chassis.AppliedMark;
@@ -11,6 +12,7 @@ import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.offline.History.HaltingEntryException;
 import io.rialto.node.offline.History.Replay;
 import io.rialto.node.ops.Identity;
+import io.rialto.node.plugged.Plugged;
 import io.rialto.node.raft.jars.ApplyProgress;
 import io.rialto.node.store.CheckpointMark;
 import io.rialto.proto.log.HashReport;
@@ -105,6 +107,16 @@ public final class JarAdoption {
               stored -> EntryText.parsed(stored).ifPresent(one -> tail.add(stored.index(), one)));
       if (!tail.isStored && rows.version() > machine.mark().version()) {
         return false;
+      }
+      boolean wouldRun =
+          tail.needsConfiguredJar || (!tail.isStored && base.index() > 0 && rows.version() > 0);
+      if (wouldRun
+          && machine instanceof Plugged plugged
+          && plugged.service() instanceof ServiceV2) {
+        throw new RefusedJarException(
+            "jar "
+                + jar
+                + " has API level 2, and this data stores no jar yet. Start the node with the jar before, run `cluster upgrade`, and stop it cleanly");
       }
       if (tail.needsConfiguredJar) {
         if (progress.appliedIndex() > base.index() && history.reaches(progress.appliedIndex())) {

@@ -13,6 +13,7 @@ import io.rialto.node.machine.chassis.Body;
 import io.rialto.node.machine.chassis.ChassisLimits;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.Interruption;
 import io.rialto.node.machine.chassis.Machine;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Numbering;
@@ -225,15 +226,22 @@ public final class Plugged implements HostedMachine {
 
   /** The same; {@code awaited} is told what the query waits for, unless the rule rejects it. */
   public Answer query(
-      MachineCall call,
-      Context context,
-      StateReader view,
-      Optional<Consumer<List<String>>> awaited) {
+      MachineCall call, Context asked, StateReader view, Optional<Consumer<List<String>>> awaited) {
     Rules rules = rulesOf(StoredCode.digestIn(view), view);
     rules.requireSize(call);
     Contract.Method method = rules.contract().query(call.getType());
     Message query = method.parseRequest(call.getBody());
     Service service = rules.service();
+    // A query must not see time that the rules have not been told of: it could find a lease ended
+    // that then goes on.
+    Context context =
+        Interruption.in(view)
+            .filter(any -> rules.isLevel2())
+            .map(
+                open ->
+                    new Context(
+                        open.sinceMillis(), asked.user(), asked.isAdministrator(), asked.version()))
+            .orElse(asked);
     PluggedRows rows = new PluggedRows(view, rules.isLevel2());
     RuleGuard.Rule rule =
         () -> {

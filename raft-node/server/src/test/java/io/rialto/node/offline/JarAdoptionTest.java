@@ -9,6 +9,7 @@ import io.rialto.node.ReleasedData;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.offline.JarAdoption.RefusedJarException;
 import io.rialto.node.plugged.Edition;
+import io.rialto.node.plugged.Mailbox;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.raft.jars.ProgressFiles;
 import io.rialto.node.store.Directories;
@@ -73,6 +74,14 @@ class JarAdoptionTest {
 
     Files.delete(directory.resolve("machine-jar"));
     start(Edition.Fixed.class);
+  }
+
+  @Test
+  void aJarOfApiLevel2IsRefused() throws IOException {
+    killAfterASale(true);
+
+    assertThatThrownBy(() -> start(Mailbox.class)).hasMessageContaining("stores no jar yet");
+    start(Edition.First.class);
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.rialto.machine.Rejection;
 import io.rialto.machine.RowReader;
 import io.rialto.machine.RowWriter;
 import io.rialto.machine.Service;
+import io.rialto.machine.ServiceV2;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.trading.Command;
@@ -64,7 +65,9 @@ public abstract class Edition implements Service {
     try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
       put(
           zip,
-          "META-INF/services/" + Service.class.getName(),
+          "META-INF/services/"
+              + (ServiceV2.class.isAssignableFrom(edition) ? ServiceV2.class : Service.class)
+                  .getName(),
           edition.getName().getBytes(StandardCharsets.UTF_8));
       put(zip, "library", library);
     } catch (IOException e) {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.Message;
+import io.rialto.client.sdk.ClientOptions;
+import io.rialto.client.sdk.RialtoClient;
 import io.rialto.machine.Context;
 import io.rialto.machine.RowReader;
 import io.rialto.machine.RowWriter;
@@ -162,6 +164,26 @@ class HangingRuleTest {
             .asString()
             .contains("hangs in query Read", "Loops.loopIf");
         assertThat(machine.watch().blocksTheLog()).isFalse();
+      } finally {
+        loops.released.complete(null);
+      }
+    }
+  }
+
+  @Test
+  void aSlowQueryIsRejectedBeforeTheSdkGivesItsAttemptUp() {
+    try (TestNode node = new TestNode(machine, clock);
+        RialtoClient client = RialtoClient.connect(ClientOptions.of(List.of(node.endpoint)))) {
+      try {
+        node.execute(Edition.pin("a"));
+        CompletableFuture<QueryReply> reply =
+            client.query(Mailbox.prefix("loop"), Consistency.STRICT);
+        await().atMost(TestNode.PATIENCE).until(() -> loops.stuck.get() == 1);
+
+        clock.skip(4_700);
+
+        assertThat(reply.join().getMessage()).containsPattern("has not returned within 4\\d{3} ms");
+        assertThat(reply.join().getReason()).isEqualTo("MACHINE_FAILED");
       } finally {
         loops.released.complete(null);
       }

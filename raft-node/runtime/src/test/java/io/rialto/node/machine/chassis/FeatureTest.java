@@ -55,6 +55,11 @@ class FeatureTest {
   }
 
   @Test
+  void format8HasItsFeatures() {
+    assertThat(addedBy(8)).containsExactly(Feature.API_LEVEL_2);
+  }
+
+  @Test
   void rowsHaveAFeatureFromItsFirstFormatOn() {
     for (Feature feature : Feature.values()) {
       assertThat(feature.firstFormat()).as(feature.name()).isBetween(5, Chassis.DEVELOPMENT_FORM);

@@ -157,8 +157,8 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
 
   @Override
   public void upgradeRows(UpgradeRowsRequest request, StreamObserver<UpgradeRowsReply> replies) {
-    ingress
-        .upgradeRows()
+    node.members()
+        .withoutNewcomers(ingress::upgradeRows)
         .whenComplete(
             (index, failure) -> {
               if (failure == null) {

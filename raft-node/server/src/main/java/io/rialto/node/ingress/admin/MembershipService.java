@@ -143,7 +143,7 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
       refuse(replies, Status.INVALID_ARGUMENT, e.getMessage(), e);
       return;
     }
-    String objection = objection(request.getClusterId(), newcomer, request.getNewestRowForm());
+    String objection = objection(request.getClusterId(), newcomer);
     if (objection != null) {
       refuse(replies, Status.FAILED_PRECONDITION, objection, null);
       return;
@@ -152,7 +152,7 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
         .admit(
             newcomer,
             request.getAppliedLogIndex(),
-            () -> tryAllWays(newcomer).thenAccept(MembershipService::requireNone))
+            () -> trial(newcomer, request.getNewestRowForm()))
         .thenApply(hasVote -> JoinReply.newBuilder().setHasVote(hasVote).build())
         .whenComplete((reply, failure) -> answer(newcomer, replies, reply, failure));
   }
@@ -170,7 +170,7 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
     String objection =
         request.hasAdmission()
             ? notLeaderOf(request.getClusterId())
-            : objection(request.getClusterId(), replica, request.getNewestRowForm());
+            : objection(request.getClusterId(), replica);
     if (objection == null && !node.machine().standing().has(Feature.READ_REPLICAS)) {
       objection = "read replicas need storage format 6: run `rialto cluster upgrade` first";
     }
@@ -178,13 +178,15 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
       refuse(replies, Status.FAILED_PRECONDITION, objection, null);
       return;
     }
-    (request.hasAdmission() ? confirm(replica, request.getAdmission()) : admitReplica(replica))
+    (request.hasAdmission()
+            ? confirm(replica, request.getAdmission())
+            : admitReplica(replica, request.getNewestRowForm()))
         .whenComplete((reply, failure) -> answer(replica, replies, reply, failure));
   }
 
-  private CompletableFuture<ReadReplicaReply> admitReplica(Member replica) {
+  private CompletableFuture<ReadReplicaReply> admitReplica(Member replica, int newestFormat) {
     return node.replicas()
-        .add(replica, () -> tryAllWays(replica).thenAccept(MembershipService::requireNone))
+        .add(replica, () -> trial(replica, newestFormat))
         .thenApply(
             index ->
                 ReadReplicaReply.newBuilder()
@@ -232,6 +234,21 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
     }
   }
 
+  /** Releases before storage format 8 do not name their newest format. */
+  private CompletableFuture<Void> trial(Member newcomer, int newestFormat) {
+    int format = node.machine().standing().rowForm();
+    CompletableFuture<List<String>> faults =
+        Feature.API_LEVEL_2.isIn(format) && newestFormat < format
+            ? CompletableFuture.completedFuture(
+                List.of(
+                    newcomer.id()
+                        + " cannot run storage format "
+                        + format
+                        + ": give it the cluster's version"))
+            : tryAllWays(newcomer);
+    return faults.thenAccept(MembershipService::requireNone);
+  }
+
   private static void requireNone(List<String> closed) {
     if (!closed.isEmpty()) {
       throw Status.FAILED_PRECONDITION
@@ -250,18 +267,10 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
     return null;
   }
 
-  private String objection(String clusterId, Member newcomer, int newestFormat) {
+  private String objection(String clusterId, Member newcomer) {
     String notLeader = notLeaderOf(clusterId);
     if (notLeader != null) {
       return notLeader;
-    }
-    int format = node.machine().standing().rowForm();
-    // Releases before that feature do not name their newest format.
-    if (Feature.API_LEVEL_2.isIn(format) && newestFormat < format) {
-      return newcomer.id()
-          + " cannot run storage format "
-          + format
-          + ": give it the cluster's version";
     }
     for (Member replica : membership.readReplicas()) {
       if (!replica.equals(newcomer) && replica.raft().equals(newcomer.raft())) {

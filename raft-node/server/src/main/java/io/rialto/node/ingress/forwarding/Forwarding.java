@@ -79,14 +79,19 @@ public final class Forwarding {
     }
     return route == Route.BY_CONSISTENCY
         ? new DecideByRequest<>(call, headers, here)
-        : forward(call, headers, here, LOST);
+        : forward(call, headers, here, LOST, false);
   }
 
   /**
    * @param whenLost the answer if the leader is lost before it gives one
+   * @param mayWait whether it counts as a stream, so that such calls leave room for commands
    */
   private <Q, R> ServerCall.Listener<Q> forward(
-      ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> here, Refusal whenLost) {
+      ServerCall<Q, R> call,
+      Metadata headers,
+      ServerCallHandler<Q, R> here,
+      Refusal whenLost,
+      boolean mayWait) {
     Optional<Leader> leader = leaders.elsewhere();
     if (leader.isEmpty()) {
       return here.startCall(call, headers);
@@ -103,7 +108,8 @@ public final class Forwarding {
     toCaller.put(LEADER, leader.get().getEndpoint());
     MethodDescriptor<Q, R> method = call.getMethodDescriptor();
     boolean isStream = !method.getType().clientSendsOneMessage();
-    Optional<ForwardingChannels.Place> free = connections.linesTo(leader.get()).take(isStream);
+    Optional<ForwardingChannels.Place> free =
+        connections.linesTo(leader.get()).take(isStream || mayWait);
     if (free.isEmpty()) {
       return refuse(call, toCaller);
     }
@@ -204,7 +210,12 @@ public final class Forwarding {
         chosen =
             isForThisNode(request)
                 ? here.startCall(call, headers)
-                : forward(call, headers, here, READ_LOST);
+                : forward(
+                    call,
+                    headers,
+                    here,
+                    READ_LOST,
+                    request instanceof QueryRequest query && query.getWaitMillis() != 0);
         if (call.isReady()) {
           chosen.onReady();
         }

@@ -97,6 +97,7 @@ final class Queries {
     private final Deadline deadline = Context.current().getDeadline();
     private final long waitMillis;
     private final Deadline endOfWait;
+    private volatile long begunNanos;
 
     Query(QueryRequest request) {
       this.request = request;
@@ -127,15 +128,27 @@ final class Queries {
       if (first.awaited().isEmpty()) {
         return CompletableFuture.completedFuture(first.reply());
       }
+      long holdNanos = endOfWait.timeRemaining(TimeUnit.NANOSECONDS);
+      if (deadline != null) {
+        // The last run must fit into the call, also if the query is slow.
+        long leftNanos =
+            deadline
+                .offset(-DEADLINE_MARGIN_MILLIS, TimeUnit.MILLISECONDS)
+                .timeRemaining(TimeUnit.NANOSECONDS);
+        holdNanos = Math.min(holdNanos, leftNanos - 2 * (System.nanoTime() - begunNanos));
+      }
+      if (holdNanos <= 0) {
+        return CompletableFuture.completedFuture(
+            first.reply().toBuilder().setTimedOut(true).build());
+      }
       CompletableFuture<Void> waitOver =
-          new CompletableFuture<Void>()
-              .completeOnTimeout(
-                  null, endOfWait.timeRemaining(TimeUnit.NANOSECONDS), TimeUnit.NANOSECONDS);
+          new CompletableFuture<Void>().completeOnTimeout(null, holdNanos, TimeUnit.NANOSECONDS);
       return waiting.hold(
           first, identity.isAdministrator() ? null : identity.caller().user(), waitOver, this::run);
     }
 
     private WaitingQueries.Run ask() {
+      begunNanos = System.nanoTime();
       try (StateView view = machine.view()) {
         Identity asker = identity.in(view);
         Reads.require(asker.refusal());

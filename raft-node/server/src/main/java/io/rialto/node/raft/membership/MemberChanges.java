@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -37,6 +38,9 @@ public final class MemberChanges {
   /** When the listener last asked this leader, or when there was none to do so. */
   private volatile long askedNanos = System.nanoTime();
 
+  private final AtomicInteger admissions = new AtomicInteger();
+  private final AtomicInteger upgrades = new AtomicInteger();
+
   public MemberChanges(
       RaftServer server, RaftGroupId group, EngineOrders orders, Membership membership) {
     this.server = server;
@@ -54,6 +58,49 @@ public final class MemberChanges {
    *     another change is under way, or if the newcomer falls silent while it is sent the state
    */
   public CompletableFuture<Boolean> admit(
+      Member newcomer, long appliedIndex, Supplier<CompletableFuture<Void>> trial) {
+    return excluding(
+        admissions,
+        upgrades,
+        "the cluster is being upgraded",
+        () -> step(newcomer, appliedIndex, trial));
+  }
+
+  /**
+   * Runs an upgrade, unless a newcomer is being taken in: nobody has checked that one, and it could
+   * get a vote as it halts.
+   */
+  public <T> CompletableFuture<T> withoutNewcomers(Supplier<CompletableFuture<T>> upgrade) {
+    return excluding(
+        upgrades,
+        admissions,
+        "a node is being taken in",
+        () -> {
+          try {
+            requireNoListener(server.getDivision(group).getRaftConf());
+            return upgrade.get();
+          } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+          }
+        });
+  }
+
+  /** Each kind counts itself before it looks at the other, so they never both go ahead. */
+  private static <T> CompletableFuture<T> excluding(
+      AtomicInteger own,
+      AtomicInteger others,
+      String otherwise,
+      Supplier<CompletableFuture<T>> work) {
+    own.incrementAndGet();
+    CompletableFuture<Void> free =
+        others.get() == 0
+            ? CompletableFuture.completedFuture(null)
+            : CompletableFuture.failedFuture(new IOException("one change at a time: " + otherwise));
+    return free.thenCompose(alone -> work.get())
+        .whenComplete((done, failure) -> own.decrementAndGet());
+  }
+
+  private CompletableFuture<Boolean> step(
       Member newcomer, long appliedIndex, Supplier<CompletableFuture<Void>> trial) {
     try {
       RaftServer.Division engine = server.getDivision(group);

@@ -17,6 +17,7 @@ import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.plugged.Edition;
+import io.rialto.node.plugged.Mailbox;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.proto.cluster.JarReport;
 import java.io.IOException;
@@ -70,6 +71,14 @@ class TakeoverGateTest {
     stopAll();
     restart("n1", FIRST);
     assertThat(jarAt("n1")).isEqualTo(FIRST.digest());
+  }
+
+  @Test
+  void aJarOfApiLevel2DoesNotTakeOverInAnEarlierFormat() throws Exception {
+    restartAll(jar(Mailbox.class, 0));
+
+    assertThat(List.of(jarAt("n1"), jarAt("n2"), jarAt("n3"), jarAt("n1"))).containsOnly(WAITS);
+    assertThat(gates.get("n1").waits()).contains("needs storage format 8");
   }
 
   @Test

@@ -1,0 +1,266 @@
+package io.rialto.node.plugged;
+
+import static io.rialto.node.plugged.Edition.pin;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.CodedOutputStream;
+import io.rialto.client.sdk.ClientOptions;
+import io.rialto.client.sdk.Commands;
+import io.rialto.client.sdk.RialtoClient;
+import io.rialto.machine.plugin.RuleLimits;
+import io.rialto.node.FreePorts;
+import io.rialto.node.NodeCluster;
+import io.rialto.node.ingress.TestNode;
+import io.rialto.node.machine.chassis.Code;
+import io.rialto.node.machine.chassis.Result;
+import io.rialto.node.ops.Limits;
+import io.rialto.node.plugged.BoardProto.Note;
+import io.rialto.node.raft.InProcessCluster;
+import io.rialto.node.sequencer.Caller;
+import io.rialto.node.sequencer.Operations;
+import io.rialto.node.sequencer.Refusal;
+import io.rialto.node.sequencer.Replies;
+import io.rialto.node.sequencer.ReplyTo;
+import io.rialto.proto.calls.MakeTransferRequest;
+import io.rialto.proto.cluster.ClusterGrpc;
+import io.rialto.proto.cluster.JoinRequest;
+import io.rialto.proto.cluster.Member;
+import io.rialto.proto.cluster.MembershipGrpc;
+import io.rialto.proto.cluster.ReadReplicaRequest;
+import io.rialto.proto.cluster.UpgradeRowsRequest;
+import io.rialto.proto.log.LogEntry;
+import io.rialto.proto.shape.ShapeLimits;
+import io.rialto.proto.trading.Command;
+import io.rialto.proto.trading.Consistency;
+import io.rialto.proto.trading.DumpLogRequest;
+import io.rialto.proto.trading.ExecuteRequest;
+import io.rialto.proto.trading.Reply;
+import io.rialto.proto.trading.ResultCode;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Where a jar of API level 2 may run, and what only such a jar gets. */
+@ExtendWith(DevelopmentFormat.class)
+class ApiLevelTest {
+  private static final Code FIRST = Edition.jar(Edition.Fixed.class, 0);
+  private static final Code SECOND = Edition.jar(Mailbox.class, 600_000);
+
+  @Test
+  void onlyAnUpgradeWithTheOptionPutsItInForce() {
+    DevelopmentFormat.select(false);
+    List<LogEntry> log;
+    try (TestNode node = new TestNode(Plugged.of(FIRST), List.of())) {
+      node.execute(pin("a"));
+      assertThat(node.ingress.upgradeRows().join()).isZero();
+      log = node.machine.log();
+    }
+    try (TestNode node = new TestNode(Plugged.of(SECOND), log)) {
+      assertThatThrownBy(() -> node.ingress.upgradeRows().join())
+          .hasMessageContaining("API level 2 needs storage format 8");
+      DevelopmentFormat.select(true);
+      assertThat(node.execute(parcel(3_000)).getMessage()).contains("cluster upgrade");
+      node.execute(pin("b"));
+      assertThat(node.machine.log()).extracting(LogEntry::getFormatVersion).containsOnly(4);
+
+      assertThat(node.ingress.upgradeRows().join()).isPositive();
+
+      DevelopmentFormat.select(false);
+      assertThat(node.execute(parcel(3_000)).getCode()).isEqualTo(ResultCode.OK);
+      assertThat(node.ingress.upgradeRows().join()).isZero();
+      assertThat(node.machine.standing().rowForm()).isEqualTo(8);
+    }
+  }
+
+  @Test
+  void aNewClusterDoesNotStartWithoutTheOption(@TempDir Path directory) {
+    DevelopmentFormat.select(false);
+    try (NodeCluster cluster = new NodeCluster(directory, "n1")) {
+      assertThatThrownBy(() -> cluster.start("n1", Plugged.of(SECOND)))
+          .hasStackTraceContaining("RIALTO_DEVELOPMENT_FORMAT=8");
+    }
+  }
+
+  @Test
+  void anEarlierReleaseCannotJoin(@TempDir Path directory) {
+    try (NodeCluster cluster = new NodeCluster(directory, "n1")) {
+      cluster.start("n1", Plugged.of(SECOND));
+      cluster.execute(pin("a"));
+      var members = MembershipGrpc.newBlockingStub(cluster.channel("n1"));
+      Member old =
+          Member.newBuilder()
+              .setNodeId("n2")
+              .setRaftEndpoint("127.0.0.1:" + FreePorts.next())
+              .setEndpoint("127.0.0.1:" + FreePorts.next())
+              .build();
+
+      assertThatThrownBy(
+              () ->
+                  members.join(
+                      JoinRequest.newBuilder()
+                          .setClusterId(cluster.clusterId())
+                          .setNewcomer(old)
+                          .build()))
+          .hasMessageContaining("n2 cannot run storage format 8");
+      assertThatThrownBy(
+              () ->
+                  members.joinAsReadReplica(
+                      ReadReplicaRequest.newBuilder()
+                          .setClusterId(cluster.clusterId())
+                          .setReplica(old)
+                          .build()))
+          .hasMessageContaining("n2 cannot run storage format 8");
+    }
+  }
+
+  @Test
+  void anUpgradeAndAnAdmissionNeverOverlap(@TempDir Path directory) {
+    try (NodeCluster cluster = new NodeCluster(directory, "n1")) {
+      cluster.start("n1", Plugged.of(FIRST));
+      cluster.execute(pin("a"));
+      var members = cluster.node("n1").members();
+      var newcomer = InProcessCluster.member("n2");
+      var calls = ClusterGrpc.newBlockingStub(cluster.channel("n1"));
+      CompletableFuture<Void> trial = new CompletableFuture<>();
+
+      assertThatThrownBy(
+              () ->
+                  members
+                      .withoutNewcomers(() -> members.admit(newcomer, 0, () -> trial))
+                      .getNow(false))
+          .hasMessageContaining("is being upgraded");
+      assertThat(members.admit(newcomer, 0, () -> trial)).isNotDone();
+      assertThatThrownBy(() -> calls.upgradeRows(UpgradeRowsRequest.getDefaultInstance()))
+          .hasMessageContaining("is being taken in");
+
+      trial.cancel(false);
+      assertThat(calls.upgradeRows(UpgradeRowsRequest.getDefaultInstance()).getRowForm())
+          .isEqualTo(8);
+    }
+  }
+
+  @Test
+  void aJarOfLevel1AnswersAsBeforeInFormat8() {
+    try (TestNode node = new TestNode(Plugged.of(FIRST), List.of())) {
+      Reply longKey = node.execute(pin("k".repeat(300)));
+
+      assertThat(longKey.getMessage()).contains("failed: java.lang.IllegalArgumentException;");
+      assertThat(longKey.getReason()).isEmpty();
+      assertThat(node.execute(parcel(2_049)).getMessage()).contains("over the limit of 2048");
+    }
+  }
+
+  @Test
+  void aReasonIsKeptForDuplicatesAndInTheAuditLog() {
+    try (TestNode node = new TestNode(Plugged.of(SECOND), List.of())) {
+      ExecuteRequest spam =
+          ExecuteRequest.newBuilder().setRequestId("once").setCommand(pin("spam")).build();
+      Reply first = node.calls().execute(spam);
+
+      assertThat(first.getReason()).isEqualTo("SPAM");
+      assertThat(first.getBody()).isEmpty();
+      assertThat(node.calls().execute(spam))
+          .isEqualTo(first.toBuilder().setDuplicate(true).build());
+      StringBuilder xml = new StringBuilder();
+      node.calls()
+          .dumpLog(DumpLogRequest.getDefaultInstance())
+          .forEachRemaining(chunk -> xml.append(chunk.getXml().toStringUtf8()));
+      assertThat(xml).contains("<reason>SPAM</reason>").doesNotContain("<reply>");
+    }
+  }
+
+  @Test
+  void requestsHaveUpTo64KilobytesOnEveryPath() {
+    assertThat(RuleLimits.requestBytesMax(new Mailbox()))
+        .isEqualTo(ShapeLimits.LARGE_CALL_BYTES_MAX);
+    assertThat(RuleLimits.requestBytesMax(new Edition.Fixed()))
+        .isEqualTo(ShapeLimits.CALL_BYTES_MAX);
+    try (TestNode node = new TestNode(Plugged.of(SECOND), List.of());
+        RialtoClient client =
+            RialtoClient.connect(
+                ClientOptions.of(List.of(node.endpoint)).withCommandsInFlightMax(40))) {
+      for (int round = 0; round < 3; round++) {
+        assertThat(client.execute(parcel(65_536)).reply().getCode()).isEqualTo(ResultCode.OK);
+      }
+      assertThat(client.request("id", parcel(65_536)).join().reply().getCode())
+          .isEqualTo(ResultCode.OK);
+      assertThat(
+              client.query(Mailbox.prefix("x".repeat(65_532)), Consistency.STRICT).join().getCode())
+          .isEqualTo(ResultCode.OK);
+      assertThat(node.execute(parcel(65_537)).getMessage())
+          .contains("65537 bytes is over the limit of 65536");
+    }
+  }
+
+  @Test
+  void tradingKeepsItsLimit() {
+    try (TestNode node = new TestNode()) {
+      Command large =
+          Commands.call(
+              "alice", MakeTransferRequest.newBuilder().setMemo("x".repeat(3_000)).build());
+
+      assertThat(node.execute(large).getMessage()).contains("over the limit of 2048");
+    }
+  }
+
+  @Test
+  void largeCommandsThatWaitAreBoundedInBytesAndSmallOnesStillPass() throws Exception {
+    try (TestNode node = new TestNode(Plugged.of(SECOND), List.of())) {
+      node.execute(pin("a"));
+      node.machine.hold();
+      Queue<ResultCode> codes = new ConcurrentLinkedQueue<>();
+      ReplyTo replyTo =
+          new ReplyTo() {
+            @Override
+            public void settled(Result result) {
+              codes.add(Replies.code(result.reply().outcome()));
+            }
+
+            @Override
+            public void refused(Refusal refusal) {
+              codes.add(refusal.code());
+            }
+          };
+      int fitting = Limits.USER_LARGE_REQUESTS_BYTES_MAX / 65_536;
+      List<Command> commands = new ArrayList<>(Collections.nCopies(fitting + 1, parcel(65_536)));
+      commands.add(parcel(2_048));
+      for (Command command : commands) {
+        node.ingress
+            .sequencer()
+            .accept(
+                List.of(
+                    Operations.requestCommand(
+                        Caller.NOBODY,
+                        ExecuteRequest.newBuilder().setCommand(command).build(),
+                        replyTo)));
+      }
+
+      node.machine.release();
+
+      await().atMost(TestNode.PATIENCE).until(() -> codes.size() == commands.size());
+      assertThat(codes)
+          .filteredOn(code -> code != ResultCode.OK)
+          .containsExactly(ResultCode.OVERLOADED);
+      assertThat(node.machine.log())
+          .filteredOn(entry -> !entry.hasJarPart())
+          .allMatch(entry -> entry.getSerializedSize() <= Limits.ENTRY_BYTES_MAX);
+      assertThat(node.execute(parcel(65_536)).getCode()).isEqualTo(ResultCode.OK);
+    }
+  }
+
+  /** A command whose request has exactly so many bytes. */
+  private static Command parcel(int bytes) {
+    int header = 1 + CodedOutputStream.computeUInt32SizeNoTag(bytes);
+    return Commands.call(
+        "alice", Note.newBuilder().setText("parcel" + "x".repeat(bytes - header - 6)).build());
+  }
+}
