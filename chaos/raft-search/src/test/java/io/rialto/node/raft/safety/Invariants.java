@@ -326,13 +326,21 @@ final class Invariants {
       trace.require(
           configurations.entrySet().stream()
               .filter(configuration -> configuration.getKey().getTerm() >= entry.getTerm())
-              .map(Map.Entry::getValue)
-              .anyMatch(
-                  voters ->
-                      isOnMajority(entry, voters.getPeersList())
-                          && isOnMajority(entry, voters.getOldPeersList())),
+              .anyMatch(configuration -> isOnQuorum(entry, configuration.getKey())),
           () -> "4: " + entry + " is committed, but was never durable on a quorum");
     }
+  }
+
+  /**
+   * Once a joint configuration is committed, the new voters suffice, because every later leader
+   * needs a majority of them. The leader counts so before its entry with only those is durable.
+   */
+  private boolean isOnQuorum(TermIndex entry, TermIndex configuration) {
+    RaftConfigurationProto voters = configurations.get(configuration);
+    return isOnMajority(entry, voters.getPeersList())
+        && (isOnMajority(entry, voters.getOldPeersList())
+            || (isOnMajority(configuration, voters.getOldPeersList())
+                && isOnMajority(configuration, voters.getPeersList())));
   }
 
   private boolean isOnMajority(TermIndex entry, List<RaftPeerProto> voters) {

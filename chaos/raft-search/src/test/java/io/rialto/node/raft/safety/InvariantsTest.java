@@ -1,5 +1,6 @@
 package io.rialto.node.raft.safety;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rialto.node.raft.InProcessCluster;
@@ -11,9 +12,12 @@ import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The leader of term 2 lacks entries 4 and 5, which the leader of term 3 commits. */
 class InvariantsTest {
@@ -57,6 +61,27 @@ class InvariantsTest {
     assertThatLosingEntriesIsReported();
   }
 
+  /** Entry 4 takes the voters from three to n1 alone, and only n1 has entry 5. */
+  @ParameterizedTest
+  @CsvSource({"4, false", "3, true"})
+  void theNewVotersCommitAloneOnlyBehindACommittedJointConfiguration(
+      int lastOfN2, boolean isViolation) {
+    RaftConfigurationProto before = first.log.get(0).getConfigurationEntry();
+    RaftConfigurationProto joint =
+        RaftConfigurationProto.newBuilder()
+            .addPeers(before.getPeers(0))
+            .addAllOldPeers(before.getPeersList())
+            .build();
+    first.log.set(4, first.log.get(4).toBuilder().setConfigurationEntry(joint).build());
+    Invariants ofCluster = new Invariants(trace, true);
+    ofCluster.synced("n1", diskOf(first, 5));
+    ofCluster.synced("n2", diskOf(first, lastOfN2));
+
+    ofCluster.committed(first.at(5));
+
+    assertThat(trace.hasViolation()).isEqualTo(isViolation);
+  }
+
   private void assertThatLosingEntriesIsReported() {
     trace.check();
     sync(third, 3);
@@ -71,11 +96,13 @@ class InvariantsTest {
   }
 
   private void sync(ScriptedLeader leader, int last) {
+    invariants.synced("n1", diskOf(leader, last));
+  }
+
+  private static DurableState diskOf(ScriptedLeader leader, int last) {
     NavigableMap<Long, LogEntryProto> log = new TreeMap<>();
     leader.log.subList(0, last + 1).forEach(entry -> log.put(entry.getIndex(), entry));
-    invariants.synced(
-        "n1",
-        new DurableState(
-            leader.term, "", log, TermIndex.INITIAL_VALUE, LogEntryProto.getDefaultInstance()));
+    return new DurableState(
+        leader.term, "", log, TermIndex.INITIAL_VALUE, LogEntryProto.getDefaultInstance());
   }
 }
