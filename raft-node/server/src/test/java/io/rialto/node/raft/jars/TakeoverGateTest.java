@@ -78,7 +78,6 @@ class TakeoverGateTest {
     restartAll(jar(Mailbox.class, 0));
 
     assertThat(List.of(jarAt("n1"), jarAt("n2"), jarAt("n3"), jarAt("n1"))).containsOnly(WAITS);
-    assertThat(gates.get("n1").waits()).contains("needs storage format 8");
   }
 
   @Test

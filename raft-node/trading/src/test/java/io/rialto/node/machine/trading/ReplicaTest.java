@@ -185,7 +185,7 @@ class ReplicaTest {
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining(
             "found storage format 9, and the newest that this version supports is "
-                + Chassis.NEWEST_FORM);
+                + Chassis.DEVELOPMENT_FORM);
   }
 
   private List<String> hashes(MachineLimits limits, int restartEvery) {
