@@ -35,4 +35,12 @@ public final class RestoreOptions {
               + " SummaryReply messages (trading.proto). --at may then list several points,"
               + " separated by commas.")
   public Path accounts;
+
+  @Option(
+      names = "--try-upgrade",
+      paramLabel = "JAR",
+      description =
+          "Instead of --data, upgrade a temporary copy of the state to this jar of a custom state"
+              + " machine. Prints the time, the rows and bytes changed, and any exception.")
+  public String trialJar;
 }

@@ -34,8 +34,9 @@ import picocli.CommandLine.Spec;
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:the directories were created",
-      "1:no backup covers that point, the backup is damaged, or a directory is not" + " writable",
+      "0:the directories were created, or the trial succeeded",
+      "1:no backup covers that point, the backup is damaged, a directory is not writable, or the"
+          + " trial failed",
       "2:invalid options"
     })
 public final class RestoreVerb implements Callable<Integer> {
@@ -51,8 +52,12 @@ public final class RestoreVerb implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     try {
-      return WorkerJvm.run(
-          Programs.below(Checkout.root()).backup(words()), Map.of(), spec.commandLine().getErr());
+      List<String> command = new ArrayList<>(Programs.below(Checkout.root()).backup(words()));
+      if (options.trialJar != null) {
+        // The trial shows where the heap ran out, and deletes its files.
+        command.add(command.indexOf("-cp"), "-XX:-ExitOnOutOfMemoryError");
+      }
+      return WorkerJvm.run(command, Map.of(), spec.commandLine().getErr());
     } catch (IOException e) {
       spec.commandLine().getErr().println("restore: " + Reason.of(e));
       return ExitCodes.FAILED;

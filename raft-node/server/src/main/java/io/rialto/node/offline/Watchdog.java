@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
  */
 public record Watchdog(Duration patience) {
 
-  /** The rules threw or hang. The message says which. */
+  /** The rules threw or hang. The message says which. A hang has their thread's stack trace. */
   public static final class RuleFailure extends Exception {
     private static final long serialVersionUID = 1L;
     private final boolean hangs;
@@ -51,9 +51,12 @@ public record Watchdog(Duration patience) {
         return;
       }
     } while (progress.getAsLong() != seen);
-    throw new RuleFailure(
-        "it has not returned after " + patience.toSeconds() + " s" + at(thread.getStackTrace()),
-        null);
+    StackTraceElement[] stack = thread.getStackTrace();
+    RuleFailure hang =
+        new RuleFailure(
+            "it has not returned after " + patience.toSeconds() + " s" + at(stack), null);
+    hang.setStackTrace(stack);
+    throw hang;
   }
 
   private boolean hasEnded(FutureTask<?> task) throws IOException, RuleFailure {

@@ -584,6 +584,9 @@ public final class Limits {
   /** An entry that is replayed offline counts as hanging after so long. */
   public static final int OFFLINE_ENTRY_MILLIS_MAX = 30_000;
 
+  /** The entries that {@code restore --try-upgrade} applies after that of the upgrade. */
+  public static final int UPGRADE_TRIAL_ENTRIES_MAX = 100_000;
+
   /** How many differing rows {@code inspect --diff} names; it counts all. */
   public static final int DIFF_ROWS_SHOWN_MAX = 100;
 

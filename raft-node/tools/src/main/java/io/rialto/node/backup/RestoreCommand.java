@@ -2,8 +2,12 @@ package io.rialto.node.backup;
 
 import io.rialto.client.cli.S3Options;
 import io.rialto.files.DurableFiles;
+import io.rialto.machine.plugin.MachineJar;
 import io.rialto.node.machine.chassis.ArchiveState;
+import io.rialto.node.offline.History;
+import io.rialto.node.ops.Limits;
 import io.rialto.node.plugged.MachineOption;
+import io.rialto.node.plugged.Plugged;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.PrivateFiles;
 import io.rialto.subprocess.RestoreOptions;
@@ -16,7 +20,9 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -50,6 +56,8 @@ final class RestoreCommand implements Callable<Integer> {
       place = opened;
       if (options.accounts != null) {
         writeAccounts(moments);
+      } else if (options.trialJar != null) {
+        tryUpgrade(moments.get(0));
       } else {
         restore(moments.get(0));
       }
@@ -58,14 +66,25 @@ final class RestoreCommand implements Callable<Integer> {
       if (e instanceof ParameterException bad) {
         throw bad;
       }
-      remark(BackupMain.reason(e, options.data == null ? options.accounts : options.data));
+      remark(BackupMain.reason(e, workedOn()));
       return BackupMain.FAILED;
     }
   }
 
+  private Path workedOn() {
+    if (options.trialJar != null) {
+      return Path.of(System.getProperty("java.io.tmpdir"));
+    }
+    return options.data == null ? options.accounts : options.data;
+  }
+
   private List<Moment> moments() {
-    if ((options.data == null) == (options.accounts == null)) {
-      throw new ParameterException(spec.commandLine(), "specify either --data or --accounts");
+    if (Stream.<Object>of(options.data, options.accounts, options.trialJar)
+            .filter(Objects::nonNull)
+            .count()
+        != 1) {
+      throw new ParameterException(
+          spec.commandLine(), "specify either --data, --accounts or --try-upgrade");
     }
     List<Moment> moments;
     try {
@@ -75,7 +94,8 @@ final class RestoreCommand implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), "--at: " + e.getMessage(), e);
     }
     if (moments.size() > 1 && options.accounts == null) {
-      throw new ParameterException(spec.commandLine(), "--data accepts only one value for --at");
+      String option = options.data == null ? "--try-upgrade" : "--data";
+      throw new ParameterException(spec.commandLine(), option + " accepts only one value for --at");
     }
     return moments.isEmpty() ? List.of(Moment.LATEST) : moments;
   }
@@ -126,6 +146,19 @@ final class RestoreCommand implements Callable<Integer> {
               + ", or docs/operating/backup.md for nodes on other hosts");
     }
     out.flush();
+  }
+
+  private void tryUpgrade(Moment moment) throws IOException {
+    Plugged jar;
+    try {
+      jar = Plugged.of(MachineJar.load(options.trialJar));
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), "--try-upgrade: " + e.getMessage(), e);
+    }
+    Restoration restoration = new Restoration(place.toRead(), machine.blueprint(), this::remark);
+    PrintWriter out = spec.commandLine().getOut();
+    new UpgradeTrial(jar, History.WATCHDOG, Limits.UPGRADE_TRIAL_ENTRIES_MAX, out)
+        .run(restoration, moment, workedOn());
   }
 
   private void writeAccounts(List<Moment> moments) throws IOException {
