@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -38,6 +40,8 @@ public final class RialtoCluster implements BeforeAllCallback, AfterAllCallback 
 
   private final int nodes;
   private SymbolRules symbols = SymbolRules.COURSE;
+  private Path machine;
+  private boolean needsDevelopmentFormat;
   private int classes;
   private Path launcher;
   private Path directory;
@@ -63,6 +67,17 @@ public final class RialtoCluster implements BeforeAllCallback, AfterAllCallback 
     return this;
   }
 
+  /**
+   * Makes the cluster run a custom state machine instead of trading. For a jar of API level 2, the
+   * cluster gets the development storage format.
+   *
+   * @param jar must exist when the cluster starts; Maven packages it after the unit tests
+   */
+  public synchronized RialtoCluster withMachine(Path jar) {
+    machine = jar.toAbsolutePath();
+    return this;
+  }
+
   /** Called by JUnit, also for nested classes, which share the cluster. */
   @Override
   public synchronized void beforeAll(ExtensionContext context)
@@ -81,6 +96,11 @@ public final class RialtoCluster implements BeforeAllCallback, AfterAllCallback 
   }
 
   private void start() throws IOException, InterruptedException {
+    if (machine != null && symbols != SymbolRules.COURSE) {
+      throw new IllegalStateException(
+          "withExchangeSymbols() is for trading, not for withMachine()");
+    }
+    needsDevelopmentFormat = machine != null && isLevel2(machine);
     launcher = Programs.folder().resolve("rialto");
     directory = Files.createTempDirectory("rialto-junit-");
     guard =
@@ -93,13 +113,25 @@ public final class RialtoCluster implements BeforeAllCallback, AfterAllCallback 
             "up",
             "--nodes=" + nodes,
             "--delay-scale=0",
-            "--symbols=" + symbols.word(),
+            machine == null ? "--symbols=" + symbols.word() : "--machine=" + machine,
             "--no-console",
             "--json");
     // The nodes come first; the quote proxy and the simulator have endpoints too.
     endpoints =
         ENDPOINT.matcher(status).results().limit(nodes).map(found -> found.group(1)).toList();
     client = RialtoClient.connect(ClientOptions.of(endpoints));
+  }
+
+  private static boolean isLevel2(Path jar) throws IOException {
+    if (!Files.isRegularFile(jar)) {
+      throw new IOException(
+          "there is no jar " + jar + ": end the test's name with IT, and run `mvn verify`");
+    }
+    try (ZipFile zip = new ZipFile(jar.toFile())) {
+      return zip.getEntry("META-INF/services/io.rialto.machine.ServiceV2") != null;
+    } catch (ZipException e) {
+      throw new IOException(jar + " is not a jar", e);
+    }
   }
 
   private void stop() throws IOException, InterruptedException {
@@ -176,6 +208,9 @@ public final class RialtoCluster implements BeforeAllCallback, AfterAllCallback 
     ProcessBuilder builder = new ProcessBuilder(words);
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().put("XDG_STATE_HOME", directory.resolve("state").toString());
+    if (needsDevelopmentFormat) {
+      builder.environment().put("RIALTO_DEVELOPMENT_FORMAT", "8");
+    }
     return builder;
   }
 }
