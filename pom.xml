@@ -46,6 +46,8 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
+    <!-- The modules' version. machine-parent fixes it, because a state machine's project has a version of its own. -->
+    <rialto.version>${project.version}</rialto.version>
     <ratis.version>3.3.0</ratis.version>
     <byte-buddy.version>1.18.17</byte-buddy.version>
     <grpc.version>1.85.1</grpc.version>
@@ -120,132 +122,137 @@
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>proto</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>tls</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>metrics</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>machine</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>runtime</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>trading</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>scripted-node</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>browser</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>sdk</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>cli</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>console</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>client</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>workloads</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>cluster</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>checker</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>bench</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>faults</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>net</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>subprocess</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>admin</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>demo</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>distribution</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rialto</groupId>
+        <artifactId>junit</artifactId>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>quote-proxy</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>raft-node</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>node-tools</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rialto</groupId>
         <artifactId>patched-ratis-server</artifactId>
-        <version>${project.version}</version>
+        <version>${rialto.version}</version>
       </dependency>
       <!-- Byte Buddy: applies our safety patches to Ratis at build time. Its agent lets tests watch and stall file I/O. -->
       <dependency>

@@ -21,6 +21,9 @@
     <spotless.check.skip>true</spotless.check.skip>
     <!-- Whether a clock, randomness or I/O in the rules fails the build. Otherwise it is a warning. -->
     <rialto.determinism.strict>false</rialto.determinism.strict>
+    <!-- Both are set by the profile api-level-2. -->
+    <rialto.api.level2>false</rialto.api.level2>
+    <rialto.determinism.order.strict>false</rialto.determinism.order.strict>
   </properties>
 
   <dependencies>
@@ -35,6 +38,61 @@
   <build>
     <finalName>${project.artifactId}</finalName>
     <plugins>
+      <!-- Copies all classes but the model's for the check of iteration order, and warns of state in the service's fields. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>service-and-model</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration combine.self="override">
+              <target>
+                <macrodef name="provider">
+                  <attribute name="of"/>
+                  <attribute name="property"/>
+                  <sequential>
+                    <loadresource property="@{property}" encoding="UTF-8" quiet="true">
+                      <concat encoding="UTF-8" outputencoding="UTF-8">
+                        <fileset dir="${project.build.outputDirectory}" includes="META-INF/services/io.rialto.machine.@{of}"
+                                 erroronmissingdir="false"/>
+                      </concat>
+                      <filterchain>
+                        <replaceregex pattern="#.*|\s" replace="" flags="g" byline="false"/>
+                        <replacestring from="." to="/"/>
+                      </filterchain>
+                    </loadresource>
+                  </sequential>
+                </macrodef>
+                <provider of="Model" property="rialto.model.path"/>
+                <sync todir="${project.build.directory}/rules-classes" overwrite="true">
+                  <fileset dir="${project.build.outputDirectory}" includes="**/*.class"
+                           excludes="${rialto.model.path}.class,${rialto.model.path}$*.class" erroronmissingdir="false"/>
+                </sync>
+                <provider of="Service*" property="rialto.service.path"/>
+                <exec executable="${java.home}/bin/javap" outputproperty="rialto.service.listing" failifexecutionfails="false">
+                  <arg line="-private -verbose"/>
+                  <arg file="${project.build.outputDirectory}/${rialto.service.path}.class"/>
+                </exec>
+                <property name="rialto.service.listing" value=""/>
+                <!-- javap indents a field by two spaces, and its annotations by more. -->
+                <concat taskname="fields">
+                  <propertyresource name="rialto.service.listing"/>
+                  <filterchain>
+                    <replaceregex pattern="^ {2}\w[^({\n]*;\R( {4}.*\R)*? +io.rialto.machine.OutsideRules$" replace="" flags="gm"
+                                  byline="false"/>
+                    <containsregex pattern="^ {2}(?!.*\bfinal )\w[^({]* ([^ (){]+);$"
+                                   replace="The service's field \1 is not final. Fields are not replicated: keep state in rows"/>
+                  </filterchain>
+                </concat>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
@@ -130,6 +188,68 @@
               </signatures>
             </configuration>
           </execution>
+          <execution>
+            <id>iteration-order</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>check</goal>
+            </goals>
+            <configuration>
+              <failOnViolation>${rialto.determinism.order.strict}</failOnViolation>
+              <failOnMissingClasses>false</failOnMissingClasses>
+              <suppressAnnotations>
+                <annotation>io.rialto.machine.OutsideRules</annotation>
+              </suppressAnnotations>
+              <classesDirectory>${project.build.directory}/rules-classes</classesDirectory>
+              <!-- Constructors, because the signature of a class also matches its subclasses, such as LinkedHashMap. -->
+              <signatures>
+                @defaultMessage Iteration order differs between nodes: use a List, TreeMap, TreeSet, LinkedHashMap or LinkedHashSet
+                java.util.HashMap#&lt;init&gt;(**)
+                java.util.HashSet#&lt;init&gt;(**)
+                java.util.Hashtable#&lt;init&gt;(**)
+                java.util.IdentityHashMap#&lt;init&gt;(**)
+                java.util.Map#copyOf(**)
+                java.util.Map#of(**)
+                java.util.Map#ofEntries(**)
+                java.util.Set#copyOf(**)
+                java.util.Set#of(**)
+                java.util.WeakHashMap#&lt;init&gt;(**)
+                java.util.concurrent.ConcurrentHashMap#&lt;init&gt;(**)
+                java.util.concurrent.ConcurrentHashMap#newKeySet(**)
+
+                @defaultMessage Iteration order differs between nodes: pass TreeMap::new to toMap or groupingBy, or use toCollection
+                java.util.stream.Collectors#groupingBy(java.util.function.Function)
+                java.util.stream.Collectors#groupingBy(java.util.function.Function,java.util.stream.Collector)
+                java.util.stream.Collectors#groupingByConcurrent(**)
+                java.util.stream.Collectors#toConcurrentMap(**)
+                java.util.stream.Collectors#toMap(java.util.function.Function,java.util.function.Function)
+                java.util.stream.Collectors#toMap(java.util.function.Function,java.util.function.Function,java.util.function.BinaryOperator)
+                java.util.stream.Collectors#toSet()
+                java.util.stream.Collectors#toUnmodifiableMap(**)
+                java.util.stream.Collectors#toUnmodifiableSet()
+              </signatures>
+            </configuration>
+          </execution>
+          <!-- A node of 0.2.0 accepts any jar of level 1, and halts when it calls what the node lacks. -->
+          <execution>
+            <id>api-level</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>check</goal>
+            </goals>
+            <configuration combine.self="override">
+              <skip>${rialto.api.level2}</skip>
+              <failOnViolation>true</failOnViolation>
+              <failOnMissingClasses>false</failOnMissingClasses>
+              <signatures>
+                @defaultMessage Needs API level 2: implement ServiceV2, rename src/main/resources/META-INF/services/io.rialto.machine.Service to io.rialto.machine.ServiceV2, and run `mvn clean package`
+                io.rialto.machine.Rejection#&lt;init&gt;(java.lang.String,java.lang.String)
+                io.rialto.machine.Rejection#reason()
+                io.rialto.machine.RowReader#scanFrom(**)
+                io.rialto.machine.ServiceV2
+              </signatures>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <!-- Otherwise the next build would bundle into a jar that still holds the previous libraries. -->
@@ -181,4 +301,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>api-level-2</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main/resources/META-INF/services/io.rialto.machine.ServiceV2</exists>
+        </file>
+      </activation>
+      <properties>
+        <rialto.api.level2>true</rialto.api.level2>
+        <rialto.determinism.order.strict>${rialto.determinism.strict}</rialto.determinism.order.strict>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -2,6 +2,7 @@ package io.rialto.bookstore;
 
 import com.google.protobuf.Message;
 import io.rialto.machine.Messages;
+import io.rialto.machine.OutsideRules;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.WatchReply;
@@ -13,6 +14,7 @@ import java.util.Optional;
  * Answers to queries, until a book in them changes. It holds none unless the nodes are watched. Any
  * thread.
  */
+@OutsideRules
 final class Cache {
   private static final int ANSWERS_MAX = 10_000;
 
