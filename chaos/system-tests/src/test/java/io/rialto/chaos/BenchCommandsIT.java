@@ -12,6 +12,7 @@ import io.rialto.admin.cluster.NodeRuntime;
 import io.rialto.chaos.bench.AgingBench;
 import io.rialto.chaos.bench.AgingOutcome;
 import io.rialto.chaos.bench.BenchRun;
+import io.rialto.chaos.cluster.EtcdCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,6 +76,18 @@ class BenchCommandsIT {
     assertThat(checkout.read("reports/scale.svg")).contains("<svg");
     // Whether two gateways saturate depends on the host.
     assertThat(ended.exitCode()).isEqualTo(figures.get("controlSaturated").asBoolean() ? 0 : 1);
+  }
+
+  @Tag("extended")
+  @Test
+  void locksAreHandedOverOnRialtoAndOnEtcd() throws Exception {
+    assumeFalse(EtcdCluster.lacking().isPresent(), () -> EtcdCluster.lacking().orElseThrow());
+
+    JsonNode figures = successful("locks --compare=etcd --warmup=0 --seconds=1");
+
+    requireZero(figures.required("rialto"), "overlaps", "staleTokens");
+    requireZero(figures.required("etcd"), "overlaps", "staleTokens");
+    assertThat(figures.at("/waiting/during/threads").asInt()).isBetween(1, 500);
   }
 
   @Tag("extended")

@@ -76,5 +76,16 @@ final class BenchLimits {
   /** The most, unless that is fewer than two per user. */
   static final int ROUND_COMMANDS_MAX = 2_000_000;
 
+  static final int LOCK_CONTENDERS = 8;
+
+  /** Clients that wait for a lock while the leader's memory is measured. */
+  static final int LOCK_WAITERS = 1_000;
+
+  /** For the warm-up, and again for the measurement. */
+  static final int LOCK_SECONDS_MAX = 1_200;
+
+  /** Outlasts every run, so nothing renews it. */
+  static final Duration LOCK_LEASE = Duration.ofHours(1);
+
   private BenchLimits() {}
 }

@@ -50,13 +50,18 @@ public record Footprint(
     long processId = cluster.file().node(node).processId();
     long residentBytes = ProcessUse.of(processId).map(ProcessUse::residentBytes).orElse(0L);
     return new Footprint(
-        find(LIVE_HEAP, Jcmd.run(processId, "GC.class_histogram")).orElse(Double.NaN),
+        liveHeapBytes(processId).orElse(Double.NaN),
         residentBytes,
         status.getSnapshots().getBytes(),
         (long)
             find(AUDIT, metrics(cluster, node))
                 .orElseThrow(() -> new BenchException(node + " does not report its audit bytes")),
         DiskScan.of(cluster.dataDirectory(node)).bytes());
+  }
+
+  /** Forces a full GC. Empty without the JDK's {@code jcmd}. */
+  static OptionalDouble liveHeapBytes(long processId) throws IOException, InterruptedException {
+    return find(LIVE_HEAP, Jcmd.run(processId, "GC.class_histogram"));
   }
 
   /** The node to measure: pausing a follower causes no election. */

@@ -20,6 +20,7 @@ import picocli.CommandLine.Spec;
       BenchRefusalsVerb.class,
       BenchTransfersVerb.class,
       BenchRankingVerb.class,
+      BenchLocksVerb.class,
       BenchScaleVerb.class,
       BenchFiguresVerb.class
     })
@@ -32,6 +33,6 @@ public final class BenchVerb implements Runnable {
     throw new ParameterException(
         spec.commandLine(),
         "missing subcommand: throughput, latency, failover, restart, snapshot, quotes,"
-            + " refusals, transfers, ranking, scale or figures");
+            + " refusals, transfers, ranking, locks, scale or figures");
   }
 }
