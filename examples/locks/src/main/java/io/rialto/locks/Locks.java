@@ -86,14 +86,14 @@ public final class Locks implements ServiceV2 {
           .addAllPlaces(Leases.queue(queue.getLock(), queue.getFromToken(), PAGE_PLACES_MAX, rows))
           .build();
     }
-    CheckRequest check = (CheckRequest) query;
+    HoldsRequest check = (HoldsRequest) query;
     return claimOf(ownLease(check.getLock(), check.getOwner(), context, rows));
   }
 
   /** Each contender waits for its own row, so a release wakes only the next one. */
   @Override
   public List<String> awaits(Message query, Context context, RowReader rows) {
-    return query instanceof CheckRequest check
+    return query instanceof HoldsRequest check
             && !Leases.find(check.getLock(), check.getOwner(), rows).orElseThrow().getHeld()
         ? List.of(Leases.key(check.getLock(), check.getOwner()))
         : List.of();

@@ -52,7 +52,7 @@ public final class LocksModel implements Model {
 
   @Override
   public Message query(Message query) throws Rejection {
-    if (query instanceof CheckRequest check) {
+    if (query instanceof HoldsRequest check) {
       return claimOf(live(check.getLock(), check.getOwner()));
     }
     QueueRequest request = (QueueRequest) query;
@@ -107,7 +107,7 @@ public final class LocksModel implements Model {
   public Message nextQuery(RandomGenerator random) {
     String lock = "lock" + random.nextInt(40);
     return random.nextBoolean()
-        ? CheckRequest.newBuilder().setLock(lock).setOwner("owner" + random.nextInt(8)).build()
+        ? HoldsRequest.newBuilder().setLock(lock).setOwner("owner" + random.nextInt(8)).build()
         : QueueRequest.newBuilder().setLock(lock).setFromToken(random.nextInt(2_000)).build();
   }
 

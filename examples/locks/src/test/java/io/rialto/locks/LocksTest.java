@@ -148,8 +148,8 @@ class LocksTest {
     return ((Claim) locks.query(owner, check(owner))).getHeld();
   }
 
-  private static CheckRequest check(String owner) {
-    return CheckRequest.newBuilder().setLock("door").setOwner(owner).build();
+  private static HoldsRequest check(String owner) {
+    return HoldsRequest.newBuilder().setLock("door").setOwner(owner).build();
   }
 
   private static ReleaseRequest release(String owner) {

@@ -21,7 +21,7 @@ final class RialtoContender implements Contender {
       String lease = " lease_millis: " + BenchLimits.LOCK_LEASE.toMillis();
       return new Requests(
           parse(locks.command("locks.AcquireRequest"), claim + lease),
-          parse(locks.query("locks.CheckRequest"), claim),
+          parse(locks.query("locks.HoldsRequest"), claim),
           parse(locks.command("locks.ReleaseRequest"), claim));
     }
 
