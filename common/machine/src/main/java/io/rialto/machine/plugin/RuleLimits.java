@@ -14,7 +14,10 @@ public final class RuleLimits {
   /** A row. */
   public static final int ROW_BYTES_MAX = 262_144;
 
-  /** All rows that the commands of one log entry change: they are in memory together. */
+  /**
+   * All rows that the commands of one log entry change: they are in memory together. At API level
+   * 2, those of one command.
+   */
   public static final int ENTRY_ROW_BYTES_MAX = 33_554_432;
 
   /** The reply to a command, which is kept for duplicates. */
@@ -25,6 +28,9 @@ public final class RuleLimits {
 
   /** The reply to a query. */
   public static final int QUERY_REPLY_BYTES_MAX = 1_048_576;
+
+  /** At API level 2, an entry whose commands have changed so much sends further ones back. */
+  public static final int ENTRY_FULL_BYTES = 16_777_216;
 
   /** The reason of a rejection. */
   public static final int REASON_LENGTH_MAX = 64;

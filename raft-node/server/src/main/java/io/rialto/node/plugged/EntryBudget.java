@@ -14,7 +14,20 @@ import java.util.Map;
 final class EntryBudget {
 
   private final Map<ByteBuffer, Integer> bytesByKey = new HashMap<>();
-  private long left = RuleLimits.ENTRY_ROW_BYTES_MAX;
+  private final boolean isLevel2;
+  private long taken;
+
+  EntryBudget(boolean isLevel2) {
+    this.isLevel2 = isLevel2;
+  }
+
+  /**
+   * At API level 2 a command's result does not depend on the others in its entry: it is sent back
+   * instead.
+   */
+  boolean isFull() {
+    return isLevel2 && taken >= RuleLimits.ENTRY_FULL_BYTES;
+  }
 
   /** Takes room for all of these or for none; a row that changes again counts once. */
   boolean take(List<Rows.Row> changed) {
@@ -22,10 +35,11 @@ final class EntryBudget {
     for (Rows.Row row : changed) {
       more += bytes(row) - bytesByKey.getOrDefault(ByteBuffer.wrap(row.key()), 0);
     }
-    if (more > left) {
+    long counted = isLevel2 ? changed.stream().mapToLong(EntryBudget::bytes).sum() : taken + more;
+    if (counted > RuleLimits.ENTRY_ROW_BYTES_MAX) {
       return false;
     }
-    left -= more;
+    taken += more;
     changed.forEach(row -> bytesByKey.put(ByteBuffer.wrap(row.key()), bytes(row)));
     return true;
   }

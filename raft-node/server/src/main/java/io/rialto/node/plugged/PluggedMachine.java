@@ -101,7 +101,7 @@ final class PluggedMachine implements Machine {
       throw new IllegalStateException(rules.whyUnfitFor(0).orElseThrow());
     }
     step = now;
-    room = new EntryBudget();
+    room = new EntryBudget(rules.isLevel2());
     boolean hasChanged =
         run("timePassed", () -> rules.service().timePassed(ownContext(step.version()), rows));
     if (hasChanged && rules.isLevel2()) {
@@ -143,6 +143,11 @@ final class PluggedMachine implements Machine {
 
   private Context ownContext(int version) {
     return new Context(step.moment().logTimeMillis(), "", true, version);
+  }
+
+  @Override
+  public boolean isEntryFull() {
+    return room.isFull();
   }
 
   @Override

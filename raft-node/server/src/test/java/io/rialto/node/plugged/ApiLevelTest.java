@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.CodedOutputStream;
 import io.rialto.client.sdk.ClientOptions;
+import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.Commands;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.machine.plugin.RuleLimits;
@@ -45,6 +46,8 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -254,6 +257,27 @@ class ApiLevelTest {
           .filteredOn(entry -> !entry.hasJarPart())
           .allMatch(entry -> entry.getSerializedSize() <= Limits.ENTRY_BYTES_MAX);
       assertThat(node.execute(parcel(65_536)).getCode()).isEqualTo(ResultCode.OK);
+    }
+  }
+
+  @Test
+  void commandsThatTogetherChangeTooMuchAreRetriedInOrder() {
+    try (TestNode node = new TestNode(Plugged.of(SECOND), List.of());
+        RialtoClient client = RialtoClient.connect(ClientOptions.of(List.of(node.endpoint)))) {
+      client.execute(pin("a"));
+      node.machine.hold();
+      List<CompletableFuture<CommandResult>> sent =
+          IntStream.range(0, 250)
+              .mapToObj(number -> client.submit(pin("poster" + number)))
+              .toList();
+      await().atMost(TestNode.PATIENCE).until(() -> node.machine.heldEntries() > 0);
+      node.machine.release();
+
+      List<Reply> replies = sent.stream().map(result -> result.join().reply()).toList();
+      assertThat(replies).extracting(Reply::getCode).containsOnly(ResultCode.OK);
+      assertThat(replies).extracting(Reply::getNumber).isSorted();
+      assertThat(replies.stream().collect(Collectors.groupingBy(Reply::getLogIndex)).values())
+          .allMatch(ofEntry -> ofEntry.size() <= RuleLimits.ENTRY_FULL_BYTES / 250_000 + 1);
     }
   }
 

@@ -34,6 +34,11 @@ public interface Machine {
   /** A command has its turn; it may turn out to have its answer already. */
   default void comesNext(MachineCommand command) {}
 
+  /** Whether the entry has changed so much that further commands are sent back, to be retried. */
+  default boolean isEntryFull() {
+    return false;
+  }
+
   /**
    * Executes a command: once, however often it was sent.
    *

@@ -125,6 +125,9 @@ final class OperationDesk {
     if (isMissing(session, lowest, operation.predecessor())) {
       return predecessorMissing(operation.predecessor(), moment);
     }
+    if (machine.isEntryFull()) {
+      return entryFull(moment);
+    }
     if (hasQuotas(actor) && sessions.isOverReplyQuota(session)) {
       return tooManyReplies(session, lowest, moment);
     }
@@ -147,6 +150,9 @@ final class OperationDesk {
       return recorded.answers(operation.command(), digests)
           ? again(recorded, bodies)
           : reused("request id " + operation.requestId(), moment);
+    }
+    if (machine.isEntryFull()) {
+      return entryFull(moment);
     }
     if (isProtected && requests.isFull()) {
       return tooManyRequests(moment);
@@ -294,6 +300,10 @@ final class OperationDesk {
         Outcome.PREDECESSOR_MISSING,
         "sequence " + predecessor + " has no result yet; send that one first",
         moment);
+  }
+
+  private static Result entryFull(Moment moment) {
+    return refused(Outcome.OVERLOADED, "the commands before it have filled the log entry", moment);
   }
 
   private Result tooManyRequests(Moment moment) {
