@@ -48,7 +48,8 @@ final class Restoration {
     this.machine = machine;
     this.remarks = remarks;
     if (inventory.backups().isEmpty()) {
-      List<String> reasons = new ArrayList<>(List.of(folder.root() + " holds no backup"));
+      List<String> reasons =
+          new ArrayList<>(List.of(folder.root().toAbsolutePath() + " holds no backup"));
       reasons.addAll(new Damage(inventory.records().damaged(), new Ranges()).sentences());
       throw new IOException(String.join("; ", reasons));
     }
