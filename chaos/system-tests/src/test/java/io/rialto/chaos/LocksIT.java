@@ -48,7 +48,7 @@ class LocksIT {
   @Test
   void aLeaseOutlastsALossOfQuorumAndNoTokenRepeatsAfterARestore() throws Exception {
     long lastToken;
-    rialto("cluster up --machine locks --no-console --data first");
+    rialto("cluster up --machine locks --no-console --data .rialto/first");
     try (RialtoClient client = connect("first")) {
       rialto("backup kept");
       long token = acquire(client, "ada");
@@ -63,7 +63,7 @@ class LocksIT {
         await("the outage is longer than the lease")
             .atMost(Duration.ofMinutes(1))
             .until(() -> System.currentTimeMillis() > overMillis);
-        rialto("cluster up --no-console --data first");
+        rialto("cluster up --no-console --data .rialto/first");
 
         assertThat(acquire(client, "ada")).isEqualTo(token);
       } finally {
@@ -74,8 +74,8 @@ class LocksIT {
       rialto("cluster down");
     }
 
-    rialto("restore kept --data second");
-    rialto("cluster up --no-console --data second --machine second/machine.jar");
+    rialto("restore kept --data .rialto/second");
+    rialto("cluster up --no-console --data .rialto/second --machine .rialto/second/machine.jar");
     try (RialtoClient client = connect("second")) {
       assertThat(acquire(client, "cy")).isGreaterThan(lastToken);
     } finally {

@@ -27,7 +27,7 @@ public final class LocksModel implements Model {
       return renew(live(renew.getLock(), renew.getOwner()));
     }
     ReleaseRequest release = (ReleaseRequest) command;
-    leases.remove(live(release.getLock(), release.getOwner()));
+    remove(live(release.getLock(), release.getOwner()));
     return Released.getDefaultInstance();
   }
 
@@ -37,7 +37,7 @@ public final class LocksModel implements Model {
     }
     String lock = request.getLock();
     String owner = request.getOwner();
-    find(lock, owner).filter(this::isOver).ifPresent(leases::remove);
+    find(lock, owner).filter(this::isOver).ifPresent(this::remove);
     if (find(lock, owner).isEmpty()) {
       leases.add(
           Lease.newBuilder()
@@ -68,12 +68,12 @@ public final class LocksModel implements Model {
   @Override
   public void timePassed(long timeMillis) {
     nowMillis = timeMillis;
-    leases.removeAll(
-        leases.stream()
-            .filter(this::isOver)
-            .sorted(Comparator.comparingLong(Lease.Builder::getEndMillis))
-            .limit(100)
-            .toList());
+    leases.stream()
+        .filter(this::isOver)
+        .sorted(Comparator.comparingLong(Lease.Builder::getEndMillis))
+        .limit(100)
+        .toList()
+        .forEach(this::remove);
   }
 
   @Override
@@ -109,6 +109,10 @@ public final class LocksModel implements Model {
     return random.nextBoolean()
         ? HoldsRequest.newBuilder().setLock(lock).setOwner("owner" + random.nextInt(8)).build()
         : QueueRequest.newBuilder().setLock(lock).setFromToken(random.nextInt(2_000)).build();
+  }
+
+  private void remove(Lease.Builder ended) {
+    leases.removeIf(lease -> lease.getPlace().equals(ended.getPlace()));
   }
 
   private Claim claimOf(Lease.Builder lease) {

@@ -50,8 +50,7 @@ class DisputedClusterTest {
       cluster.awaitAgreementAt(cluster.add("alice", "copied").index());
       cluster.stop(honest);
       cluster.start(honest);
-      long later = cluster.add("alice", "later").index();
-      cluster.awaitAgreementAt(later);
+      long later = entryThatAllHaveApplied(cluster);
 
       assertThat(cluster.node(away).monitor().snapshotFigures().installed()).isPositive();
       List<HashReport> reports =
@@ -61,6 +60,20 @@ class DisputedClusterTest {
       assertThat(cluster.halts()).as("even if it did report").isEmpty();
       assertThat(cluster.node(honest).machine().dispute()).contains(dispute);
     }
+  }
+
+  /** A node that catches up by a snapshot has no hash for the entries that it skips. */
+  private static long entryThatAllHaveApplied(InProcessCluster cluster) {
+    return await()
+        .atMost(PATIENCE)
+        .until(
+            () -> {
+              long index = cluster.add("alice", "later").index();
+              cluster.awaitAgreementAt(index);
+              return index;
+            },
+            index ->
+                cluster.running().stream().allMatch(node -> node.monitor().hashAt(index) != null));
   }
 
   private static void purgePast(InProcessCluster cluster, String id, long index) {
