@@ -63,7 +63,7 @@ class LocksIT {
         await("the outage is longer than the lease")
             .atMost(Duration.ofMinutes(1))
             .until(() -> System.currentTimeMillis() > overMillis);
-        rialto("cluster up --no-console --data .rialto/first");
+        rialto("cluster restart n1");
 
         assertThat(acquire(client, "ada")).isEqualTo(token);
       } finally {
