@@ -27,6 +27,9 @@ public final class SymbolSpelling {
    * separator is never dropped between two names, because {@code BAC-K} is not {@code BACK}.
    */
   public static String canonical(String symbol) {
+    if (isPlain(symbol)) {
+      return symbol;
+    }
     String dotted = SEPARATORS.matcher(symbol.toUpperCase(Locale.ROOT)).replaceAll(".");
     if (dotted.indexOf('.') < 0) {
       return dotted;
@@ -37,5 +40,15 @@ public final class SymbolSpelling {
     }
     String bare = PREFIX.matcher(SUFFIX.matcher(dotted).replaceFirst("")).replaceFirst("");
     return bare.equals(dotted) ? bare : canonical(bare);
+  }
+
+  /** Most symbols are, and every command asks. */
+  private static boolean isPlain(String symbol) {
+    for (int at = 0; at < symbol.length(); at++) {
+      if (symbol.charAt(at) < 'A' || symbol.charAt(at) > 'Z') {
+        return false;
+      }
+    }
+    return true;
   }
 }

@@ -474,7 +474,8 @@ public final class StateStore implements AutoCloseable {
           RECEIPT_ENDS,
           ORDER_OWNERS,
           OPEN_ORDERS,
-          LISTINGS ->
+          LISTINGS,
+          CLOSINGS ->
           state;
     };
   }

@@ -5,6 +5,7 @@ import io.rialto.node.ingress.reads.Reads;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.trading.QueryContext;
 import io.rialto.node.machine.trading.Ranking;
+import io.rialto.proto.calls.Closing;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -42,5 +43,10 @@ record CallerView(
   @Override
   public Optional<Ranking> ranking(String id) {
     return id.isEmpty() ? Optional.of(rankings.current(state())) : rankings.named(id);
+  }
+
+  @Override
+  public Ranking ranking(Closing closing) {
+    return rankings.stored(state(), closing);
   }
 }

@@ -8,11 +8,14 @@ import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Schedulers;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Refusal;
+import io.rialto.proto.calls.Closing;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -26,10 +29,8 @@ final class Rankings {
   /** Newest first. */
   private final Deque<Ranking> kept = new ArrayDeque<>();
 
-  /** The latest large one, or its failure; null before the first. */
-  private CompletableFuture<Ranking> shared;
-
-  private volatile long sharedUntilNanos;
+  private final Shared current = new Shared();
+  private final Shared stored = new Shared();
 
   Rankings(Supplier<StateView> views) {
     this.views = views;
@@ -41,30 +42,59 @@ final class Rankings {
 
   /** Refuses as overloaded while a large one is being computed. */
   Ranking current(StateReader state) {
-    return Ranking.isLarge(state) ? large() : keep(new Ranking(state));
+    return Ranking.isLarge(state)
+        ? current.get(null, view -> keep(new Ranking(view)))
+        : keep(new Ranking(state));
   }
 
-  private synchronized Ranking large() {
-    if (shared == null || (shared.isDone() && System.nanoTime() - sharedUntilNanos > 0)) {
-      shared =
-          CompletableFuture.supplyAsync(
-              this::computeLarge, Schedulers.threadPerTask("rialto-ranking"));
+  /** The same for a closing's. Large ones of several closings take turns. */
+  Ranking stored(StateReader state, Closing closing) {
+    return Ranking.isLarge(state)
+        ? stored.get(closing, view -> new Ranking(view, closing))
+        : new Ranking(state, closing);
+  }
+
+  /** One large ranking at a time. */
+  private final class Shared {
+    /** The latest one, or its failure; null before the first. */
+    private CompletableFuture<Ranking> ranking;
+
+    /** Whose it is; null for a current one. */
+    private Closing closing;
+
+    private volatile long untilNanos;
+
+    synchronized Ranking get(Closing wanted, Function<StateReader, Ranking> computation) {
+      if (ranking == null
+          || (ranking.isDone() && System.nanoTime() - untilNanos > 0 && !isStored(wanted))) {
+        closing = wanted;
+        ranking =
+            CompletableFuture.supplyAsync(
+                () -> compute(computation), Schedulers.threadPerTask("rialto-ranking"));
+      }
+      Reads.require(
+          ranking.isDone() && Objects.equals(closing, wanted)
+              ? null
+              : Refusal.overloaded("the ranking is being computed"));
+      return ranking.join();
     }
-    Reads.require(shared.isDone() ? null : Refusal.overloaded("the ranking is being computed"));
-    return shared.join();
-  }
 
-  private Ranking computeLarge() {
-    long beganNanos = System.nanoTime();
-    try (StateView view = views.get()) {
-      return keep(new Ranking(view));
-    } finally {
-      long nowNanos = System.nanoTime();
-      sharedUntilNanos =
-          nowNanos
-              + Math.max(
-                  Limits.RANKING_SHARED_TIMES * (nowNanos - beganNanos),
-                  TimeUnit.MILLISECONDS.toNanos(Limits.RANKING_SHARED_MILLIS_MIN));
+    private boolean isStored(Closing wanted) {
+      return wanted != null && wanted.equals(closing) && !ranking.isCompletedExceptionally();
+    }
+
+    private Ranking compute(Function<StateReader, Ranking> computation) {
+      long beganNanos = System.nanoTime();
+      try (StateView view = views.get()) {
+        return computation.apply(view);
+      } finally {
+        long nowNanos = System.nanoTime();
+        untilNanos =
+            nowNanos
+                + Math.max(
+                    Limits.RANKING_SHARED_TIMES * (nowNanos - beganNanos),
+                    TimeUnit.MILLISECONDS.toNanos(Limits.RANKING_SHARED_MILLIS_MIN));
+      }
     }
   }
 

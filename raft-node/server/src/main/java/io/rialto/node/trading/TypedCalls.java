@@ -67,7 +67,7 @@ record TypedCalls(
     try {
       DeclaredCall<?> declared = rules.command(call.getType());
       parse(declared, call);
-      return unlessUpgraded(call, declared.feature());
+      return unlessUpgraded(call, declared.feature(call.getBody()));
     } catch (IllegalArgumentException malformed) {
       return Refusal.invalid(malformed.getMessage());
     }
@@ -95,10 +95,10 @@ record TypedCalls(
         declared.isForAdministrators()
             ? asker.mayAdminister(call.getType())
             : owner.map(asker::mayRead).orElse(null));
-    Reads.require(unlessUpgraded(call, declared.feature()));
+    Reads.require(unlessUpgraded(call, declared.feature(call.getBody())));
     // The view may be from just before an upgrade.
     Reads.require(
-        declared.feature().isIn(query.view())
+        declared.feature(call.getBody()).isIn(query.view())
             ? null
             : Refusal.overloaded("the cluster is being upgraded"));
     return declared.answer(request, new CallerView(query, archiveReaders, rankings, wanted));

@@ -75,15 +75,25 @@ class FixtureCoverageTest {
     }
   }
 
-  /** Formats 1 to 3 wrote two of the rest. The others are a custom state machine's. */
+  /**
+   * Formats 1 to 3 wrote two of the rest. The others are a custom state machine's, or of format 8.
+   */
   @Test
   void everyTableOfTradingIsWritten() {
     assertThat(EnumSet.complementOf(EnumSet.copyOf(TABLES)))
         .containsExactly(
-            Table.EXPIRIES, Table.AUDIT_BY_USER, Table.PLUGGED, Table.FACTS, Table.CODE);
+            Table.EXPIRIES,
+            Table.AUDIT_BY_USER,
+            Table.PLUGGED,
+            Table.FACTS,
+            Table.CODE,
+            Table.CLOSINGS);
   }
 
-  /** The rest are written by conversions from older formats, or for a custom state machine. */
+  /**
+   * The rest are written by conversions from older formats, for a custom state machine, or in
+   * format 8.
+   */
   @Test
   void everySingleRowOfTradingIsWritten() throws IllegalAccessException {
     Set<String> unwritten = new HashSet<>();
@@ -95,12 +105,23 @@ class FixtureCoverageTest {
     }
     assertThat(unwritten)
         .containsExactlyInAnyOrder(
-            "UPGRADE_TO_SECOND", "UPGRADE", "SLOTTED", "MACHINE", "CODE", "INTERRUPTION");
+            "UPGRADE_TO_SECOND",
+            "UPGRADE",
+            "SLOTTED",
+            "MACHINE",
+            "CODE",
+            "INTERRUPTION",
+            "CLOSING");
   }
 
   @Test
   void everyTypedCommandSucceeds() {
-    assertThat(CALLS).containsExactlyInAnyOrderElementsOf(CallRules.STANDARD.commands());
+    assertThat(CALLS)
+        .containsExactlyInAnyOrderElementsOf(
+            CallRules.STANDARD.commands().stream()
+                .filter(
+                    type -> CallRules.STANDARD.command(type).feature().isIn(Chassis.NEWEST_FORM))
+                .toList());
   }
 
   /** A node of 0.2.0 halts at any other command, so that one must declare a later feature. */

@@ -68,7 +68,15 @@ public enum Feature {
   ARCHIVE_HOLDINGS(7),
 
   /** Jars of API level 2, and the record of an {@link Interruption}. */
-  API_LEVEL_2(8);
+  API_LEVEL_2(8),
+  /** Prices belong to a stock under any spelling, in the order of the source's times. */
+  STOCK_PRICES(8),
+  /** A cancel or an expiry does not let a new market order escape its price. */
+  FIRM_MARKET_ORDERS(8),
+  /** What the cluster does for nobody in particular is audited under a name that no user has. */
+  CLUSTER_NAMES(8),
+  /** A contest's open and close, and stored valuations of all accounts. */
+  CLOSINGS(8);
 
   private final int firstFormat;
 

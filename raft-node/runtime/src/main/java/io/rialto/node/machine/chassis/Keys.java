@@ -61,6 +61,9 @@ public final class Keys {
   /** Trading's running resets, splits and settlements; since storage format 7. */
   public static final byte[] ACTIONS = {32};
 
+  /** How far trading's latest closing has come; since storage format 8. */
+  public static final byte[] CLOSING = {33};
+
   private static final int REQUEST_BY_ID = 1;
   private static final int REQUEST_BY_TIME = 2;
 

@@ -83,7 +83,9 @@ public enum Table {
   /** The triggers of open orders by user, newest first. */
   OPEN_ORDERS(34),
   /** Halts and reference prices, by the canonical spelling of a symbol. Since format 7. */
-  LISTINGS(35);
+  LISTINGS(35),
+  /** Closings, with their prices and the values of accounts. Since format 8. */
+  CLOSINGS(36);
 
   private final byte id;
 
@@ -131,7 +133,8 @@ public enum Table {
           RECEIPT_ENDS,
           ORDER_OWNERS,
           OPEN_ORDERS,
-          LISTINGS ->
+          LISTINGS,
+          CLOSINGS ->
           false;
     };
   }

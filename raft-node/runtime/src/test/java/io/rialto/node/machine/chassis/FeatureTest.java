@@ -56,7 +56,13 @@ class FeatureTest {
 
   @Test
   void format8HasItsFeatures() {
-    assertThat(addedBy(8)).containsExactly(Feature.API_LEVEL_2);
+    assertThat(addedBy(8))
+        .containsExactlyInAnyOrder(
+            Feature.API_LEVEL_2,
+            Feature.STOCK_PRICES,
+            Feature.FIRM_MARKET_ORDERS,
+            Feature.CLUSTER_NAMES,
+            Feature.CLOSINGS);
   }
 
   @Test

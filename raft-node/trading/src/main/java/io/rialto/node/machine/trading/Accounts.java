@@ -23,6 +23,14 @@ final class Accounts {
   /** A row takes about 100 bytes as objects, so large accounts add 40 % to the packed ones. */
   private static final int PACKED_BYTES_PER_LARGE_ROW = 256;
 
+  /** Is told of an account while its rows are still those of the previous entry. */
+  interface Observer {
+    default void beforeUse(String user) {}
+
+    default void beforeOpening(String user) {}
+  }
+
+  private Observer observer = new Observer() {};
   private final Rows rows;
   private final UserSlots slots;
   private final Settings settings;
@@ -49,6 +57,10 @@ final class Accounts {
     this.cachedMax = cachedMax;
     packed = new PackedAccounts(packedBytesMax);
     largeRowsLeft = packedBytesMax / PACKED_BYTES_PER_LARGE_ROW;
+  }
+
+  void observeBy(Observer other) {
+    observer = other;
   }
 
   /** The user's account, or null if the user does not exist. */
@@ -88,6 +100,7 @@ final class Accounts {
   }
 
   private Account create(String user) {
+    observer.beforeOpening(user);
     Account account = Account.create(rowsOf(user));
     if (rows.has(Feature.NET_DEPOSITS)) {
       account.countDepositsFromNow();
@@ -145,6 +158,7 @@ final class Accounts {
 
   private void touch(Account account) {
     if (account.beginEntry()) {
+      observer.beforeUse(account.user());
       inUse.add(account);
     }
   }

@@ -29,7 +29,7 @@ final class Actions {
   static final String SETTLEMENT = "settlement";
 
   /** Reading so many of an account's holdings and orders counts as one step. */
-  private static final int ROWS_PER_STEP = 20;
+  static final int ROWS_PER_STEP = 20;
 
   /** A running action, and the transaction number of its call. */
   private record Job(Action.Builder action, long number) {

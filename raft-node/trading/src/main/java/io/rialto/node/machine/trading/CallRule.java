@@ -18,6 +18,11 @@ sealed interface CallRule<Q extends Message> {
     return Feature.TYPED_CALLS;
   }
 
+  /** The same for a request, which may use fields that are newer than its call. */
+  default Feature feature(Q request) {
+    return feature();
+  }
+
   /**
    * What is wrong with a request whatever the state, such as a negative amount. It keeps a command
    * out of the log.
@@ -46,9 +51,14 @@ sealed interface CallRule<Q extends Message> {
       return true;
     }
 
+    /** Whether it concerns no account, so that its user is only a name for the audit log. */
+    default boolean isOfCluster() {
+      return false;
+    }
+
     /** If true, it is rejected for a user without an account. */
     default boolean needsAccount() {
-      return true;
+      return !isOfCluster();
     }
 
     /**

@@ -31,7 +31,11 @@ public final class CallRules {
           new ListActions(),
           new ListHalts(),
           new GetPortfolio(),
-          new GetRanking());
+          new GetRanking(),
+          new GetClosing(),
+          new SetClosingPrice(),
+          new ListValues(),
+          new ListHoldings());
 
   public static final CallRules STANDARD =
       new CallRules().with(CallsProto.getDescriptor().findServiceByName("TradingCalls"), RULES);

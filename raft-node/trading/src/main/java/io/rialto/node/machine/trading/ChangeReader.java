@@ -55,6 +55,10 @@ public final class ChangeReader {
             });
     // Of who reads everyone's log, which is nobody's.
     users.remove("");
+    // An outdated price is audited too, if orders were waiting for it.
+    quotes.replaceAll(
+        (symbol, audited) ->
+            QuoteRow.find(reader, symbol).map(ChangeReader::watched).orElse(audited));
     quotes.values().removeIf(Predicate.not(new Listings(reader)::counts));
     return isWhole ? Optional.of(new Changed(users, quotes.values())) : Optional.empty();
   }
@@ -62,13 +66,14 @@ public final class ChangeReader {
   /** The newest quote of each symbol, valid or not, by symbol. */
   public static List<WatchedQuote> quotes(StateReader reader) {
     List<WatchedQuote> quotes = new ArrayList<>();
-    QuoteBoard.read(
-        reader,
-        held ->
-            quotes.add(
-                new WatchedQuote(
-                    held.symbol(), held.priceCents(), held.timeMillis(), held.sourceTimeMillis())));
+    QuoteRow.forEach(reader, row -> quotes.add(watched(row)));
     quotes.removeIf(Predicate.not(new Listings(reader)::counts));
     return quotes;
+  }
+
+  private static WatchedQuote watched(QuoteRow row) {
+    HeldQuote held = row.quote();
+    return new WatchedQuote(
+        row.notes().spelling(), held.priceCents(), held.timeMillis(), held.sourceTimeMillis());
   }
 }

@@ -5,9 +5,11 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.rialto.machine.plugin.Contract;
+import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Outcome;
+import io.rialto.node.machine.chassis.User;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.proto.calls.Permission;
 import java.util.Optional;
@@ -99,6 +101,11 @@ public final class DeclaredCall<Q extends Message> {
     return rule.feature();
   }
 
+  /** The same for a well-formed request. */
+  public Feature feature(ByteString body) {
+    return rule.feature(request(body));
+  }
+
   public boolean isForAdministrators() {
     return permission == Permission.ADMINISTRATOR;
   }
@@ -125,13 +132,34 @@ public final class DeclaredCall<Q extends Message> {
       return decided.get();
     }
     long number = invocation.number();
-    Command audited = new Command(command().auditedAs(request), call.user(), "", 0, "", number);
-    invocation.trail().call(number, audited, invocation.account(), call);
+    boolean isOwn = isAuditedAsCluster(invocation);
+    Account account = isOwn ? null : invocation.account();
+    Command audited =
+        new Command(
+            command().auditedAs(request),
+            isOwn ? ClusterNames.audited(call.user()) : call.user(),
+            "",
+            0,
+            "",
+            number);
+    invocation.trail().call(number, audited, account, call);
     Answer answer = decided.orElseGet(() -> command().execute(request, invocation));
     if (answer.isRejected()) {
-      invocation.trail().rejected(number, audited, invocation.account(), answer.message());
+      invocation.trail().rejected(number, audited, account, answer.message());
     }
     return answer;
+  }
+
+  /** A name such as "admin" may be a trader's, now or later, unless an administrator has it. */
+  private boolean isAuditedAsCluster(Invocation call) {
+    StateReader state = call.parts().state();
+    if (!command().isOfCluster()
+        || !call.caller().isEmpty()
+        || !Feature.CLUSTER_NAMES.isIn(state)) {
+      return false;
+    }
+    User named = AccessReader.user(state, call.user());
+    return named == null || !named.isAdministrator();
   }
 
   private Optional<Answer> denial(String caller, Invocation call) {

@@ -47,6 +47,10 @@ final class GetQuote implements CallRule.OfQuery<GetQuoteRequest> {
     if (listings.halt(quote.symbol()).isPresent()) {
       return Restrictions.SYMBOL_HALTED;
     }
+    QuoteNotes notes = QuoteRow.find(listings.state(), quote.symbol()).orElseThrow().notes();
+    if (notes.isDropped()) {
+      return notes.refusal().name();
+    }
     if (!Settings.isNextPrice(Settings.in(listings.state()))
         || listings.of(quote.symbol()).seeing(quote).datedMillis() != 0) {
       return "";

@@ -26,8 +26,8 @@ final class HaltSymbol implements CallRule.OfCommand<HaltSymbolRequest> {
   }
 
   @Override
-  public boolean needsAccount() {
-    return false;
+  public boolean isOfCluster() {
+    return true;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.rialto.node.machine.trading;
 
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Moment;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.rows.RowDecoder;
@@ -72,7 +73,7 @@ final class Halts {
   /**
    * Sees an accepted quote before it fills anything.
    *
-   * @param previous of the same spelling; null if there is none
+   * @param previous the latest quote before it; null if there is none
    */
   QuoteUse screen(HeldQuote quote, HeldQuote previous, long number, Trail trail) {
     if (!trail.hasFeed()) {
@@ -92,11 +93,26 @@ final class Halts {
     boolean trades = counts && of(symbol).isEmpty();
     if (rules.getHaltOnMovePercent() > 0
         || settings.isNextPrice()
-        || !before.equals(Listing.NONE)) {
+        || !before.equals(Listing.NONE)
+        || (!trades && rows.has(Feature.STOCK_PRICES))) {
       keep(symbol, trades ? listing.withReference(Listing.Price.of(quote)) : listing);
     }
-    return new QuoteUse(
-        trades, settings.isNextPrice(), listing.datedMillis(), rules.getMinimumPriceCents());
+    return QuoteUse.of(trades, true, listing.datedMillis(), rules, trail.moment().logTimeMillis());
+  }
+
+  /** The same for an outdated quote. It halts nothing, so one that would have fills nothing. */
+  QuoteUse screenOutdated(HeldQuote quote, Trail trail) {
+    Rules rules = settings.rules();
+    boolean trades =
+        counts(quote)
+            && of(quote.symbol()).isEmpty()
+            && !listing(quote.symbol()).isMove(quote.priceCents(), rules.getHaltOnMovePercent());
+    return QuoteUse.of(
+        trades,
+        false,
+        quote.isDated() ? quote.priceTimeMillis() : 0,
+        rules,
+        trail.moment().logTimeMillis());
   }
 
   private void watchForMove(HeldQuote quote, Listing listing, long number, Trail trail) {
@@ -144,6 +160,10 @@ final class Halts {
    */
   void beginAction(Action action, String ratio, long expectedCents, Invocation call) {
     String symbol = action.getSymbol();
+    call.parts()
+        .closings()
+        .pricing(call.trail())
+        .ifPresent(prices -> prices.actionBegins(action, call.timeMillis()));
     keep(
         symbol,
         listing(symbol)

@@ -15,6 +15,27 @@ record HeldQuote(
 
   static final String NO_SOURCE_TIME = "NO_SOURCE_TIME";
 
+  static HeldQuote of(Quote quote, long timeMillis) {
+    return new HeldQuote(
+        quote.symbol(),
+        quote.priceCents(),
+        timeMillis,
+        quote.cryptokey(),
+        quote.quoteServerTimeMillis());
+  }
+
+  /** The same under another spelling. */
+  HeldQuote as(String spelling) {
+    return spelling.equals(symbol)
+        ? this
+        : new HeldQuote(spelling, priceCents, timeMillis, cryptokey, sourceTimeMillis);
+  }
+
+  /** Whether the source dates it in the future. */
+  boolean isAhead() {
+    return sourceTimeMillis - timeMillis > MachineLimits.PRICE_TIME_AHEAD_MILLIS_MAX;
+  }
+
   /** When the price was current at the latest: a source cannot know one after it was fetched. */
   long priceTimeMillis() {
     return sourceTimeMillis == 0 ? timeMillis : Math.min(sourceTimeMillis, timeMillis);
@@ -27,8 +48,7 @@ record HeldQuote(
 
   /** Whether its time can be compared with an order's. */
   boolean isDated() {
-    return hasTimeOfDay()
-        && sourceTimeMillis - timeMillis <= MachineLimits.PRICE_TIME_AHEAD_MILLIS_MAX;
+    return hasTimeOfDay() && !isAhead();
   }
 
   /** The price provider's name. */

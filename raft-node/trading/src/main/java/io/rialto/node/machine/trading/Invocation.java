@@ -27,7 +27,9 @@ record Invocation(
       QuoteBoard quotes,
       Halts halts,
       Actions actions,
-      Restrictions restrictions) {}
+      Restrictions restrictions,
+      Spellings spellings,
+      Closings closings) {}
 
   long timeMillis() {
     return trail.moment().logTimeMillis();

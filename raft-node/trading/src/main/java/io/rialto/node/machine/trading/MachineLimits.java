@@ -65,6 +65,34 @@ public record MachineLimits(
   /** The accounts that a ranking lists, from the top. */
   public static final int RANKED_MAX = 200_000;
 
+  /** The stocks with a doubtful price that a ranking names. */
+  public static final int PRICE_WARNINGS_MAX = 1_000;
+
+  /**
+   * A ranking calls a price stale that was fetched longer ago: a quote's life, and time to renew
+   * it.
+   */
+  public static final long RANKED_PRICE_AGE_MILLIS_MAX = QUOTE_LIFE_MILLIS + 15_000;
+
+  /** The same for a closing, by the source's time: more than a weekend with two holidays. */
+  public static final long CLOSING_PRICE_AGE_MILLIS_MAX = 5 * 86_400_000L;
+
+  /** A closing fetches prices for two price intervals before its time, but no longer than this. */
+  public static final long CLOSING_WINDOW_MILLIS_MAX = 3_600_000;
+
+  /**
+   * How late a daily closing may begin, and how long it waits for prices after the source delay.
+   */
+  public static final long CLOSING_LATE_MILLIS_MAX = 2 * 3_600_000L;
+
+  /** The stocks that one closing prices. */
+  public static final int CLOSING_STOCKS_MAX = 100_000;
+
+  public static final int CLOSINGS_KEPT = 400;
+
+  /** Of all closings that are kept, unless the newest two have more. */
+  public static final int CLOSING_ROWS_KEPT = 2_000_000;
+
   public static final int CLIENT_ID_LENGTH_MAX = 128;
   public static final int MEMO_LENGTH_MAX = 256;
 

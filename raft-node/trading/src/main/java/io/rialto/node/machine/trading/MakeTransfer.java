@@ -52,7 +52,7 @@ final class MakeTransfer implements CallRule.OfCommand<MakeTransferRequest> {
               Transfer first = ReceiptFolder.transferIn(receipt);
               return withTerms(first.toBuilder(), request).build().equals(first);
             })
-        .or(() -> call.parts().restrictions().onTransferBy(call.caller()));
+        .or(() -> call.parts().restrictions().onTransferBy(call.caller(), call.timeMillis()));
   }
 
   @Override

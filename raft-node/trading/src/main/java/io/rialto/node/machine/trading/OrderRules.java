@@ -12,7 +12,6 @@ import io.rialto.proto.calls.Rules;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,7 +26,6 @@ final class OrderRules {
   private final QuoteBoard quotes;
   private final TriggerBook book;
   private final Receipts receipts;
-  private Map<String, Detail> missingQuotes = Collections.emptySortedMap();
 
   OrderRules(Rows rows, Accounts accounts, QuoteBoard quotes, TriggerBook book, Receipts receipts) {
     this.rows = rows;
@@ -35,11 +33,6 @@ final class OrderRules {
     this.quotes = quotes;
     this.book = book;
     this.receipts = receipts;
-  }
-
-  /** An entry's commands follow; the price source has said why these symbols have no price. */
-  void beginEntry(Map<String, Detail> missing) {
-    missingQuotes = missing;
   }
 
   /** The triggers of a user's open orders, oldest first. */
@@ -120,15 +113,22 @@ final class OrderRules {
     }
     Restrictions restrictions = call.parts().restrictions();
     Optional<Answer> barred =
-        restrictions.onAccount(call.user()).or(() -> restrictions.onSymbol(symbol));
+        restrictions
+            .onTime(call.timeMillis())
+            .or(() -> restrictions.onAccount(call.user()))
+            .or(() -> restrictions.onSymbol(symbol));
     if (barred.isPresent()) {
       return barred;
     }
     if (basisCents == 0 || (order.getNextPrice() && isUnpriced(symbol))) {
       return Optional.of(
-          missingQuotes.containsKey(symbol)
-              ? Rejections.missingQuote(symbol, missingQuotes.get(symbol))
-              : Rejections.noValidQuote(symbol, quotes.newest(symbol), call.trail().moment()));
+          quotes
+              .refusal(symbol)
+              .map(reason -> Rejections.missingQuote(symbol, reason))
+              .orElseGet(
+                  () ->
+                      Rejections.noValidQuote(
+                          symbol, quotes.newest(symbol), call.trail().moment())));
     }
     return Orders.tooValuable(order, basisCents)
         .or(() -> Orders.isBuy(order) ? restrictions.onBuyAt(basisCents) : Optional.empty());
@@ -137,7 +137,7 @@ final class OrderRules {
   /** An old price is enough for an order that waits. */
   private boolean isUnpriced(String symbol) {
     return quotes.newest(symbol) == null
-        || missingQuotes.getOrDefault(symbol, Detail.STALE_PRICE) != Detail.STALE_PRICE;
+        || quotes.refusal(symbol).orElse(Detail.STALE_PRICE) != Detail.STALE_PRICE;
   }
 
   private Optional<Answer> tooMany(Order order) {
@@ -148,9 +148,9 @@ final class OrderRules {
               "TOO_MANY_OPEN_ORDERS",
               "an account has at most " + MachineLimits.OPEN_ORDERS_MAX + " open orders"));
     }
-    Set<String> symbols = new TreeSet<>(List.of(order.getSymbol()));
+    Set<String> symbols = new TreeSet<>(List.of(quotes.keyOf(order.getSymbol())));
     if (order.getNextPrice() && count >= MachineLimits.ORDER_SYMBOLS_MAX) {
-      open(rows, order.getUser()).forEach(trigger -> symbols.add(trigger.symbol()));
+      open(rows, order.getUser()).forEach(trigger -> symbols.add(quotes.keyOf(trigger.symbol())));
     }
     return symbols.size() <= MachineLimits.ORDER_SYMBOLS_MAX
         ? Optional.empty()
@@ -190,7 +190,9 @@ final class OrderRules {
       return release(trigger, Orders.CANCELED, "", call.number(), call.trail());
     }
     Order ending =
-        Orders.endingBy(order, call.timeMillis())
+        Orders.endingBy(
+                order,
+                Math.max(call.timeMillis(), Orders.firmUntilMillis(order, call.parts().settings())))
             .setCancelRequestedMillis(call.timeMillis())
             .build();
     if (ending.getFillsUntilMillis() == order.getFillsUntilMillis()) {
@@ -203,9 +205,17 @@ final class OrderRules {
     return ending;
   }
 
-  /** The cluster cancels an order, at once. It must not await a fill. */
+  /**
+   * The cluster cancels an order at once, or at the close lets it expire. It must not await a fill.
+   */
   void cancel(ArmedTrigger trigger, String reason, Trail trail) {
-    release(trigger, Orders.CANCELED, reason, trigger.number(), trail);
+    if (!reason.equals(ContestHours.CLOSED)) {
+      release(trigger, Orders.CANCELED, reason, trigger.number(), trail);
+    } else if (orderOf(rows, trigger).getCancelRequestedMillis() == 0) {
+      release(trigger, Orders.EXPIRED, reason, trigger.number(), trail);
+    } else {
+      expire(trigger, trail);
+    }
   }
 
   /** An order's turn in a round always ends it. */

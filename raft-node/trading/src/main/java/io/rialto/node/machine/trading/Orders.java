@@ -67,15 +67,29 @@ final class Orders {
   }
 
   /** A new order with the terms that the rules add. */
-  static Order under(Rules rules, Order order) {
+  static Order under(Settings settings, Order order) {
+    Rules rules = settings.rules();
     if (!Settings.isNextPrice(rules)) {
       return order;
     }
-    Order waiting =
-        order.toBuilder().setNextPrice(true).setFillsUntilMillis(order.getExpiresMillis()).build();
+    long untilMillis =
+        order.getExpiresMillis() == 0
+            ? 0
+            : Math.max(order.getExpiresMillis(), firmUntilMillis(order, settings));
+    Order waiting = order.toBuilder().setNextPrice(true).setFillsUntilMillis(untilMillis).build();
     return isMarket(order)
         ? endingBy(waiting, order.getCreatedMillis() + rules.getMarketOrderWaitMillis()).build()
         : waiting;
+  }
+
+  /**
+   * Up to which time a price fills a next-price order despite its cancel or expiry. Without this,
+   * one late fetch would free a market order of a price that its trader has seen go wrong.
+   */
+  static long firmUntilMillis(Order order, Settings settings) {
+    return isMarket(order) && settings.hasFirmMarketOrders()
+        ? order.getCreatedMillis() + settings.rules().getSourceDelayMillis()
+        : 0;
   }
 
   /** A next-price order that no price after this time fills. */

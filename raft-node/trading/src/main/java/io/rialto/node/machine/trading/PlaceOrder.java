@@ -10,7 +10,6 @@ import java.util.Optional;
 
 /** Places an order, once for each client id. */
 final class PlaceOrder implements CallRule.OfCommand<PlaceOrderRequest> {
-  private static final long END_OF_9999_MILLIS = 253_402_300_799_999L;
 
   @Override
   public Class<PlaceOrderRequest> requestType() {
@@ -37,7 +36,7 @@ final class PlaceOrder implements CallRule.OfCommand<PlaceOrderRequest> {
                     "expires, in milliseconds since 1970,",
                     request.getExpiresMillis(),
                     0,
-                    END_OF_9999_MILLIS));
+                    Settings.END_OF_9999_MILLIS));
   }
 
   @Override
@@ -77,7 +76,9 @@ final class PlaceOrder implements CallRule.OfCommand<PlaceOrderRequest> {
         request.getClientId(),
         receipt -> {
           Order first = ReceiptFolder.orderIn(receipt);
-          return withTerms(first.toBuilder(), request).build().equals(first);
+          return QuoteRow.keyOf(state, first.getSymbol())
+                  .equals(QuoteRow.keyOf(state, symbol(request)))
+              && withTerms(first.toBuilder(), request).build().equals(first);
         });
   }
 
@@ -85,18 +86,18 @@ final class PlaceOrder implements CallRule.OfCommand<PlaceOrderRequest> {
   public Answer execute(PlaceOrderRequest request, Invocation call) {
     Order order =
         withTerms(Order.newBuilder(), request)
+            .setSymbol(call.parts().spellings().of(call.account(), symbol(request)))
             .setId(call.newId())
             .setUser(call.user())
             .setStatus(Orders.OPEN)
             .setCreatedMillis(call.timeMillis())
             .build();
-    return call.parts().orders().place(Orders.under(call.parts().settings().rules(), order), call);
+    return call.parts().orders().place(Orders.under(call.parts().settings(), order), call);
   }
 
   private Order.Builder withTerms(Order.Builder order, PlaceOrderRequest request) {
     return order
         .setClientId(request.getClientId())
-        .setSymbol(symbol(request))
         .setSide(request.getSide())
         .setShares(request.getShares())
         .setType(request.getType())

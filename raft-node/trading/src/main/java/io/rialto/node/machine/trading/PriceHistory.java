@@ -10,6 +10,7 @@ import io.rialto.node.machine.rows.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.TreeSet;
 
 /**
  * Each symbol's past prices, for charts; no rule reads them. A quote overwrites the row of its
@@ -44,13 +45,16 @@ public final class PriceHistory {
   /** Oldest first. Any thread. */
   public static List<WatchedQuote> of(StateReader reader, String symbol) {
     List<WatchedQuote> quotes = new ArrayList<>();
-    scan(
-        reader,
-        symbol,
-        (key, value) -> {
-          RowDecoder row = new RowDecoder(value);
-          return quotes.add(new WatchedQuote(symbol, row.number(), row.number(), row.number()));
-        });
+    // Prices from before storage format 8 stay under the spelling that they were fetched with.
+    for (String spelling : new TreeSet<>(List.of(symbol, QuoteRow.keyOf(reader, symbol)))) {
+      scan(
+          reader,
+          spelling,
+          (key, value) -> {
+            RowDecoder row = new RowDecoder(value);
+            return quotes.add(new WatchedQuote(symbol, row.number(), row.number(), row.number()));
+          });
+    }
     // A rewind of log time leaves later prices behind until their rows are overwritten.
     long nowMillis = AppliedMark.read(reader).logTimeMillis();
     Listings listings = new Listings(reader);

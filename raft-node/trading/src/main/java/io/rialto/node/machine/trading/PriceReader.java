@@ -3,12 +3,30 @@ package io.rialto.node.machine.trading;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.rows.RowSink;
 import io.rialto.node.machine.rows.StateReader;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
 /** What a leader needs to know of the state when it fetches prices. */
 public final class PriceReader {
   private PriceReader() {}
+
+  /**
+   * A stock that a closing wants on the schedule.
+   *
+   * @param symbol as the source spells it
+   * @param fromMillis the log time before which a fetch does not count
+   */
+  public record ClosingFetch(String symbol, long fromMillis) {}
+
+  public static List<ClosingFetch> closingFetches(Chassis chassis) {
+    return ((TradingMachine) chassis.machine()).closingFetches();
+  }
+
+  /** The spelling under which the source prices the stock, or else this one. */
+  public static String spellingToFetch(Chassis chassis, String symbol) {
+    return ((TradingMachine) chassis.machine()).spellingToFetch(symbol);
+  }
 
   /** Whether the symbol has an open order or an armed trigger. */
   public static boolean isArmed(Chassis chassis, String symbol) {

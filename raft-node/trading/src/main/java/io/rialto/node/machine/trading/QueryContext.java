@@ -2,6 +2,7 @@ package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.rows.StateReader;
+import io.rialto.proto.calls.Closing;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.function.LongConsumer;
@@ -24,6 +25,11 @@ public interface QueryContext {
   default Optional<Ranking> ranking(String id) {
     return Optional.of(new Ranking(state()))
         .filter(ranking -> id.isEmpty() || ranking.id().equals(id));
+  }
+
+  /** The ranking of a stored closing. */
+  default Ranking ranking(Closing closing) {
+    return new Ranking(state(), closing);
   }
 
   /** The audit log of a user, or with "" of everyone. Throws if the caller may not read it. */

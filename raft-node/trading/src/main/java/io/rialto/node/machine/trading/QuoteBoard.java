@@ -1,19 +1,19 @@
 package io.rialto.node.machine.trading;
 
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Moment;
 import io.rialto.node.machine.chassis.Rows;
-import io.rialto.node.machine.rows.RowDecoder;
-import io.rialto.node.machine.rows.RowEncoder;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
-import java.util.Arrays;
+import io.rialto.proto.shape.SymbolSpelling;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -29,76 +29,150 @@ final class QuoteBoard {
   private final TreeSet<HeldQuote> oldestFirst =
       new TreeSet<>(
           Comparator.comparingLong(HeldQuote::timeMillis).thenComparing(HeldQuote::symbol));
-  private final LinkedHashMap<String, HeldQuote> newest = new LinkedHashMap<>();
+  private final LinkedHashMap<String, QuoteRow> newest = new LinkedHashMap<>();
+
+  /** Whether the keys are canonical spellings. */
+  private boolean isByStock;
+
+  /** Why the source has no price for this entry's commands. */
+  private final Map<String, Detail> missing = new TreeMap<>();
 
   QuoteBoard(Rows rows, Halts halts) {
     this.halts = halts;
     this.rows = rows;
-    read(rows, quote -> newest.put(quote.symbol(), quote));
-    oldestFirst.addAll(newest.values());
+    isByStock = rows.has(Feature.STOCK_PRICES);
+    QuoteRow.forEach(rows, this::hold);
   }
 
-  /** Visits what the rows hold, by symbol. */
-  static void read(StateReader reader, Consumer<HeldQuote> visitor) {
-    reader.scan(
-        Table.QUOTES,
-        new byte[0],
-        null,
-        (key, value) -> {
-          visitor.accept(decode(key, value));
-          return true;
-        });
+  /**
+   * In the entry that brings storage format 8, each stock keeps the newest quote of its spellings.
+   */
+  void beginEntry() {
+    missing.clear();
+    if (isByStock || !rows.has(Feature.STOCK_PRICES)) {
+      return;
+    }
+    isByStock = true;
+    for (HeldQuote quote : List.copyOf(oldestFirst)) {
+      String stock = keyOf(quote.symbol());
+      if (!stock.equals(quote.symbol())) {
+        QuoteRow row = newest.remove(quote.symbol());
+        oldestFirst.remove(quote);
+        rows.delete(Table.QUOTES, TradingKeys.quote(quote.symbol()));
+        if (isNewer(quote)) {
+          store(row.with(quote.as(stock)));
+        }
+      }
+    }
+  }
+
+  /** The same for all symbols that share their prices. */
+  String keyOf(String symbol) {
+    return isByStock ? SymbolSpelling.canonical(symbol) : symbol;
   }
 
   /** The symbol's newest quote, valid or not; null if there has been none since its last split. */
   HeldQuote newest(String symbol) {
-    HeldQuote quote = newest.get(symbol);
-    return quote != null && halts.counts(quote) ? quote : null;
+    QuoteRow row = newest.get(keyOf(symbol));
+    return row != null && halts.counts(row.quote()) ? row.quote().as(symbol) : null;
   }
 
   /** The same by the rows, but also one from before a split. */
   static HeldQuote newest(StateReader reader, String symbol) {
-    byte[] key = TradingKeys.quote(symbol);
-    byte[] row = reader.get(Table.QUOTES, key);
-    return row == null ? null : decode(key, row);
+    return QuoteRow.find(reader, symbol).map(row -> row.quote().as(symbol)).orElse(null);
   }
 
   /** The time from which each symbol's newest quote counts, valid or not. */
   Map<String, Long> times() {
     Map<String, Long> times = new TreeMap<>();
-    newest.forEach((symbol, quote) -> times.put(symbol, quote.timeMillis()));
+    newest.forEach((symbol, row) -> times.put(symbol, row.quote().timeMillis()));
     return times;
   }
 
-  /** Puts a quote in force; null if it is ignored: not newer than the one held, or over already. */
-  HeldQuote offer(Quote quote, Moment moment) {
-    long time = Math.min(quote.timeMillis(), moment.logTimeMillis());
-    HeldQuote offered =
-        new HeldQuote(
-            quote.symbol(),
-            quote.priceCents(),
-            time,
-            quote.cryptokey(),
-            quote.quoteServerTimeMillis());
-    HeldQuote held = newest.get(quote.symbol());
-    if (!offered.isValidAt(moment) || (held != null && time <= held.timeMillis())) {
-      return null;
+  /** The spelling under which the source has priced the stock last, or else this one. */
+  String spellingOf(String symbol) {
+    QuoteRow row = newest.get(keyOf(symbol));
+    return row == null ? symbol : row.notes().spelling();
+  }
+
+  /** A quote as it counts; null if it is ignored: not newer than the one held, or over already. */
+  HeldQuote admit(Quote quote, Moment moment) {
+    HeldQuote offered = HeldQuote.of(quote, Math.min(quote.timeMillis(), moment.logTimeMillis()));
+    return offered.isValidAt(moment) && isNewer(offered) ? offered : null;
+  }
+
+  private boolean isNewer(HeldQuote quote) {
+    QuoteRow held = newest.get(keyOf(quote.symbol()));
+    return held == null || quote.timeMillis() > held.quote().timeMillis();
+  }
+
+  /** Puts an admitted quote in force; false if its source dates it before a known price. */
+  boolean offer(HeldQuote offered, Quote quote) {
+    HeldQuote keyed = offered.as(keyOf(offered.symbol()));
+    QuoteRow held = isByStock ? newest.get(keyed.symbol()) : null;
+    if (held != null && held.notes().outdate(held.quote(), offered)) {
+      note(held, Detail.STALE_PRICE);
+      return false;
     }
-    if (held != null) {
-      oldestFirst.remove(held);
+    store(
+        QuoteRow.of(
+            keyed,
+            quote,
+            held == null ? QuoteNotes.of(offered) : held.notes().after(held.quote(), offered)));
+    PriceHistory.add(rows, keyed);
+    return true;
+  }
+
+  /**
+   * Takes the source's final answer in; false if it may only mean that it uses another spelling.
+   */
+  boolean refuse(MissingQuote answer) {
+    missing.put(answer.symbol(), answer.reason());
+    boolean isOfStock = spellingOf(answer.symbol()).equals(answer.symbol());
+    QuoteRow held = newest.get(keyOf(answer.symbol()));
+    if (isByStock && isOfStock && held != null) {
+      note(held, answer.reason());
     }
-    oldestFirst.add(offered);
-    newest.put(quote.symbol(), offered);
-    rows.put(Table.QUOTES, TradingKeys.quote(quote.symbol()), encode(offered, quote));
-    PriceHistory.add(rows, offered);
-    return offered;
+    return isOfStock;
+  }
+
+  /** Why the source has no current price for a symbol, if it has said so. */
+  Optional<Detail> refusal(String symbol) {
+    QuoteRow held = newest.get(keyOf(symbol));
+    return Optional.ofNullable(
+        held == null || held.notes().refusal() == Detail.NONE
+            ? missing.get(symbol)
+            : held.notes().refusal());
+  }
+
+  /** Whether the source has stopped pricing the stock. Never before storage format 8. */
+  boolean isDropped(String symbol) {
+    QuoteRow held = newest.get(keyOf(symbol));
+    return held != null && held.notes().isDropped();
+  }
+
+  private void note(QuoteRow row, Detail refusal) {
+    store(new QuoteRow(row.quote(), row.proof(), row.notes().refused(refusal)));
+  }
+
+  private void store(QuoteRow row) {
+    hold(row);
+    row.writeTo(rows);
+  }
+
+  private void hold(QuoteRow row) {
+    QuoteRow before = newest.put(row.quote().symbol(), row);
+    if (before != null) {
+      oldestFirst.remove(before.quote());
+    }
+    oldestFirst.add(row.quote());
   }
 
   /** Backdates the quotes from after the new log time, so that they have just expired. */
   void rewind(Moment moment) {
     long expiredMillis = moment.logTimeMillis() - MachineLimits.QUOTE_LIFE_MILLIS - 1;
     while (!oldestFirst.isEmpty() && oldestFirst.last().timeMillis() > moment.logTimeMillis()) {
-      HeldQuote held = oldestFirst.pollLast();
+      HeldQuote held = oldestFirst.last();
       HeldQuote expired =
           new HeldQuote(
               held.symbol(),
@@ -106,12 +180,8 @@ final class QuoteBoard {
               expiredMillis,
               held.cryptokey(),
               held.sourceTimeMillis());
-      oldestFirst.add(expired);
-      newest.put(held.symbol(), expired);
-      byte[] key = TradingKeys.quote(held.symbol());
-      byte[] row = rows.get(Table.QUOTES, key);
-      byte[] proof = Arrays.copyOfRange(row, priceAndTime(held).toBytes().length, row.length);
-      rows.put(Table.QUOTES, key, priceAndTime(expired).raw(proof).toBytes());
+      QuoteRow row = newest.get(held.symbol());
+      store(new QuoteRow(expired, row.proof(), QuoteNotes.of(expired.as(row.notes().spelling()))));
     }
   }
 
@@ -123,6 +193,10 @@ final class QuoteBoard {
     String source = oldestFirst.last().source();
     return oldestFirst.stream()
         .noneMatch(quote -> quote.hasTimeOfDay() && quote.source().equals(source));
+  }
+
+  String newestSource() {
+    return oldestFirst.isEmpty() ? "" : oldestFirst.last().source();
   }
 
   String newestCryptokey() {
@@ -146,34 +220,5 @@ final class QuoteBoard {
         evictions--;
       }
     }
-  }
-
-  /** The row also keeps what proves the quote, to be checked by whoever asks. */
-  private static byte[] encode(HeldQuote held, Quote quote) {
-    return priceAndTime(held)
-        .text(held.cryptokey())
-        .text(quote.user())
-        .number(quote.timeMillis())
-        .number(quote.quoteServerTimeMillis())
-        .text(quote.proxyName())
-        .text(quote.keyId())
-        .block(quote.signature())
-        .toBytes();
-  }
-
-  private static RowEncoder priceAndTime(HeldQuote held) {
-    return new RowEncoder().number(held.priceCents()).number(held.timeMillis());
-  }
-
-  private static HeldQuote decode(byte[] key, byte[] row) {
-    RowDecoder value = new RowDecoder(row);
-    long priceCents = value.number();
-    long timeMillis = value.number();
-    String cryptokey = value.text();
-    // The user and the proxy's time.
-    value.text();
-    value.number();
-    return new HeldQuote(
-        new RowDecoder(key).textToEnd(), priceCents, timeMillis, cryptokey, value.number());
   }
 }

@@ -1,9 +1,11 @@
 package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.Numbering;
 import io.rialto.node.machine.chassis.Operation;
+import io.rialto.node.machine.chassis.Rows;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,29 +16,64 @@ final class QuoteIntake {
   private final Settlement settlement;
   private final Numbering numbering;
 
-  QuoteIntake(QuoteBoard board, Halts halts, Settlement settlement, Numbering numbering) {
-    this.halts = halts;
-    this.board = board;
+  private final Rows rows;
+  private final TriggerBook book;
+  private final Closings closings;
+
+  /** Of the next round among this entry's, from 1. */
+  private int place;
+
+  QuoteIntake(
+      Rows rows,
+      Invocation.Parts parts,
+      TriggerBook book,
+      Settlement settlement,
+      Numbering numbering) {
+    this.rows = rows;
+    this.book = book;
+    this.halts = parts.halts();
+    this.board = parts.quotes();
+    this.closings = parts.closings();
     this.settlement = settlement;
     this.numbering = numbering;
   }
 
-  /** The quotes that are now in force; the others came too late and leave no trace. */
+  /** The quotes that were taken in; the others came too late and leave no trace. */
   List<AcceptedQuote> take(Entry entry, Trail trail) {
     List<AcceptedQuote> accepted = new ArrayList<>();
-    int place = 1;
+    place = 1;
     for (Quote quote : Quote.in(entry)) {
-      HeldQuote previous = board.newest(quote.symbol());
-      HeldQuote held = board.offer(quote, trail.moment());
+      int first = place;
+      HeldQuote held = board.admit(quote, trail.moment());
       if (held != null) {
-        settlement.beforeQuote(held.symbol(), trail);
-        long number = record(quote, held, entry, trail);
-        settlement.afterQuote(held, halts.screen(held, previous, number, trail), place, trail);
-        accepted.add(new AcceptedQuote(held.symbol(), held.priceCents(), held.timeMillis()));
+        take(quote, held, entry, trail);
+        accepted.add(
+            new AcceptedQuote(board.keyOf(held.symbol()), held.priceCents(), held.timeMillis()));
       }
-      place++;
+      place = Math.max(place, first + 1);
     }
     return accepted;
+  }
+
+  private void take(Quote quote, HeldQuote held, Entry entry, Trail trail) {
+    HeldQuote previous = board.newest(quote.symbol());
+    boolean isLatest = board.offer(held, quote);
+    List<String> spellings =
+        rows.has(Feature.STOCK_PRICES) ? book.spellingsOf(quote.symbol()) : List.of(quote.symbol());
+    if (isLatest || spellings.stream().anyMatch(book::hasNextPriceOrders)) {
+      spellings.forEach(spelling -> settlement.beforeQuote(spelling, trail));
+      long number = record(quote, held, entry, trail);
+      QuoteUse use =
+          isLatest
+              ? halts.screen(held, previous, number, trail)
+              : halts.screenOutdated(held, trail);
+      for (String spelling : spellings) {
+        settlement.afterQuote(held.as(spelling), use, place++, trail);
+      }
+    }
+    if (quote.user().equals(ClusterNames.SCHEDULE)) {
+      closings.pricing(trail).ifPresent(prices -> prices.see(held, isLatest));
+    }
   }
 
   /**
@@ -45,7 +82,8 @@ final class QuoteIntake {
   private long record(Quote quote, HeldQuote held, Entry entry, Trail trail) {
     if (quote.forOperation() == 0) {
       long number = quote.number() == 0 ? numbering.next() : quote.number();
-      trail.quote(number, quote.user(), quote, held);
+      boolean isOwn = rows.has(Feature.CLUSTER_NAMES) && ClusterNames.isAsker(quote.user());
+      trail.quote(number, isOwn ? ClusterNames.audited(quote.user()) : quote.user(), quote, held);
       return number;
     }
     MachineCommand command = commandAt(entry, quote.forOperation());

@@ -1,17 +1,19 @@
 package io.rialto.node.machine.trading;
 
-import com.google.protobuf.ByteString;
-import io.rialto.machine.Messages;
 import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.User;
 import io.rialto.node.machine.rows.StateReader;
+import io.rialto.proto.calls.Closing;
 import io.rialto.proto.calls.Portfolio;
+import io.rialto.proto.calls.PriceWarning;
+import io.rialto.proto.calls.RankedAccount;
 import io.rialto.proto.calls.RankingPage;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /**
  * The accounts by return after one log entry. Immutable, so a node can keep it while a client
@@ -21,59 +23,106 @@ public final class Ranking {
   /** Of the accounts into which `prove` deposits, whoever has signed up under such a name. */
   private static final String TEST_PREFIX = "prove-";
 
-  /**
-   * An account, kept as bytes to save heap; {@code depositedCents} is 0 if its return is unknown.
-   */
-  private record Line(long profitCents, long depositedCents, ByteString portfolio) {
-    static Line of(Portfolio portfolio) {
-      return new Line(
-          portfolio.getProfitCents(),
-          portfolio.hasReturnPpm() ? portfolio.getGrossDepositsCents() : 0,
-          portfolio.toByteString());
-    }
-
-    /** Compares the two fractions exactly, by their cross products of 128 bits. */
-    static int bestFirst(Line one, Line other) {
-      if (one.depositedCents == 0 || other.depositedCents == 0) {
-        return Long.signum(other.depositedCents) - Long.signum(one.depositedCents);
-      }
-      int high =
-          Long.compare(
-              Math.multiplyHigh(other.profitCents, one.depositedCents),
-              Math.multiplyHigh(one.profitCents, other.depositedCents));
-      return high != 0
-          ? high
-          : Long.compareUnsigned(
-              other.profitCents * one.depositedCents, one.profitCents * other.depositedCents);
-    }
-  }
-
-  private final List<Line> lines = new ArrayList<>();
+  private final Standings standings;
   private final List<String> symbols;
-  private final String priceSource;
-  private final AppliedMark applied;
+  private final List<PriceWarning> warnings;
   private final long incarnation;
+
+  /** What all pages have in common. */
+  private final RankingPage heading;
 
   /** Reads every account, on the calling thread. */
   public Ranking(StateReader state) {
-    applied = AppliedMark.read(state);
+    AppliedMark applied = AppliedMark.read(state);
     incarnation = ClusterLife.idIn(state);
-    boolean needsUser = AccessReader.state(state).isClosed();
+    Previous previous = Previous.before(new ClosingRows(state), Long.MAX_VALUE);
+    Predicate<String> admitted = admitted(state);
     AccountBatches accounts = new AccountBatches(state);
     Valuation valuation = new Valuation(accounts);
-    accounts.forEachUser(
-        user -> {
-          if (!user.startsWith(TEST_PREFIX)
-              && (!needsUser || isEnabled(AccessReader.user(state, user)))) {
-            lines.add(Line.of(valuation.of(user, 0).orElseThrow()));
-          }
-          if (lines.size() == 2 * MachineLimits.RANKED_MAX) {
-            keepBest();
-          }
-        });
-    keepBest();
+    standings =
+        new Standings(
+            ranked ->
+                accounts.forEachUser(
+                    user -> {
+                      if (admitted.test(user)) {
+                        ranked.accept(previous.comparedWith(valuation.of(user, 0).orElseThrow()));
+                      }
+                    }));
     symbols = valuation.symbols();
-    priceSource = valuation.priceSource();
+    warnings = PriceWarnings.of(state, symbols);
+    heading =
+        previous
+            .heading()
+            .setLogIndex(applied.index())
+            .setTimeMillis(applied.logTimeMillis())
+            .setPriceSource(valuation.priceSource())
+            .build();
+  }
+
+  /** The same for the values that a closing has stored. */
+  public Ranking(StateReader state, Closing closing) {
+    ClosingRows rows = new ClosingRows(state);
+    incarnation = ClusterLife.idIn(state);
+    Previous previous = Previous.before(rows, closing.getNumber());
+    standings =
+        new Standings(
+            ranked -> rows.values(closing, value -> ranked.accept(previous.comparedWith(value))));
+    symbols = List.of();
+    warnings = PriceWarnings.of(rows, closing);
+    heading =
+        previous
+            .heading()
+            .setLogIndex(closing.getLogIndex())
+            .setTimeMillis(closing.getTimeMillis())
+            .setPriceSource(closing.getPriceSource())
+            .setClosing(closing)
+            .build();
+  }
+
+  /** The closing with which a ranking is compared, if there is one. */
+  private record Previous(ClosingRows rows, Optional<Closing> closing, Standings standings) {
+    static Previous before(ClosingRows rows, long number) {
+      Optional<Closing> closing = rows.newestStored(stored -> stored.getNumber() < number);
+      return new Previous(
+          rows,
+          closing,
+          new Standings(
+              ranked ->
+                  closing.ifPresent(
+                      stored -> rows.values(stored, value -> ranked.accept(unranked(value))))));
+    }
+
+    RankingPage.Builder heading() {
+      return RankingPage.newBuilder()
+          .setPreviousClosingMillis(closing.map(Closing::getTimeMillis).orElse(0L));
+    }
+
+    RankedAccount comparedWith(Portfolio now) {
+      Portfolio then = closing.flatMap(stored -> rows.value(stored, now.getUser())).orElse(null);
+      if (then == null) {
+        return unranked(now);
+      }
+      RankedAccount.Builder account =
+          unranked(now).toBuilder().setPreviousRank(standings.rankOf(unranked(then)));
+      if (now.hasReturnPpm() && then.hasReturnPpm()) {
+        Valuation.minus(OptionalLong.of(now.getProfitCents()), then.getProfitCents())
+            .ifPresent(account::setProfitChangeCents);
+        Valuation.minus(OptionalLong.of(now.getReturnPpm()), then.getReturnPpm())
+            .ifPresent(account::setReturnChangePpm);
+      }
+      return account.build();
+    }
+
+    private static RankedAccount unranked(Portfolio portfolio) {
+      return RankedAccount.newBuilder().setPortfolio(portfolio).build();
+    }
+  }
+
+  /** Whose accounts are ranked. */
+  static Predicate<String> admitted(StateReader state) {
+    boolean needsUser = AccessReader.state(state).isClosed();
+    return user ->
+        !user.startsWith(TEST_PREFIX) && (!needsUser || isEnabled(AccessReader.user(state, user)));
   }
 
   /** Whether there are more accounts than one page holds. */
@@ -86,46 +135,30 @@ public final class Ranking {
     return user != null && !user.isDisabled();
   }
 
-  /** The sort is stable, and accounts come by name. */
-  private void keepBest() {
-    lines.sort(Line::bestFirst);
-    lines.subList(Math.min(lines.size(), MachineLimits.RANKED_MAX), lines.size()).clear();
-  }
-
   /** Names the state that it shows; a page's cursor begins with it. */
   public String id() {
-    return Long.toString(incarnation, Character.MAX_RADIX) + "-" + applied.index();
+    return Long.toString(incarnation, Character.MAX_RADIX) + "-" + heading.getLogIndex();
   }
 
   public int size() {
-    return lines.size();
+    return standings.size();
   }
 
-  /** What its accounts hold. */
+  /** What its accounts hold; nothing for a closing, which needs no more prices. */
   List<String> symbols() {
     return symbols;
   }
 
   RankingPage page(int from, int count) {
     RankingPage.Builder page =
-        RankingPage.newBuilder()
-            .setLogIndex(applied.index())
-            .setTimeMillis(applied.logTimeMillis())
-            .setPriceSource(priceSource)
-            .setTotal(size());
+        heading.toBuilder().setTotal(size()).setWarningsTotal(warnings.size());
+    if (from == 0) {
+      warnings.stream().limit(MachineLimits.PRICE_WARNINGS_MAX).forEach(page::addWarnings);
+    }
     int to = Math.min(size(), from + count);
     for (int place = from; place < to; place++) {
-      Line line = lines.get(place);
-      page.addAccountsBuilder()
-          .setRank(line.depositedCents == 0 ? 0 : rankOf(line))
-          .setPortfolio(Messages.parse(Portfolio.parser(), line.portfolio));
+      page.addAccounts(standings.at(place));
     }
     return page.setNext(to < size() ? id() + "-" + to : "").build();
-  }
-
-  /** The search never finds, and so ends before the first of the equal ones. */
-  private int rankOf(Line line) {
-    return -Collections.binarySearch(
-        lines, line, (each, sought) -> Line.bestFirst(each, sought) < 0 ? -1 : 1);
   }
 }

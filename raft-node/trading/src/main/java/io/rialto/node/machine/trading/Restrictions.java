@@ -12,13 +12,29 @@ record Restrictions(Settings settings, Halts halts, Actions actions, QuoteBoard 
   static final String SYMBOL_HALTED = "SYMBOL_HALTED";
 
   /** Of an ADD, a deposit or a withdrawal; the caller is empty for an administrator. */
-  Optional<Answer> onTransferBy(String caller) {
-    return caller.isEmpty() || settings.rules().getDeposits().equals(Settings.ANYONE)
-        ? Optional.empty()
+  Optional<Answer> onTransferBy(String caller, long nowMillis) {
+    if (caller.isEmpty()) {
+      return Optional.empty();
+    }
+    return settings.rules().getDeposits().equals(Settings.ANYONE)
+        ? afterClose(nowMillis)
         : Optional.of(
             Answer.rejected(
                 Outcome.PERMISSION_DENIED,
                 "in this cluster, only administrators deposit and withdraw"));
+  }
+
+  /** Of a trade. */
+  Optional<Answer> onTime(long nowMillis) {
+    return nowMillis < settings.rules().getOpensMillis()
+        ? Optional.of(CallReply.rejected("CONTEST_NOT_OPEN", "the contest has not opened yet"))
+        : afterClose(nowMillis);
+  }
+
+  private Optional<Answer> afterClose(long nowMillis) {
+    return settings.hours().isClosedAt(nowMillis)
+        ? Optional.of(CallReply.rejected(ContestHours.CLOSED, "the contest is closed"))
+        : Optional.empty();
   }
 
   Optional<Answer> onAccount(String user) {
@@ -58,11 +74,13 @@ record Restrictions(Settings settings, Halts halts, Actions actions, QuoteBoard 
   Optional<Answer> on(Execution execution, Account account, String caller) {
     String symbol = execution.symbol();
     return switch (execution.command().kind()) {
-      case ADD -> onTransferBy(caller).or(() -> onAccount(execution.command().user()));
-      case BUY -> onTrade(account, symbol, validPriceCents(execution));
-      case SET_BUY_AMOUNT -> onTrade(account, symbol, execution.terms().limitCents());
-      case SET_BUY_TRIGGER -> onTrade(account, symbol, execution.amountCents());
-      case SELL, SET_SELL_AMOUNT, SET_SELL_TRIGGER -> onTrade(account, symbol, 0);
+      case ADD ->
+          onTransferBy(caller, execution.moment().logTimeMillis())
+              .or(() -> onAccount(execution.command().user()));
+      case BUY -> onTrade(execution, symbol, validPriceCents(execution));
+      case SET_BUY_AMOUNT -> onTrade(execution, symbol, execution.terms().limitCents());
+      case SET_BUY_TRIGGER -> onTrade(execution, symbol, execution.amountCents());
+      case SELL, SET_SELL_AMOUNT, SET_SELL_TRIGGER -> onTrade(execution, symbol, 0);
       case COMMIT_BUY -> onCommit(account, Side.BUY, execution);
       case COMMIT_SELL -> onCommit(account, Side.SELL, execution);
       case QUOTE,
@@ -84,17 +102,23 @@ record Restrictions(Settings settings, Halts halts, Actions actions, QuoteBoard 
   private Optional<Answer> onCommit(Account account, Side side, Execution execution) {
     PendingOrder order = account.pending(side, execution.terms().order());
     return order == null
-        ? onTrade(account, "", 0)
-        : onTrade(account, order.symbol(), side == Side.BUY ? order.priceCents() : 0);
+        ? onTrade(execution, "", 0)
+        : onTrade(execution, order.symbol(), side == Side.BUY ? order.priceCents() : 0);
   }
 
-  private Optional<Answer> onTrade(Account account, String symbol, long buyPriceCents) {
+  private Optional<Answer> onTrade(Execution execution, String symbol, long buyPriceCents) {
+    Optional<Answer> outside = onTime(execution.moment().logTimeMillis());
+    if (outside.isPresent()) {
+      return outside;
+    }
     if (settings.isNextPrice()) {
       return Optional.of(
           CallReply.rejected(
               "USE_ORDERS",
               "this cluster fills at the next price, so place a market, limit or stop order instead: rialto orders place"));
     }
-    return onAccount(account.user()).or(() -> onSymbol(symbol)).or(() -> onBuyAt(buyPriceCents));
+    return onAccount(execution.command().user())
+        .or(() -> onSymbol(symbol))
+        .or(() -> onBuyAt(buyPriceCents));
   }
 }

@@ -27,8 +27,8 @@ final class ResumeSymbol implements CallRule.OfCommand<ResumeSymbolRequest> {
   }
 
   @Override
-  public boolean needsAccount() {
-    return false;
+  public boolean isOfCluster() {
+    return true;
   }
 
   @Override
@@ -46,6 +46,10 @@ final class ResumeSymbol implements CallRule.OfCommand<ResumeSymbolRequest> {
       return Actions.running(halt.getSymbol());
     }
     call.parts().halts().resume(halt, call.number(), call.trail());
+    call.parts()
+        .closings()
+        .pricing(call.trail())
+        .ifPresent(prices -> prices.resumed(halt.getSymbol()));
     return CallReply.done(HaltReply.newBuilder().setHalt(halt).build());
   }
 }

@@ -28,7 +28,9 @@ record Round(
     /** It is from before next-price fills, and is canceled with this reason. */
     RULES_CHANGED,
     /** It is from a future that was undone, and is canceled with this reason. */
-    TIME_REWOUND
+    TIME_REWOUND,
+    /** The price is from after the close, and it expires with this reason. */
+    CONTEST_CLOSED
   }
 
   /** A round in which no trigger has had its turn. */
@@ -58,6 +60,9 @@ record Round(
     boolean isReached = use.trades() && trigger.isReachedBy(priceCents);
     ArmedTrigger.Window window = trigger.window();
     if (window == null) {
+      if (use.reach() != QuoteUse.Reach.ALL) {
+        return Turn.NONE;
+      }
       if (use.isNextPrice()) {
         return Turn.RULES_CHANGED;
       }
@@ -70,6 +75,9 @@ record Round(
     }
     if (use.datedMillis() > window.untilMillis()) {
       return Turn.LAPSE;
+    }
+    if (use.reach() == QuoteUse.Reach.AFTER_CLOSE) {
+      return Turn.CONTEST_CLOSED;
     }
     return isReached && use.datedMillis() > window.afterMillis() ? Turn.FILL : Turn.NONE;
   }

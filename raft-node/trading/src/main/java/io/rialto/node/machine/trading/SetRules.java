@@ -2,6 +2,7 @@ package io.rialto.node.machine.trading;
 
 import io.rialto.machine.Messages;
 import io.rialto.node.machine.chassis.Answer;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.proto.calls.Rules;
 import io.rialto.proto.calls.SetRulesRequest;
 import java.util.List;
@@ -11,9 +12,19 @@ import java.util.Optional;
 final class SetRules implements CallRule.OfCommand<SetRulesRequest> {
   private static final int MOVE_PERCENT_MAX = 1_000;
 
+  /** As a close: at the log time of the call. */
+  private static final long NOW = -1;
+
   @Override
   public Class<SetRulesRequest> requestType() {
     return SetRulesRequest.class;
+  }
+
+  @Override
+  public Feature feature(SetRulesRequest request) {
+    return request.hasOpensMillis() || request.hasClosesMillis() || request.hasDailyClosing()
+        ? Feature.CLOSINGS
+        : feature();
   }
 
   @Override
@@ -47,7 +58,22 @@ final class SetRules implements CallRule.OfCommand<SetRulesRequest> {
                     rules.getHaltOnMovePercent(),
                     0,
                     MOVE_PERCENT_MAX))
-        .or(() -> timingFault(rules));
+        .or(() -> timingFault(rules))
+        .or(
+            () ->
+                range(
+                    rules.getOpensMillis(),
+                    0,
+                    Settings.END_OF_9999_MILLIS,
+                    "the open must be in the years 1970 to 9999"))
+        .or(
+            () ->
+                range(
+                    rules.getClosesMillis(),
+                    NOW,
+                    Settings.END_OF_9999_MILLIS,
+                    "the close must be in the years 1970 to 9999"))
+        .or(() -> ContestHours.dailyFault(rules.getDailyClosing()));
   }
 
   private static Optional<String> timingFault(Rules rules) {
@@ -82,14 +108,23 @@ final class SetRules implements CallRule.OfCommand<SetRulesRequest> {
   }
 
   @Override
-  public boolean needsAccount() {
-    return false;
+  public boolean isOfCluster() {
+    return true;
   }
 
   @Override
   public Answer execute(SetRulesRequest request, Invocation call) {
     Settings settings = call.parts().settings();
-    Rules next = merged(settings.rules(), request);
+    Rules next = completed(merged(settings.rules(), request), call);
+    ContestHours hours = new ContestHours(next);
+    if (next.getClosesMillis() != settings.rules().getClosesMillis()
+        && hours.isClosedAt(call.timeMillis())) {
+      return CallReply.rejected(
+          "CLOSE_IN_THE_PAST", "that close has passed, and the trades since then cannot be undone");
+    }
+    if (hours.isClosedAt(next.getOpensMillis())) {
+      return CallReply.rejected("CLOSE_BEFORE_OPEN", "the contest would close before it opens");
+    }
     if (next.getSourceDelayMillis() < next.getPriceIntervalMillis()) {
       return CallReply.rejected(
           "DELAY_BELOW_INTERVAL",
@@ -104,6 +139,22 @@ final class SetRules implements CallRule.OfCommand<SetRulesRequest> {
     }
     settings.set(next);
     return CallReply.done(next);
+  }
+
+  private static Rules completed(Rules asked, Invocation call) {
+    Rules.Builder rules = asked.toBuilder();
+    Settings before = call.parts().settings();
+    if (asked.getClosesMillis() == NOW) {
+      rules.setClosesMillis(
+          before.hours().isClosedAt(call.timeMillis())
+              ? before.rules().getClosesMillis()
+              : call.timeMillis());
+    }
+    if (asked.getDailyClosing().isEmpty()
+        && (asked.getOpensMillis() != 0 || asked.getClosesMillis() != 0)) {
+      rules.setDailyClosing(ContestHours.DAILY_DEFAULT);
+    }
+    return rules.build();
   }
 
   /**

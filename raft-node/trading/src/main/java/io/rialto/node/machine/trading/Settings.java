@@ -2,6 +2,7 @@ package io.rialto.node.machine.trading;
 
 import com.google.protobuf.ByteString;
 import io.rialto.machine.Messages;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Keys;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.rows.StateReader;
@@ -20,6 +21,7 @@ final class Settings {
   static final long SECOND_MILLIS = 1_000;
   static final long MINUTE_MILLIS = 60_000;
   static final long DAY_MILLIS = 86_400_000;
+  static final long END_OF_9999_MILLIS = 253_402_300_799_999L;
 
   static final Rules DEFAULTS =
       Rules.newBuilder()
@@ -55,6 +57,14 @@ final class Settings {
 
   boolean isNextPrice() {
     return isNextPrice(rules);
+  }
+
+  boolean hasFirmMarketOrders() {
+    return rows.has(Feature.FIRM_MARKET_ORDERS);
+  }
+
+  ContestHours hours() {
+    return new ContestHours(rules);
   }
 
   void set(Rules next) {

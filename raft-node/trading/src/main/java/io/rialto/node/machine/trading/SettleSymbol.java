@@ -32,8 +32,8 @@ final class SettleSymbol implements CallRule.OfCommand<SettleSymbolRequest> {
   }
 
   @Override
-  public boolean needsAccount() {
-    return false;
+  public boolean isOfCluster() {
+    return true;
   }
 
   @Override

@@ -54,9 +54,10 @@ final class Settlement {
   }
 
   /**
-   * Ends orders whose time is over, then goes on with earlier quotes' firings, and with actions.
+   * Ends orders whose time is over, then goes on with earlier quotes' firings, with actions and
+   * with closings.
    */
-  void beginEntry(Trail trail, Actions actions) {
+  void beginEntry(Trail trail, Actions actions, Closings closings) {
     left = perEntryMax - pending.expire(perEntryMax, trail);
     for (Round round : rounds.oldestFirst()) {
       goOn(round, trail);
@@ -64,6 +65,7 @@ final class Settlement {
     // With any left, all rounds have ended: no order expires that was due to fill.
     left -= orders.expire(left, trail);
     left = actions.goOn(left, trail);
+    left = closings.goOn(left, trail);
     ordersSettled.clear();
   }
 

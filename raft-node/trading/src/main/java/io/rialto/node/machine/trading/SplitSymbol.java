@@ -44,8 +44,8 @@ final class SplitSymbol implements CallRule.OfCommand<SplitSymbolRequest> {
   }
 
   @Override
-  public boolean needsAccount() {
-    return false;
+  public boolean isOfCluster() {
+    return true;
   }
 
   @Override

@@ -9,7 +9,6 @@ import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.Numbering;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.chassis.Step;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -55,24 +54,34 @@ public final class TradingMachine implements Machine {
 
     Receipts receipts = new Receipts(rows, settings);
     OrderRules orders = new OrderRules(rows, accounts, quotes, triggers, receipts);
-    Actions actions =
-        new Actions(
-            rows,
-            accounts,
-            new Cancellations(rows, orders, pending, standing),
-            halts,
-            receipts,
-            settings);
+    Cancellations cancellations = new Cancellations(rows, orders, pending, standing);
+    Closings closings =
+        new Closings(
+            new ClosingRun.Parts(
+                rows, settings, accounts, cancellations, triggers, quotes, numbering));
+    accounts.observeBy(closings);
+    Spellings spellings = new Spellings(rows, symbols, triggers);
+    Actions actions = new Actions(rows, accounts, cancellations, halts, receipts, settings);
     Restrictions restrictions = new Restrictions(settings, halts, actions, quotes);
     parts =
         new Invocation.Parts(
-            rows, accounts, orders, receipts, settings, quotes, halts, actions, restrictions);
+            rows,
+            accounts,
+            orders,
+            receipts,
+            settings,
+            quotes,
+            halts,
+            actions,
+            restrictions,
+            spellings,
+            closings);
     lineage = Lineage.in(rows);
     settlement =
         new Settlement(
             rows, accounts, pending, standing, orders, triggers, limits.settledPerEntryMax());
-    quoteIntake = new QuoteIntake(quotes, halts, settlement, numbering);
-    rules = new TradingRules(accounts, quotes, pending, standing, restrictions);
+    quoteIntake = new QuoteIntake(rows, parts, triggers, settlement, numbering);
+    rules = new TradingRules(accounts, quotes, pending, standing, restrictions, spellings);
   }
 
   /** Users from before the fifth form have no slots. */
@@ -89,6 +98,7 @@ public final class TradingMachine implements Machine {
     }
     quotes.rewind(step.moment());
     parts.halts().rewind(step.moment());
+    parts.closings().rewind(step.moment());
     return true;
   }
 
@@ -100,25 +110,27 @@ public final class TradingMachine implements Machine {
       parts.receipts().beginEntry(step.moment(), lineage.current().id());
     }
     slots.goOn();
-    settlement.beginEntry(trail, parts.actions());
+    quotes.beginEntry();
+    settlement.beginEntry(trail, parts.actions(), parts.closings());
   }
 
   @Override
   public List<AcceptedQuote> takeFacts(Entry entry) {
-    Map<String, Detail> missing = new TreeMap<>();
     for (Fact fact : entry.facts()) {
       if (fact instanceof SymbolSetting.SwitchToExchange) {
         symbols.switchToExchange();
-      } else if (fact instanceof MissingQuote quote) {
-        missing.put(quote.symbol(), quote.reason());
+      } else if (fact instanceof MissingQuote answer && quotes.refuse(answer)) {
+        parts
+            .closings()
+            .pricing(trail)
+            .ifPresent(prices -> prices.refused(answer, trail.moment().logTimeMillis()));
       }
     }
-    parts.orders().beginEntry(missing);
-    rules.beginEntry(missing, rows.has(Feature.SOURCE_TIME));
+    rules.beginEntry(rows.has(Feature.SOURCE_TIME));
     List<AcceptedQuote> accepted =
         entry.facts().isEmpty() ? List.of() : quoteIntake.take(entry, trail);
     if (symbols.isExchange()) {
-      accepted.forEach(quote -> quotes.evict(trail.moment(), triggers::isArmed));
+      accepted.forEach(quote -> quotes.evict(trail.moment(), this::isArmed));
     }
     return accepted;
   }
@@ -149,7 +161,7 @@ public final class TradingMachine implements Machine {
               call.user(), caller, accounts.find(call.user()), number, position, trail, parts);
       return declared.execute(call, invocation);
     }
-    return rules.execute(new Execution((Command) command, number, place, trail), caller);
+    return rules.execute((Command) command, caller, number, place, trail);
   }
 
   private void requireForCall(Feature feature) {
@@ -180,13 +192,17 @@ public final class TradingMachine implements Machine {
   public void endEntry() {
     settlement.endEntry();
     accounts.endEntry(trail);
+    parts
+        .closings()
+        .endEntry(trail, !settlement.isMoreDue(trail.moment()) && !parts.actions().isDue());
   }
 
   @Override
   public boolean isMoreDue() {
     return settlement.isMoreDue(trail.moment())
         || parts.receipts().isDue()
-        || parts.actions().isDue();
+        || parts.actions().isDue()
+        || parts.closings().isDue();
   }
 
   Map<String, Long> quoteTimes() {
@@ -194,19 +210,32 @@ public final class TradingMachine implements Machine {
   }
 
   boolean isArmed(String symbol) {
-    return triggers.isArmed(symbol);
+    return rows.has(Feature.STOCK_PRICES)
+        ? !triggers.spellingsOf(symbol).isEmpty()
+        : triggers.isArmed(symbol);
+  }
+
+  String spellingToFetch(String symbol) {
+    return quotes.isDropped(symbol) ? symbol : quotes.spellingOf(symbol);
+  }
+
+  List<PriceReader.ClosingFetch> closingFetches() {
+    return parts.closings().fetches();
   }
 
   List<ArmedSymbol> armedSymbols() {
-    List<ArmedSymbol> symbols = new ArrayList<>();
+    Map<String, ArmedSymbol> stocks = new TreeMap<>();
     for (ArmedTrigger first : triggers.firsts()) {
-      symbols.add(new ArmedSymbol(first.symbol(), first.user(), first.number()));
+      stocks.putIfAbsent(
+          quotes.keyOf(first.symbol()),
+          new ArmedSymbol(quotes.spellingOf(first.symbol()), first.user(), first.number()));
     }
-    return symbols;
+    return List.copyOf(stocks.values());
   }
 
   /**
-   * A symbol that wants fresh quotes.
+   * A symbol that wants fresh quotes. From storage format 8 on, it stands for all spellings of its
+   * stock, and is the one that the source has priced.
    *
    * @param user of the first trigger in firing order
    * @param number of the SET_*_TRIGGER that armed it

@@ -2,8 +2,6 @@ package io.rialto.node.machine.trading;
 
 import io.rialto.node.machine.chassis.Answer;
 import io.rialto.node.machine.chassis.Outcome;
-import java.util.Collections;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -17,7 +15,7 @@ final class TradingRules {
   private final PendingRules pending;
   private final StandingRules standing;
   private final Restrictions restrictions;
-  private Map<String, Detail> missingQuotes = Collections.emptySortedMap();
+  private final Spellings spellings;
   private boolean tellsSourceTime;
 
   TradingRules(
@@ -25,7 +23,9 @@ final class TradingRules {
       QuoteBoard quotes,
       PendingRules pending,
       StandingRules standing,
-      Restrictions restrictions) {
+      Restrictions restrictions,
+      Spellings spellings) {
+    this.spellings = spellings;
     this.restrictions = restrictions;
     this.accounts = accounts;
     this.quotes = quotes;
@@ -36,11 +36,9 @@ final class TradingRules {
   /**
    * An entry's commands follow.
    *
-   * @param missing by symbol, why the price source has no price
    * @param withSourceTime whether replies have the source's time; it changes their stored form
    */
-  void beginEntry(Map<String, Detail> missing, boolean withSourceTime) {
-    missingQuotes = missing;
+  void beginEntry(boolean withSourceTime) {
     tellsSourceTime = withSourceTime;
   }
 
@@ -49,9 +47,10 @@ final class TradingRules {
    *
    * @param caller empty for an administrator
    */
-  Answer execute(Execution execution, String caller) {
-    Command command = execution.command();
-    Account account = command.user().isEmpty() ? null : accounts.find(command.user());
+  Answer execute(Command typed, String caller, long number, int place, Trail trail) {
+    Account account = typed.user().isEmpty() ? null : accounts.find(typed.user());
+    Command command = spellings.of(account, typed);
+    Execution execution = new Execution(command, number, place, trail);
     execution.trail().command(execution.number(), command, account);
     Answer answer =
         mayAct(caller, command)
@@ -122,8 +121,11 @@ final class TradingRules {
   /** Adds what the price source said: the time of the price, or why it has none. */
   private Answer priced(Execution execution, Answer answer) {
     String symbol = execution.symbol();
-    if (answer.outcome() == Outcome.NO_VALID_QUOTE && missingQuotes.containsKey(symbol)) {
-      return Rejections.missingQuote(symbol, missingQuotes.get(symbol));
+    if (answer.outcome() == Outcome.NO_VALID_QUOTE) {
+      return quotes
+          .refusal(symbol)
+          .map(reason -> Rejections.missingQuote(symbol, reason))
+          .orElse(answer);
     }
     return tellsSourceTime && !answer.isRejected()
         ? Figures.asOf(answer, quotes.newest(symbol).sourceTimeMillis())
@@ -133,6 +135,7 @@ final class TradingRules {
   private Answer quote(Execution execution) {
     HeldQuote quote = quotes.newest(execution.symbol());
     if (quote == null
+        || quotes.isDropped(execution.symbol())
         || !(quote.isValidAt(execution.moment()) || restrictions.settings().isNextPrice())) {
       return Rejections.noValidQuote(execution.symbol(), quote, execution.moment());
     }

@@ -3,12 +3,15 @@ package io.rialto.node.machine.trading;
 import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.rows.RowSink;
 import io.rialto.node.machine.rows.Table;
+import io.rialto.proto.shape.SymbolSpelling;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -63,6 +66,9 @@ final class TriggerBook {
   private final RowSink rows;
   private final LinkedHashMap<String, Triggers> bySymbol = new LinkedHashMap<>();
 
+  /** By stock, the armed spellings other than the canonical one. */
+  private final Map<String, TreeSet<String>> otherSpellings = new TreeMap<>();
+
   /** The orders that expire, in the order in which they do. */
   private final TreeSet<ArmedTrigger> expiring =
       new TreeSet<>(
@@ -94,6 +100,12 @@ final class TriggerBook {
     }
     if (triggers.isEmpty()) {
       bySymbol.remove(trigger.symbol());
+      otherSpellings.computeIfPresent(
+          SymbolSpelling.canonical(trigger.symbol()),
+          (stock, spellings) -> {
+            spellings.remove(trigger.symbol());
+            return spellings.isEmpty() ? null : spellings;
+          });
     }
     if (trigger.isOrder()) {
       expiring.remove(trigger);
@@ -108,6 +120,27 @@ final class TriggerBook {
 
   boolean isArmed(String symbol) {
     return bySymbol.containsKey(symbol);
+  }
+
+  /** The armed spellings of a stock: the canonical one, then the others in alphabetical order. */
+  List<String> spellingsOf(String symbol) {
+    String stock = SymbolSpelling.canonical(symbol);
+    List<String> spellings = new ArrayList<>();
+    if (isArmed(stock)) {
+      spellings.add(stock);
+    }
+    if (otherSpellings.containsKey(stock)) {
+      spellings.addAll(otherSpellings.get(stock));
+    }
+    return spellings;
+  }
+
+  boolean hasNextPriceOrders(String symbol) {
+    return isArmed(symbol) && bySymbol.get(symbol).withWindow > 0;
+  }
+
+  boolean hasNextPriceOrders() {
+    return bySymbol.values().stream().anyMatch(triggers -> triggers.withWindow > 0);
   }
 
   /** The next triggers to have their turn in a round, in firing order, and no more than this. */
@@ -131,6 +164,10 @@ final class TriggerBook {
   }
 
   private void insert(ArmedTrigger trigger) {
+    String stock = SymbolSpelling.canonical(trigger.symbol());
+    if (!stock.equals(trigger.symbol())) {
+      otherSpellings.computeIfAbsent(stock, first -> new TreeSet<>()).add(trigger.symbol());
+    }
     bySymbol.computeIfAbsent(trigger.symbol(), symbol -> new Triggers()).add(trigger);
     if (trigger.expiresBefore(ArmedTrigger.NEVER)) {
       expiring.add(trigger);

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -29,14 +30,28 @@ final class Valuation {
   private final StateReader state;
   private final Listings listings;
   private final Collection<Round> rounds;
+  private final Function<String, Optional<Listing.Price>> priceOf;
 
   /** What the positions in a symbol have in common. */
   private final Map<String, Position> prices = new LinkedHashMap<>();
 
   Valuation(StateReader state) {
+    this(state, Rounds.read(state), new Listings(state)::valuationPrice);
+  }
+
+  private Valuation(
+      StateReader state,
+      Collection<Round> rounds,
+      Function<String, Optional<Listing.Price>> priceOf) {
     this.state = state;
+    this.rounds = rounds;
+    this.priceOf = priceOf;
     listings = new Listings(state);
-    rounds = Rounds.read(state);
+  }
+
+  /** At other prices than the latest, and without the fills that are still to be recorded. */
+  static Valuation at(StateReader state, Function<String, Optional<Listing.Price>> priceOf) {
+    return new Valuation(state, List.of(), priceOf);
   }
 
   /** The symbols of the accounts so far. */
@@ -122,8 +137,8 @@ final class Valuation {
   private Position priced(String symbol) {
     Position.Builder position =
         Position.newBuilder().setSymbol(symbol).setHalted(listings.halt(symbol).isPresent());
-    listings
-        .valuationPrice(symbol)
+    priceOf
+        .apply(symbol)
         .ifPresent(
             price -> position.setPriceCents(price.cents()).setPriceTimeMillis(price.timeMillis()));
     return position.build();
@@ -139,7 +154,7 @@ final class Valuation {
         : OptionalLong.empty();
   }
 
-  private static OptionalLong minus(OptionalLong from, long cents) {
+  static OptionalLong minus(OptionalLong from, long cents) {
     return from.isEmpty() ? from : exactly(() -> Math.subtractExact(from.getAsLong(), cents));
   }
 

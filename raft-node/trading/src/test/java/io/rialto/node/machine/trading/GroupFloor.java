@@ -7,6 +7,8 @@ import io.rialto.machine.Messages;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.Fact;
+import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Reply;
 import io.rialto.proto.calls.Action;
@@ -14,6 +16,7 @@ import io.rialto.proto.calls.ActionReply;
 import io.rialto.proto.calls.CancelOrderRequest;
 import io.rialto.proto.calls.GetOrderRequest;
 import io.rialto.proto.calls.GetPortfolioRequest;
+import io.rialto.proto.calls.GetRankingRequest;
 import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.HaltPage;
 import io.rialto.proto.calls.ListHaltsRequest;
@@ -21,6 +24,7 @@ import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.OrderReply;
 import io.rialto.proto.calls.PlaceOrderRequest;
 import io.rialto.proto.calls.Portfolio;
+import io.rialto.proto.calls.RankingPage;
 import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.calls.SplitSymbolRequest;
 import java.util.List;
@@ -56,6 +60,54 @@ final class GroupFloor {
             List.of()));
     floor.add("ann", 10_000_00);
     assertThat(call("root", rules).reason()).isEmpty();
+  }
+
+  /** Raises the storage format to 8, with exchange symbols. */
+  GroupFloor upgraded() {
+    apply(Feature.CLOSINGS.firstFormat(), new SymbolSetting.SwitchToExchange());
+    return this;
+  }
+
+  void apply(int format, Fact fact) {
+    floor.apply(
+        new Entry(
+            floor.index() + 1,
+            1,
+            null,
+            format,
+            null,
+            null,
+            "n1",
+            floor.now(),
+            List.of(fact),
+            List.of()));
+  }
+
+  /** The source's final answer. */
+  void unknown(String symbol) {
+    apply(0, new MissingQuote(symbol, Detail.UNKNOWN_SYMBOL));
+  }
+
+  void set(SetRulesRequest.Builder rules) {
+    assertThat(call("root", rules).reason()).isEmpty();
+  }
+
+  /** Lets time pass, and all end that is due then, with a restart before every entry. */
+  void passTo(long millis) {
+    floor.later(millis - floor.now());
+    do {
+      floor.restart();
+    } while (floor.tick().moreIsDue());
+  }
+
+  RankingPage ranking() {
+    return queries.ask(GetRankingRequest.getDefaultInstance(), RankingPage.parser());
+  }
+
+  static List<String> warnings(RankingPage page) {
+    return page.getWarningsList().stream()
+        .map(warning -> warning.getSymbol() + " " + warning.getReason())
+        .toList();
   }
 
   static SetRulesRequest.Builder rules() {
@@ -118,12 +170,22 @@ final class GroupFloor {
   }
 
   void quote(String symbol, long cents, long fetchedMillis, long sourceMillis) {
+    quote("ann", symbol, cents, fetchedMillis, sourceMillis);
+  }
+
+  /** The leader's own fetch, a second later, of a price of this age. */
+  void scheduled(String symbol, long cents, long ageMillis) {
+    floor.later(1_000);
+    quote(ClusterNames.SCHEDULE, symbol, cents, floor.now(), floor.now() - ageMillis);
+  }
+
+  void quote(String asker, String symbol, long cents, long fetchedMillis, long sourceMillis) {
     floor.apply(
         List.of(
             new Quote(
                 symbol,
                 cents,
-                "ann",
+                asker,
                 7,
                 0,
                 fetchedMillis,
