@@ -30,6 +30,9 @@ final class ListHoldings implements CallRule.OfQuery<ListHoldingsRequest> {
   @Override
   public Answer answer(ListHoldingsRequest request, QueryContext context) {
     StateReader state = context.state();
+    if (request.getUsersOnly()) {
+      return CallReply.done(users(state, request));
+    }
     HoldingPage.Builder page =
         read(state, request.getAfter().split(",", 2), FieldChecks.pageSize(request.getLimit()));
     ClosingRows rows = new ClosingRows(state);
@@ -39,6 +42,16 @@ final class ListHoldings implements CallRule.OfQuery<ListHoldingsRequest> {
                 page.getHoldingsBuilderList()
                     .forEach(holding -> addFinalPrice(holding, rows, closing)));
     return CallReply.done(page.build());
+  }
+
+  private static HoldingPage users(StateReader state, ListHoldingsRequest request) {
+    int size = FieldChecks.pageSize(request.getLimit());
+    List<String> users = AccountReader.usersAfter(state, request.getAfter(), size);
+    return HoldingPage.newBuilder()
+        .addAllUsers(users)
+        .setNext(users.size() == size ? users.get(size - 1) : "")
+        .setFeedAfterLogIndex(Lineage.in(state).first().afterIndex())
+        .build();
   }
 
   private static HoldingPage.Builder read(StateReader state, String[] cursor, int size) {
