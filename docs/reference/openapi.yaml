@@ -274,6 +274,8 @@ paths:
         - $ref: "#/components/parameters/After"
         - $ref: "#/components/parameters/Limit"
         - $ref: "#/components/parameters/Consistency"
+        - $ref: "#/components/parameters/Final"
+        - $ref: "#/components/parameters/ClosingNumber"
       responses:
         "200":
           description: Done.
@@ -289,10 +291,77 @@ paths:
       summary: Streams the whole ranking as CSV. If it fails midway, the connection is aborted.
       parameters:
         - $ref: "#/components/parameters/Consistency"
+        - $ref: "#/components/parameters/Final"
+        - $ref: "#/components/parameters/ClosingNumber"
       responses:
         "200":
           description: Done.
-          headers: {Rialto-Total: {required: true, description: The lines after the first., schema: {type: integer, format: int64}}}
+          headers:
+            Rialto-Total: {required: true, description: The lines after the first., schema: {type: integer, format: int64}}
+            Rialto-Price-Warnings: {description: The held stocks whose price is in doubt., schema: {type: integer, format: int64}}
+          content: {text/csv: {schema: {type: string}}}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        default: {$ref: "#/components/responses/ResourceOther"}
+  /closing:
+    get:
+      operationId: readClosing
+      summary: Reads a closing's progress and prices. For those who may see the ranking.
+      parameters:
+        - {name: number, in: query, description: By default the newest closing., schema: {type: integer, format: int64, minimum: 1}}
+        - {name: waiting, in: query, description: Only the prices that it waits for., schema: {type: boolean}}
+        - $ref: "#/components/parameters/After"
+        - $ref: "#/components/parameters/Limit"
+        - $ref: "#/components/parameters/Consistency"
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/ClosingPage"}}}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        default: {$ref: "#/components/responses/ResourceOther"}
+  /closing/prices:
+    post:
+      operationId: decideClosingPrice
+      summary: Decides a price that the final closing cannot get. For administrators.
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/NewClosingPrice"}}}
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/ClosingPriceResult"}}}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        "504": {$ref: "#/components/responses/ResourceUnknown"}
+        default: {$ref: "#/components/responses/ResourceOther"}
+  /values:
+    get:
+      operationId: readValues
+      summary: Lists an account's value at each stored closing, oldest first.
+      parameters:
+        - $ref: "#/components/parameters/Account"
+        - $ref: "#/components/parameters/Consistency"
+      responses:
+        "200":
+          description: Done.
+          content: {application/json: {schema: {$ref: "#/components/schemas/ValueHistory"}}}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        default: {$ref: "#/components/responses/ResourceOther"}
+  /trades.csv:
+    get:
+      operationId: downloadTrades
+      summary: Streams all accounts' trades. If it fails midway, the connection is aborted. For administrators.
+      responses:
+        "200":
+          description: Done.
+          content: {text/csv: {schema: {type: string}}}
+        "503": {$ref: "#/components/responses/ResourceRetry"}
+        default: {$ref: "#/components/responses/ResourceOther"}
+  /holdings.csv:
+    get:
+      operationId: downloadHoldings
+      summary: Streams all accounts' holdings. If it fails midway, the connection is aborted. For administrators.
+      responses:
+        "200":
+          description: Done.
           content: {text/csv: {schema: {type: string}}}
         "503": {$ref: "#/components/responses/ResourceRetry"}
         default: {$ref: "#/components/responses/ResourceOther"}
@@ -452,6 +521,8 @@ components:
     OrderId: {name: id, in: path, required: true, schema: {type: string}}
     ClientId: {name: clientId, in: query, schema: {$ref: "#/components/schemas/ClientId"}}
     After: {name: after, in: query, description: The previous page's `next`., schema: {type: string}}
+    Final: {name: final, in: query, description: "The final ranking, or 409 with NOT_FINAL_YET or NO_CLOSE.", schema: {type: boolean}}
+    ClosingNumber: {name: closing, in: query, description: The ranking of this stored closing., schema: {type: integer, format: int64, minimum: 1}}
     Limit:
       name: limit
       in: query
@@ -964,7 +1035,11 @@ components:
         marketOrderWaitMillis: {type: integer, format: int64, description: "How long a next-price market order waits: 1 minute to 30 days."}
         sourceDelayMillis: {type: integer, format: int64, description: "The longest that a cancel is pending: the price interval to 7 days."}
         priceIntervalMillis: {type: integer, format: int64, description: "How often a symbol with next-price orders is fetched: 1 second to 1 day."}
+        opens: {type: integer, format: int64, nullable: true, description: When trading begins; null for no bound.}
+        closes: {type: integer, format: int64, nullable: true, description: When trading ends; null for no bound.}
+        dailyClosing: {type: string, nullable: true, example: "17:00-05:00", description: "A time of day with its offset, or off; null until it is set."}
     RulesChange:
+      description: The gateway also takes `opens` and `closes` in RFC 3339 or as "none", and `closes` as "now". They and `dailyClosing` need storage format 8.
       type: object
       additionalProperties: false
       properties: *rulesFields
@@ -1027,14 +1102,18 @@ components:
           properties:
             portfolio: {$ref: "#/components/schemas/Portfolio"}
     RankedAccount:
-      description: Equal returns share a rank. An account with an unknown return has none, and comes last.
+      description: Equal returns share a rank. An account with an unknown return has none, and comes last. The changes are those since the previous closing.
       allOf:
         - $ref: "#/components/schemas/AccountFigures"
         - type: object
           required: [rank]
           properties:
             rank: {$ref: "#/components/schemas/CountOrNull"}
+            previousRank: {$ref: "#/components/schemas/CountOrNull"}
+            profitChange: {$ref: "#/components/schemas/SignedMoneyOrNull"}
+            returnChangePercent: {type: string, pattern: '^-?[0-9]+\.[0-9]{4}$', nullable: true}
     RankingPage:
+      description: The first page has up to 1,000 `warnings`. `closing` is null in a current ranking.
       allOf:
         - $ref: "#/components/schemas/Outcome"
         - type: object
@@ -1046,6 +1125,93 @@ components:
             logTime: {$ref: "#/components/schemas/Count"}
             total: {$ref: "#/components/schemas/Count"}
             priceSource: {$ref: "#/components/schemas/TextOrNull"}
+            previousClosingTime: {$ref: "#/components/schemas/CountOrNull"}
+            warningsTotal: {$ref: "#/components/schemas/Count"}
+            warnings: {type: array, items: {$ref: "#/components/schemas/PriceWarning"}}
+            closing: {$ref: "#/components/schemas/ClosingOrNull"}
+    PriceWarning:
+      description: A held stock whose price is in doubt. The `reason` is unpriced, halted, dropped, stale or decided; later releases may add others.
+      type: object
+      required: [symbol, reason, price, priceTime]
+      properties:
+        symbol: {type: string}
+        reason: {type: string}
+        price: {$ref: "#/components/schemas/MoneyOrNull"}
+        priceTime: {$ref: "#/components/schemas/CountOrNull"}
+    Closing:
+      description: The `status` is pricing, valuing or stored. `waitsUntil` is its time plus the source delay.
+      type: object
+      required: &closingRequired
+        [number, time, final, status, waitsUntil, symbols, waitingSymbols, logIndex, valuedAt, accounts, unrankedAccounts, priceSource]
+      properties: &closingFields
+        number: {$ref: "#/components/schemas/Count"}
+        time: {$ref: "#/components/schemas/Count"}
+        final: {type: boolean}
+        status: {type: string}
+        waitsUntil: {$ref: "#/components/schemas/Count"}
+        symbols: {$ref: "#/components/schemas/Count"}
+        waitingSymbols: {$ref: "#/components/schemas/Count"}
+        logIndex: {$ref: "#/components/schemas/CountOrNull"}
+        valuedAt: {$ref: "#/components/schemas/CountOrNull"}
+        accounts: {$ref: "#/components/schemas/Count"}
+        unrankedAccounts: {$ref: "#/components/schemas/Count"}
+        priceSource: {$ref: "#/components/schemas/TextOrNull"}
+    ClosingOrNull:
+      type: object
+      nullable: true
+      required: *closingRequired
+      properties: *closingFields
+    ClosingPrice:
+      description: The `status` is waiting, fetched, decided or latest. A `problem` is SYMBOL_HALTED, SPLIT or the source's answer.
+      type: object
+      required: [symbol, status, price, priceTime, problem]
+      properties:
+        symbol: {type: string}
+        status: {type: string}
+        price: {$ref: "#/components/schemas/MoneyOrNull"}
+        priceTime: {$ref: "#/components/schemas/CountOrNull"}
+        problem: {$ref: "#/components/schemas/TextOrNull"}
+    ClosingPage:
+      allOf:
+        - $ref: "#/components/schemas/Outcome"
+        - type: object
+          required: [closing, prices, next, logTime]
+          properties:
+            closing: {$ref: "#/components/schemas/Closing"}
+            prices: {type: array, items: {$ref: "#/components/schemas/ClosingPrice"}}
+            next: {$ref: "#/components/schemas/TextOrNull"}
+            logTime: {$ref: "#/components/schemas/Count"}
+    NewClosingPrice:
+      description: The `price` is 0 if the shares are worthless.
+      additionalProperties: false
+      type: object
+      required: [symbol, price]
+      properties:
+        symbol: {type: string}
+        price: {$ref: "#/components/schemas/Money"}
+    ClosingPriceResult:
+      allOf:
+        - $ref: "#/components/schemas/Result"
+        - type: object
+          required: [closingPrice]
+          properties:
+            closingPrice: {$ref: "#/components/schemas/ClosingPrice"}
+    ClosingValue:
+      allOf:
+        - $ref: "#/components/schemas/AccountFigures"
+        - type: object
+          required: [closing, time, final]
+          properties:
+            closing: {$ref: "#/components/schemas/Count"}
+            time: {$ref: "#/components/schemas/Count"}
+            final: {type: boolean}
+    ValueHistory:
+      allOf:
+        - $ref: "#/components/schemas/Outcome"
+        - type: object
+          required: [values]
+          properties:
+            values: {type: array, items: {$ref: "#/components/schemas/ClosingValue"}}
     NewHalt:
       additionalProperties: false
       type: object

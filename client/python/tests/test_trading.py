@@ -172,6 +172,21 @@ def test_an_expired_ranking_is_read_again(start_node: StartNode, connect: Connec
         group.ranking()
 
 
+def test_the_final_ranking_has_warnings_and_changes(start_node: StartNode, connect: Connect) -> None:
+    warning = calls.PriceWarning(symbol="FB", reason="decided", price_cents=0)
+    account = calls.RankedAccount(rank=1, return_change_ppm=-5)
+    refusal = "rialto.calls.v1.GetRankingRequest needs storage format 8: run `rialto cluster upgrade`"
+    node = start_node()
+    node.answers.append(trading.QueryReply(code=trading.OVERLOADED, message=refusal))
+    node.answers.append(answer(calls.RankingPage(accounts=[account], warnings=[warning], warnings_total=1)))
+    group = connect(node).trading
+    with pytest.raises(RetryError, match="storage format 8"):
+        group.ranking(final=True)
+    ranking = group.ranking(final=True)
+    assert [(each.symbol, each.price_cents) for each in ranking.warnings] == [("FB", 0)]
+    assert [(each.previous_rank, each.return_change_ppm) for each in ranking.accounts] == [(None, -5)]
+
+
 def test_a_cancel_is_pending_only_while_the_order_is_open(start_node: StartNode, connect: Connect) -> None:
     orders = [calls.Order(status=status, cancel_requested_millis=5) for status in ("open", "filled")]
     node = start_node(*(trading.Reply(body=calls.OrderReply(order=each).SerializeToString()) for each in orders))

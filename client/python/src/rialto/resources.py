@@ -110,6 +110,9 @@ class Rules:
     market_order_wait_millis: int
     source_delay_millis: int
     price_interval_millis: int
+    opens_millis: int = 0
+    closes_millis: int = 0
+    daily_closing: str = ""
 
 
 @dataclass(frozen=True)
@@ -186,6 +189,20 @@ class RankedAccount:
 
     rank: int | None
     portfolio: Portfolio
+    previous_rank: int | None = None
+    """At the previous closing. The changes are those since then."""
+    profit_change_cents: int | None = None
+    return_change_ppm: int | None = None
+
+
+@dataclass(frozen=True)
+class PriceWarning:
+    """A held stock whose price is in doubt. The reason is unpriced, halted, dropped, stale or decided."""
+
+    symbol: str
+    reason: str
+    price_cents: int | None
+    price_time_millis: int
 
 
 @dataclass(frozen=True)
@@ -196,3 +213,7 @@ class Ranking:
     log_index: int
     time_millis: int
     price_source: str
+    warnings: tuple[PriceWarning, ...] = ()
+    """At most 1,000 of `warnings_total`."""
+    warnings_total: int = 0
+    previous_closing_millis: int = 0

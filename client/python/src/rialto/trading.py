@@ -20,6 +20,7 @@ from .resources import (
     Order,
     Portfolio,
     Position,
+    PriceWarning,
     RankedAccount,
     Ranking,
     Rules,
@@ -139,8 +140,19 @@ class Trading:
         market_order_wait_millis: int | None = None,
         source_delay_millis: int | None = None,
         price_interval_millis: int | None = None,
+        opens_millis: int | None = None,
+        closes_millis: int | None = None,
+        daily_closing: str | None = None,
     ) -> Rules:
-        """Changes the given settings; for administrators. The audit log records it under the name `user`."""
+        """Changes the given settings; for administrators. The audit log records it under the name `user`.
+
+        The last three need storage format 8. An open or a close of 0 is none, and a close of -1 is now.
+        """
+        if (opens_millis, closes_millis, daily_closing) == (0, 0, ""):
+            # A program may pass back all that it has read, and storage format 7 refuses even an unset time.
+            current = self.rules()
+            if not (current.opens_millis or current.closes_millis or current.daily_closing):
+                opens_millis = closes_millis = daily_closing = None
         request = calls.SetRulesRequest(
             client_id_retention_millis=_whole_or_none(client_id_retention_millis),
             deposits=deposits,
@@ -152,6 +164,9 @@ class Trading:
             market_order_wait_millis=_whole_or_none(market_order_wait_millis),
             source_delay_millis=_whole_or_none(source_delay_millis),
             price_interval_millis=_whole_or_none(price_interval_millis),
+            opens_millis=_whole_or_none(opens_millis),
+            closes_millis=_whole_or_none(closes_millis),
+            daily_closing=daily_closing,
         )
         return _read(Rules, self._command_once(user, request, calls.Rules))
 
@@ -159,19 +174,20 @@ class Trading:
         """An account's value and profit at the latest replicated prices."""
         return _portfolio(self._query(calls.GetPortfolioRequest(user=user), calls.Portfolio))
 
-    def ranking(self) -> Ranking:
-        """All accounts by return. If the ranking expires between two pages, as in a failover, it is read again."""
+    def ranking(self, *, final: bool = False) -> Ranking:
+        """All accounts by return. If the ranking expires between two pages, as in a failover, it is read again.
+
+        The final ranking is rejected with NOT_FINAL_YET until it is stored, or with NO_CLOSE.
+        """
         for _ in range(_limits.RANKING_ATTEMPTS_MAX):
+            request = calls.GetRankingRequest(limit=_limits.RANKING_PAGE_MAX, final=final)
             try:
-                pages = list(self._pages(calls.GetRankingRequest(limit=_limits.RANKING_PAGE_MAX), calls.RankingPage))
+                pages = list(self._pages(request, calls.RankingPage))
             except RejectedError as rejected:
                 if rejected.detail != "RANKING_EXPIRED":
                     raise
                 continue
-            accounts = tuple(
-                RankedAccount(each.rank or None, _portfolio(each.portfolio)) for page in pages for each in page.accounts
-            )
-            return Ranking(accounts, pages[0].log_index, pages[0].time_millis, pages[0].price_source)
+            return _ranking(pages)
         raise RetryError(UNAVAILABLE, "the ranking kept expiring before its last page")
 
     def halts(self) -> Iterator[Halt]:
@@ -298,6 +314,24 @@ def _read(resource: type[T], message: Any, **others: Any) -> T:
 
 def _portfolio(read: calls.Portfolio) -> Portfolio:
     return _read(Portfolio, read, positions=tuple(_read(Position, each) for each in read.positions))
+
+
+def _ranking(pages: list[calls.RankingPage]) -> Ranking:
+    first = pages[0]
+    return Ranking(
+        accounts=tuple(_ranked(each) for page in pages for each in page.accounts),
+        log_index=first.log_index,
+        time_millis=first.time_millis,
+        price_source=first.price_source,
+        warnings=tuple(_read(PriceWarning, each) for each in first.warnings),
+        warnings_total=first.warnings_total,
+        previous_closing_millis=first.previous_closing_millis,
+    )
+
+
+def _ranked(read: calls.RankedAccount) -> RankedAccount:
+    ranks = {"rank": read.rank or None, "previous_rank": read.previous_rank or None}
+    return _read(RankedAccount, read, portfolio=_portfolio(read.portfolio), **ranks)
 
 
 def _event(read: calls.Event) -> Event:

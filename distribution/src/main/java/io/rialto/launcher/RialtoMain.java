@@ -86,7 +86,9 @@ public final class RialtoMain implements Runnable {
   }
 
   static List<CommandSpec> typedCalls() {
-    return MachineVerbs.ofContract(MachineVerbs.tradingCalls());
+    return MachineVerbs.ofContract(MachineVerbs.tradingCalls()).stream()
+        .filter(call -> Subcommands.isDerivedFrom(call.name()))
+        .toList();
   }
 
   private static Optional<MachineJar> machineThatHas(String verb, String... arguments) {

@@ -57,7 +57,9 @@ class HelpTest {
   void theFullHelpNamesEveryTypedCallAndEachAliasOnce() {
     List<String> calls = RialtoMain.typedCalls().stream().map(CommandSpec::name).toList();
 
-    assertThat(calls).containsAll(Subcommands.coveredCalls());
+    assertThat(calls)
+        .containsAll(Subcommands.coveredCalls())
+        .doesNotContain("get-closing", "set-closing-price", "list-values", "list-holdings");
     assertThat(Overview.full(ALL))
         .contains(calls)
         .containsOnlyOnce("access close|enable ")

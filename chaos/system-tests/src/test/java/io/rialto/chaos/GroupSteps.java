@@ -78,6 +78,8 @@ record GroupSteps(InProcessCli cli, ValidatedApi root, ValidatedApi bob) {
     run(2, "rules set --fills next");
     expect(403, bob.post("/actions", SPLIT));
     expect(403, bob.get("/ranking.csv"));
+    expect(403, bob.get("/trades.csv"));
+    expect(403, bob.get("/holdings.csv"));
     expect(403, bob.get("/portfolio?user=ada"));
     assertThat(root.get("/actions").body().get("actions")).isEmpty();
     assertThat(run(1, "split GRP 1:2")).contains("PRICE_NEEDED");
@@ -96,6 +98,7 @@ record GroupSteps(InProcessCli cli, ValidatedApi root, ValidatedApi bob) {
         .contains("completed", "changed: 1", "canceled: 1", "duplicate");
     Answer held = root.get("/portfolio?user=%3Dcmd");
     assertThat(held.at("/portfolio/positions/0/shares")).isEqualTo("30");
+    assertThat(run(0, "portfolio --all --csv")).contains("\n\"'=cmd\",\"GRP\",30,");
     run(0, "settle GRP 100000");
     BigDecimal value =
         new BigDecimal(held.at("/portfolio/cash")).add(BigDecimal.valueOf(3_000_000));
@@ -106,6 +109,13 @@ record GroupSteps(InProcessCli cli, ValidatedApi root, ValidatedApi bob) {
         .contains("\n1,\"'=cmd\"," + first.at("/accounts/0/returnPercent"));
     assertThat(run(0, "ranking")).containsPattern("\n1 +=cmd +\\+");
     run(0, "reset =cmd");
+    assertThat(run(0, "orders export"))
+        .containsSubsequence(
+            ",buy,\"GRP\",3,",
+            ",split,\"GRP\",27,",
+            ",settlement,\"GRP\",-30,,3000000.00,",
+            ",reset,")
+        .doesNotContain("omitted");
     assertThat(root.get("/portfolio?user=%3Dcmd").at("/portfolio/value")).isEqualTo("500.00");
     assertThat(run(0, "actions"))
         .containsSubsequence("reset of =cmd", "GRP at 100000.00", "GRP 10:1");

@@ -7,6 +7,7 @@ import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.access.WhoAmIRequest;
+import io.rialto.proto.shape.FormatRefusal;
 import io.rialto.proto.shape.Money;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
@@ -82,7 +83,13 @@ abstract class CallVerb implements Callable<Integer> {
     if (!reply.getWarning().isEmpty()) {
       warn(reply.getWarning());
     }
-    explain(result.kind(), ReplyText.why(reply));
+    if (FormatRefusal.needsFormat8(reply.getCodeValue(), reply.getMessage())) {
+      complain(
+          "this needs storage format 8, which the cluster does not have; docs/start/contest.md"
+              + " says how to select it");
+    } else {
+      explain(result.kind(), ReplyText.why(reply));
+    }
     if (System.out.checkError()) {
       complain("standard output cannot be written");
       // A script that took an applied command for a failure would send it again under a new id.

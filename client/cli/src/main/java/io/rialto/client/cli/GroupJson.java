@@ -10,19 +10,25 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.ActionPage;
 import io.rialto.proto.calls.ActionReply;
+import io.rialto.proto.calls.Closing;
+import io.rialto.proto.calls.ClosingPage;
+import io.rialto.proto.calls.ClosingPrice;
+import io.rialto.proto.calls.ClosingValue;
 import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.HaltPage;
 import io.rialto.proto.calls.HaltReply;
 import io.rialto.proto.calls.Portfolio;
 import io.rialto.proto.calls.Position;
+import io.rialto.proto.calls.PriceWarning;
 import io.rialto.proto.calls.RankedAccount;
 import io.rialto.proto.calls.RankingPage;
+import io.rialto.proto.calls.ValueHistory;
 import io.rialto.proto.shape.Money;
 import java.math.BigDecimal;
 
 /**
- * Portfolios, rankings, halts and actions, in the manner of {@link ResourceJson}. An unknown figure
- * is null.
+ * Portfolios, rankings, closings, halts and actions, in the manner of {@link ResourceJson}. An
+ * unknown figure is null.
  */
 public final class GroupJson {
   private GroupJson() {}
@@ -34,12 +40,37 @@ public final class GroupJson {
   }
 
   public static ObjectNode of(RankingPage page) {
-    return list("accounts", page.getAccountsList(), GroupJson::of)
+    ObjectNode json =
+        list("accounts", page.getAccountsList(), GroupJson::of)
+            .put("next", text(page.getNext()))
+            .put("logIndex", page.getLogIndex())
+            .put("logTime", page.getTimeMillis())
+            .put("total", page.getTotal())
+            .put("priceSource", text(page.getPriceSource()))
+            .put("previousClosingTime", time(page.getPreviousClosingMillis()))
+            .put("warningsTotal", page.getWarningsTotal());
+    json.setAll(list("warnings", page.getWarningsList(), GroupJson::of));
+    return json.set("closing", page.hasClosing() ? of(page.getClosing()) : null);
+  }
+
+  public static ObjectNode of(ClosingPage page) {
+    return list("prices", page.getPricesList(), GroupJson::of)
         .put("next", text(page.getNext()))
-        .put("logIndex", page.getLogIndex())
         .put("logTime", page.getTimeMillis())
-        .put("total", page.getTotal())
-        .put("priceSource", text(page.getPriceSource()));
+        .set("closing", of(page.getClosing()));
+  }
+
+  public static ObjectNode of(ClosingPrice price) {
+    return object()
+        .put("symbol", price.getSymbol())
+        .put("status", price.getStatus())
+        .put("price", money(price.hasPriceCents(), price.getPriceCents()))
+        .put("priceTime", time(price.getPriceTimeMillis()))
+        .put("problem", text(price.getProblem()));
+  }
+
+  public static ObjectNode of(ValueHistory history) {
+    return list("values", history.getValuesList(), GroupJson::of);
   }
 
   public static ObjectNode of(HaltReply reply) {
@@ -90,12 +121,48 @@ public final class GroupJson {
   }
 
   static ObjectNode of(RankedAccount account) {
-    return object()
-        .put("rank", account.getRank() == 0 ? null : Long.valueOf(account.getRank()))
-        .setAll(figures(account.getPortfolio()));
+    ObjectNode json = object().put("rank", unlessZero(account.getRank()));
+    json.setAll(figures(account.getPortfolio()));
+    return json.put("previousRank", unlessZero(account.getPreviousRank()))
+        .put("profitChange", money(account.hasProfitChangeCents(), account.getProfitChangeCents()))
+        .put(
+            "returnChangePercent",
+            account.hasReturnChangePpm() ? percent(account.getReturnChangePpm()) : null);
   }
 
-  private static ObjectNode of(Position position) {
+  private static ObjectNode of(PriceWarning warning) {
+    return object()
+        .put("symbol", warning.getSymbol())
+        .put("reason", warning.getReason())
+        .put("price", money(warning.hasPriceCents(), warning.getPriceCents()))
+        .put("priceTime", time(warning.getPriceTimeMillis()));
+  }
+
+  private static ObjectNode of(Closing closing) {
+    return object()
+        .put("number", closing.getNumber())
+        .put("time", closing.getTimeMillis())
+        .put("final", closing.getFinal())
+        .put("status", closing.getStatus())
+        .put("waitsUntil", closing.getWaitsUntilMillis())
+        .put("symbols", closing.getSymbols())
+        .put("waitingSymbols", closing.getWaitingSymbols())
+        .put("logIndex", unlessZero(closing.getLogIndex()))
+        .put("valuedAt", time(closing.getValuedMillis()))
+        .put("accounts", closing.getAccounts())
+        .put("unrankedAccounts", closing.getUnrankedAccounts())
+        .put("priceSource", text(closing.getPriceSource()));
+  }
+
+  private static ObjectNode of(ClosingValue value) {
+    return object()
+        .put("closing", value.getClosing())
+        .put("time", value.getTimeMillis())
+        .put("final", value.getFinal())
+        .setAll(figures(value.getPortfolio()));
+  }
+
+  static ObjectNode of(Position position) {
     return object()
         .put("symbol", position.getSymbol())
         .put("shares", position.getShares())
@@ -121,6 +188,10 @@ public final class GroupJson {
         .put("unrealized", money(account.hasUnrealizedCents(), account.getUnrealizedCents()))
         .put("profit", money(account.hasProfitCents(), account.getProfitCents()))
         .put("returnPercent", account.hasReturnPpm() ? percent(account.getReturnPpm()) : null);
+  }
+
+  private static Long unlessZero(long number) {
+    return number == 0 ? null : Long.valueOf(number);
   }
 
   static String percent(long ppm) {

@@ -27,7 +27,14 @@ final class GroupText {
         "market order wait: " + duration(rules.getMarketOrderWaitMillis()),
         "price interval: " + duration(rules.getPriceIntervalMillis()),
         "source delay: " + duration(rules.getSourceDelayMillis()),
-        "client id retention: " + duration(rules.getClientIdRetentionMillis()));
+        "client id retention: " + duration(rules.getClientIdRetentionMillis()),
+        "opens: " + bound(rules.getOpensMillis()),
+        "closes: " + bound(rules.getClosesMillis()),
+        "daily closing: " + (rules.getDailyClosing().isEmpty() ? "off" : rules.getDailyClosing()));
+  }
+
+  private static String bound(long millis) {
+    return millis == 0 ? "none" : Moments.withOffset(millis);
   }
 
   static List<String> halts(HaltPage page) {

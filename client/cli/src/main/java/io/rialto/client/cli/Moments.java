@@ -20,6 +20,11 @@ final class Moments {
     return TIME.format(Instant.ofEpochMilli(millis));
   }
 
+  /** As the options take a time. */
+  static String withOffset(long millis) {
+    return Instant.ofEpochMilli(millis).atZone(DATE_TIME.getZone()).toOffsetDateTime().toString();
+  }
+
   static String dateTime(long millis) {
     return DATE_TIME.format(Instant.ofEpochMilli(millis));
   }

@@ -17,12 +17,13 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "orders",
     mixinStandardHelpOptions = true,
-    description = "Places, lists, shows and cancels orders.",
+    description = "Places, lists, shows and cancels orders, and exports all trades.",
     subcommands = {
       OrdersVerb.Place.class,
       OrdersVerb.ListOrders.class,
       OrdersVerb.Show.class,
-      OrdersVerb.Cancel.class
+      OrdersVerb.Cancel.class,
+      OrdersVerb.Export.class
     })
 final class OrdersVerb {
 
@@ -131,6 +132,18 @@ final class OrdersVerb {
           result,
           (object, page) -> object.setAll(ResourceJson.of(page)),
           page -> CallText.orders(page.getOrdersList(), page.getNext()));
+    }
+  }
+
+  @Command(
+      name = "export",
+      description =
+          "Prints all accounts' trades, splits, settlements and resets as CSV. Requires the"
+              + " administrator role.")
+  static final class Export extends ExportVerb {
+    @Override
+    int run(RialtoClient client) {
+      return export(client, new TradesCsv());
     }
   }
 

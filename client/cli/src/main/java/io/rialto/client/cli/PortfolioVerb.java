@@ -4,20 +4,33 @@ import io.rialto.client.sdk.CallResult;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.calls.Portfolio;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code portfolio USER}. */
+/** {@code portfolio USER} and {@code portfolio --all --csv}. */
 @Command(
     name = "portfolio",
     description =
         "Shows an account's value, profit, return and positions. Old prices are fetched again"
             + " in the background, for the next call.")
-final class PortfolioVerb extends CallVerb {
-  @Parameters(paramLabel = "USER", description = "The account's user.")
+final class PortfolioVerb extends ExportVerb {
+  @Parameters(paramLabel = "USER", arity = "0..1", description = "The account's user.")
   private String user;
+
+  @Option(
+      names = "--all",
+      description = "With --csv: all accounts' holdings. Requires the administrator role.")
+  private boolean all;
+
+  @Option(names = "--csv", description = "With --all: print CSV for a spreadsheet.")
+  private boolean csv;
 
   @Override
   int run(RialtoClient client) {
+    require(all == csv && all == (user == null), "give either USER or --all --csv");
+    if (all) {
+      return export(client, new HoldingsCsv());
+    }
     CallResult<Portfolio> result = client.trading().portfolio(user).join();
     return show(
         result,

@@ -74,7 +74,10 @@ public final class ResourceJson {
                 .put("ranking", rules.getRanking())
                 .put("marketOrderWaitMillis", rules.getMarketOrderWaitMillis())
                 .put("sourceDelayMillis", rules.getSourceDelayMillis())
-                .put("priceIntervalMillis", rules.getPriceIntervalMillis()));
+                .put("priceIntervalMillis", rules.getPriceIntervalMillis())
+                .put("opens", time(rules.getOpensMillis()))
+                .put("closes", time(rules.getClosesMillis()))
+                .put("dailyClosing", text(rules.getDailyClosing())));
   }
 
   public static ObjectNode of(Order order) {

@@ -2,10 +2,13 @@ package io.rialto.client.cli;
 
 import io.rialto.client.sdk.CallResult;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.client.sdk.TradingClient;
 import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.calls.Rules;
 import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.shape.DurationText;
+import java.time.DateTimeException;
+import java.time.OffsetDateTime;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -107,6 +110,28 @@ final class RulesVerb {
             "How long ended orders and transfers are kept with their client ids, 10m to 3650d.")
     private Long clientIdRetentionMillis;
 
+    @Option(
+        names = "--opens",
+        paramLabel = "TIME|none",
+        converter = Bound.class,
+        description = "When trading begins, such as 2030-03-04T09:30-05:00.")
+    private Long opensMillis;
+
+    @Option(
+        names = "--closes",
+        paramLabel = "TIME|now|none",
+        converter = Close.class,
+        description =
+            "When trading ends, and the final ranking is taken. A later time, or none, extends"
+                + " or reopens the contest.")
+    private Long closesMillis;
+
+    @Option(
+        names = "--daily-closing",
+        paramLabel = "TIME|off",
+        description = "When all accounts are valued each day, such as 17:00-05:00 or 22:00Z.")
+    private String dailyClosing;
+
     private SetRulesRequest request() {
       SetRulesRequest.Builder request = SetRulesRequest.newBuilder();
       Optional.ofNullable(deposits).ifPresent(request::setDeposits);
@@ -119,6 +144,11 @@ final class RulesVerb {
       Optional.ofNullable(priceIntervalMillis).ifPresent(request::setPriceIntervalMillis);
       Optional.ofNullable(sourceDelayMillis).ifPresent(request::setSourceDelayMillis);
       Optional.ofNullable(clientIdRetentionMillis).ifPresent(request::setClientIdRetentionMillis);
+      Optional.ofNullable(opensMillis).ifPresent(request::setOpensMillis);
+      Optional.ofNullable(closesMillis).ifPresent(request::setClosesMillis);
+      Optional.ofNullable(dailyClosing)
+          .map(time -> time.equals("none") ? "off" : filter("--daily-closing", time))
+          .ifPresent(request::setDailyClosing);
       return request.build();
     }
 
@@ -137,6 +167,7 @@ final class RulesVerb {
       int exitCode = showRules(this, after);
       if (after.isDone()) {
         explainChange(before.orElseThrow(), caller.getIsClosed());
+        explainReopening(before.orElseThrow().getClosesMillis(), after);
       }
       return exitCode;
     }
@@ -160,11 +191,52 @@ final class RulesVerb {
       }
     }
 
+    private void explainReopening(long closedMillis, CallResult<Rules> after) {
+      if (closedMillis != 0
+          && closedMillis < after.reply().getLogTimeMillis()
+          && closedMillis != after.orElseThrow().getClosesMillis()) {
+        complain(
+            "the contest is reopened: its final ranking is withdrawn, and no order is revived");
+      }
+    }
+
     private void warnOfNoEffect(String setting) {
       warn(
           setting
               + " has no effect while authentication is disabled, because every caller is an"
               + " administrator. To enable it: ./rialto access close USER");
+    }
+  }
+
+  /** Reads the open or the close. The host's zone is no default: it is rarely the traders'. */
+  static final class Bound implements ITypeConverter<Long> {
+    private static final String RULE =
+        "must be none, or a time after 1970 with its zone, such as 2030-04-12T16:05-04:00";
+
+    @Override
+    public Long convert(String text) {
+      if (text.equals("none")) {
+        return 0L;
+      }
+      try {
+        long millis = OffsetDateTime.parse(text).toInstant().toEpochMilli();
+        if (millis <= 0) {
+          throw new TypeConversionException(RULE);
+        }
+        return millis;
+      } catch (DateTimeException | ArithmeticException malformed) {
+        throw new TypeConversionException(RULE);
+      }
+    }
+  }
+
+  /** Also reads {@code now}, which the cluster's clock decides. */
+  static final class Close implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String text) {
+      return text.equals("now")
+          ? Long.valueOf(TradingClient.CLOSES_NOW)
+          : new Bound().convert(text);
     }
   }
 

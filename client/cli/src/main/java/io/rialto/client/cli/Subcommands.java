@@ -3,6 +3,7 @@ package io.rialto.client.cli;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -86,7 +87,15 @@ public final class Subcommands {
               reserved("quote-simulator")),
           section("This installation", reserved("train"), reserved("completion")));
 
+  private static final Set<String> CALLS_WITHOUT_SUBCOMMAND =
+      Set.of("get-closing", "set-closing-price", "list-values", "list-holdings");
+
   private Subcommands() {}
+
+  /** Whether a typed call is also a subcommand under its own name, as it is by default. */
+  public static boolean isDerivedFrom(String call) {
+    return !CALLS_WITHOUT_SUBCOMMAND.contains(call);
+  }
 
   /** The names under each heading of the help, in order, without {@link #olderTrading}. */
   public static Map<String, List<String>> byHeading() {

@@ -2,13 +2,16 @@ package io.rialto.client.cli;
 
 import io.rialto.proto.calls.Portfolio;
 import io.rialto.proto.calls.Position;
+import io.rialto.proto.calls.PriceWarning;
 import io.rialto.proto.calls.RankedAccount;
 import io.rialto.proto.calls.RankingPage;
 import io.rialto.proto.shape.Money;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** Portfolios and rankings for people, with the age of their prices at {@code nowMillis}. */
@@ -65,18 +68,55 @@ record ValueText(long nowMillis) {
   List<String> ranking(RankingPage ranking) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        "log index "
+        (ranking.getClosing().getFinal() ? "final ranking, log index " : "log index ")
             + ranking.getLogIndex()
             + ", "
             + Moments.dateTime(ranking.getTimeMillis())
             + source(ranking.getPriceSource()));
     lines.addAll(
         CallText.figures(
-            List.of("rank", "user", "return", "value", "profit", "net deposits", "price age"),
+            List.of(
+                "rank",
+                "user",
+                "return",
+                "value",
+                "profit",
+                "net deposits",
+                "price age",
+                "change",
+                "previous rank"),
             ranking.getAccountsList().stream().map(this::cells).toList(),
             2));
+    if (ranking.getPreviousClosingMillis() != 0) {
+      lines.add(
+          "change: of the return, since the closing of "
+              + Moments.dateTime(ranking.getPreviousClosingMillis()));
+    }
     unranked(ranking).ifPresent(lines::add);
+    warnings(ranking).ifPresent(lines::add);
     return lines;
+  }
+
+  /** Counts and names the held stocks whose price is in doubt; empty if the page names none. */
+  static Optional<String> warnings(RankingPage ranking) {
+    if (ranking.getWarningsCount() == 0) {
+      return Optional.empty();
+    }
+    Map<String, List<String>> byReason = new LinkedHashMap<>();
+    for (PriceWarning warning : ranking.getWarningsList()) {
+      byReason
+          .computeIfAbsent(warning.getReason(), reason -> new ArrayList<>())
+          .add(warning.getSymbol());
+    }
+    List<String> parts = new ArrayList<>();
+    byReason.forEach(
+        (reason, symbols) ->
+            parts.add(symbols.size() + " " + reason + " (" + String.join(" ", symbols) + ")"));
+    long unnamed = ranking.getWarningsTotal() - ranking.getWarningsCount();
+    if (unnamed > 0) {
+      parts.add("and " + unnamed + " more");
+    }
+    return Optional.of("held stocks without a current price: " + String.join(", ", parts));
   }
 
   /** Why some accounts have no rank; empty if all have one. */
@@ -100,7 +140,9 @@ record ValueText(long nowMillis) {
         money(account.hasValueCents(), account.getValueCents()),
         signed(account.hasProfitCents(), account.getProfitCents()),
         money(account.hasNetDepositsCents(), account.getNetDepositsCents()),
-        age(account.getPriceTimeMillis()));
+        age(account.getPriceTimeMillis()),
+        ranked.hasReturnChangePpm() ? percent(ranked.getReturnChangePpm()) : "",
+        ranked.getPreviousRank() == 0 ? "" : Long.toString(ranked.getPreviousRank()));
   }
 
   private List<String> cells(Position position) {
@@ -140,8 +182,11 @@ record ValueText(long nowMillis) {
   }
 
   private static String percent(Portfolio account) {
-    long ppm = account.getReturnPpm();
-    return account.hasReturnPpm() ? (ppm > 0 ? "+" : "") + GroupJson.percent(ppm) + "%" : UNKNOWN;
+    return account.hasReturnPpm() ? percent(account.getReturnPpm()) : UNKNOWN;
+  }
+
+  private static String percent(long ppm) {
+    return (ppm > 0 ? "+" : "") + GroupJson.percent(ppm) + "%";
   }
 
   private static String signed(boolean isKnown, long cents) {

@@ -193,6 +193,7 @@ public final class ConsoleServer implements AutoCloseable {
     routes.putAll(new PageCalls(calls(), cookie).routes());
     routes.putAll(reports.routes());
     routes.putAll(api.routes(() -> gracefulStop.isDraining()));
+    routes.putAll(api.exports("/", cookie::token));
     routes.put("/audit-log.xml", new AuditLogFile(visitors, cookie));
     routes.put("/live", socket(sockets, this::viewer));
     routes.put(

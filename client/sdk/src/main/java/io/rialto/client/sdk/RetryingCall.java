@@ -3,6 +3,7 @@ package io.rialto.client.sdk;
 import com.google.protobuf.MessageLite;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.rialto.proto.shape.FormatRefusal;
 import io.rialto.proto.shape.Throttling;
 import io.rialto.proto.trading.QueryRequest;
 import io.rialto.proto.trading.ResultCode;
@@ -262,7 +263,9 @@ final class RetryingCall<Q, R> {
   private void refused(String endpoint, R reply, RefusalNote note) {
     lastReply = reply;
     trouble = endpoint + ": " + note.message();
-    if (isOver() || isForTheCallerToWait(note)) {
+    if (isOver()
+        || isForTheCallerToWait(note)
+        || FormatRefusal.needsFormat8(note.code(), note.message())) {
       giveUp();
       return;
     }

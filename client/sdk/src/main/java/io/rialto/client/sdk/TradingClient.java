@@ -7,8 +7,11 @@ import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.ActionPage;
 import io.rialto.proto.calls.ActionReply;
 import io.rialto.proto.calls.CancelOrderRequest;
+import io.rialto.proto.calls.ClosingPage;
+import io.rialto.proto.calls.ClosingPrice;
 import io.rialto.proto.calls.Event;
 import io.rialto.proto.calls.EventPage;
+import io.rialto.proto.calls.GetClosingRequest;
 import io.rialto.proto.calls.GetOrderRequest;
 import io.rialto.proto.calls.GetPortfolioRequest;
 import io.rialto.proto.calls.GetQuoteRequest;
@@ -34,6 +37,7 @@ import io.rialto.proto.calls.RankingPage;
 import io.rialto.proto.calls.ResetAccountRequest;
 import io.rialto.proto.calls.ResumeSymbolRequest;
 import io.rialto.proto.calls.Rules;
+import io.rialto.proto.calls.SetClosingPriceRequest;
 import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.calls.SettleSymbolRequest;
 import io.rialto.proto.calls.SplitSymbolRequest;
@@ -55,7 +59,8 @@ import java.util.function.Function;
 
 /**
  * Orders, transfers, events, quotes, portfolios and the rules for a group, as {@code calls.proto}
- * describes them. They need storage format 7. Thread-safe.
+ * describes them. They need storage format 7. Closings need format 8, and without it their calls
+ * end at once as a retry. Thread-safe.
  *
  * <p>Futures complete as those of {@link RialtoClient} do: a rejection or an unknown outcome is a
  * result. Commands use no session, so concurrent ones are applied in any order, and the caller
@@ -63,6 +68,9 @@ import java.util.function.Function;
  * client. Queries are linearizable, except that a node shares a large ranking for some seconds.
  */
 public final class TradingClient {
+  /** As {@code closes_millis} in {@link #setRules}: now, unless the contest is closed already. */
+  public static final long CLOSES_NOW = -1;
+
   private final RialtoClient client;
   private final long waitMillisMax;
 
@@ -220,13 +228,22 @@ public final class TradingClient {
    * in a failover, it is read again from the start; the fifth expiry ends the call as a retry.
    */
   public CompletableFuture<CallResult<RankingPage>> ranking() {
-    return restOfRanking(RankingPage.newBuilder(), 1);
+    return restOfRanking(false, RankingPage.newBuilder(), 1);
+  }
+
+  /**
+   * The whole final ranking, read like {@link #ranking()}. It does not wait: until the ranking is
+   * stored, the reason is {@code NOT_FINAL_YET}, or {@code NO_CLOSE}.
+   */
+  public CompletableFuture<CallResult<RankingPage>> finalRanking() {
+    return restOfRanking(true, RankingPage.newBuilder(), 1);
   }
 
   private CompletableFuture<CallResult<RankingPage>> restOfRanking(
-      RankingPage.Builder all, int attempt) {
+      boolean isFinal, RankingPage.Builder all, int attempt) {
     GetRankingRequest request =
         GetRankingRequest.newBuilder()
+            .setFinal(isFinal)
             .setAfter(all.getNext())
             .setLimit(ClientLimits.RANKING_PAGE_MAX)
             .build();
@@ -239,17 +256,31 @@ public final class TradingClient {
                 return all.getNext().isEmpty()
                     ? CompletableFuture.completedFuture(
                         new CallResult<>(reply.build(), Optional.of(all.build())))
-                    : restOfRanking(all, attempt);
+                    : restOfRanking(isFinal, all, attempt);
               }
               if (reply.getReason().equals("RANKING_EXPIRED")) {
                 if (attempt < ClientLimits.RANKING_ATTEMPTS_MAX) {
-                  return restOfRanking(all.clear(), attempt + 1);
+                  return restOfRanking(isFinal, all.clear(), attempt + 1);
                 }
                 reply.setCode(ResultCode.UNAVAILABLE);
               }
               return CompletableFuture.completedFuture(
                   new CallResult<>(reply.build(), Optional.empty()));
             });
+  }
+
+  /** A closing's progress, and one page of its prices. */
+  public CompletableFuture<CallResult<ClosingPage>> closing(GetClosingRequest request) {
+    return query(request, ClosingPage.parser(), page -> page);
+  }
+
+  /**
+   * Decides a price that the final closing cannot get; for administrators. {@code user} is as for
+   * {@link #setRules}.
+   */
+  public CompletableFuture<CallResult<ClosingPrice>> setClosingPrice(
+      String user, SetClosingPriceRequest request) {
+    return commandOnce(user, request, ClosingPrice.parser(), price -> price);
   }
 
   /** One page of the halted symbols, in alphabetical order. */

@@ -2,7 +2,10 @@ package io.rialto.client.console.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
+import io.rialto.client.cli.CsvExport;
+import io.rialto.client.cli.HoldingsCsv;
 import io.rialto.client.cli.MachineVerbs;
+import io.rialto.client.cli.TradesCsv;
 import io.rialto.client.console.access.AccessCalls;
 import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.console.web.JsonAnswer;
@@ -17,6 +20,7 @@ import io.rialto.machine.plugin.Contract;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.AccessReply;
 import io.rialto.proto.access.LogOutRequest;
+import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -32,7 +36,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.http.HttpStatus;
@@ -121,6 +128,7 @@ public final class Api implements AutoCloseable {
             V1 + "history",
             route(HttpMethod.GET, history::page)));
     routes.putAll(group());
+    routes.putAll(exports(V1, request -> ApiRequest.token(request)));
     return routes;
   }
 
@@ -141,23 +149,59 @@ public final class Api implements AutoCloseable {
     GroupOperations all = new GroupOperations(cluster, budget);
     return Map.of(
         V1 + "rules",
-            route(Map.of(HttpMethod.GET, all::readRules, HttpMethod.PATCH, all::changeRules)),
-        V1 + "portfolio", route(HttpMethod.GET, all::readPortfolio),
-        V1 + "ranking", route(HttpMethod.GET, all::readRanking),
-        V1 + "ranking.csv", this::rankingFile,
-        V1 + "halts", route(Map.of(HttpMethod.GET, all::listHalts, HttpMethod.POST, all::halt)),
-        V1 + "halts/*", route(HttpMethod.DELETE, all::resume),
+        route(Map.of(HttpMethod.GET, all::readRules, HttpMethod.PATCH, all::changeRules)),
+        V1 + "portfolio",
+        route(HttpMethod.GET, all::readPortfolio),
+        V1 + "ranking",
+        route(HttpMethod.GET, all::readRanking),
+        V1 + "ranking.csv",
+        download(this::rankingFile),
+        V1 + "closing",
+        route(HttpMethod.GET, all::readClosing),
+        V1 + "closing/prices",
+        route(HttpMethod.POST, all::decidePrice),
+        V1 + "values",
+        route(HttpMethod.GET, all::listValues),
+        V1 + "halts",
+        route(Map.of(HttpMethod.GET, all::listHalts, HttpMethod.POST, all::halt)),
+        V1 + "halts/*",
+        route(HttpMethod.DELETE, all::resume),
         V1 + "actions",
-            route(Map.of(HttpMethod.GET, all::listActions, HttpMethod.POST, all::beginAction)));
+        route(Map.of(HttpMethod.GET, all::listActions, HttpMethod.POST, all::beginAction)));
   }
 
-  private boolean rankingFile(Request request, Response response, Callback callback) {
-    if (!HttpMethod.GET.is(request.getMethod())) {
-      response.getHeaders().put(HttpHeader.ALLOW, "GET");
-      return PlainText.refuse(HttpStatus.METHOD_NOT_ALLOWED_405, "use GET", response, callback);
-    }
-    return stream(
-        asked -> new RankingFile(cluster, asked, response).serve(), request, response, callback);
+  private CsvDownload rankingFile(ApiRequest request, Response response) {
+    Map<String, String> given = request.parameters("final", "closing", "consistency");
+    CsvExport file = new RankingFile(GroupOperations.whichRanking(given), response.getHeaders());
+    return new CsvDownload(cluster, request.token(), ApiRequest.consistency(given), file, response);
+  }
+
+  /** The routes of the two exports below a path. The console's page has its token in a cookie. */
+  public Map<String, Request.Handler> exports(String base, Function<Request, String> token) {
+    return Map.of(
+        base + "trades.csv",
+        export(TradesCsv::new, token),
+        base + "holdings.csv",
+        export(HoldingsCsv::new, token));
+  }
+
+  private Request.Handler export(Supplier<CsvExport> file, Function<Request, String> token) {
+    return download(
+        (request, response) -> {
+          request.parameters();
+          return new CsvDownload(
+              cluster, token.apply(request.http()), Consistency.STRICT, file.get(), response);
+        });
+  }
+
+  private Request.Handler download(BiFunction<ApiRequest, Response, CsvDownload> file) {
+    return (request, response, callback) -> {
+      if (!HttpMethod.GET.is(request.getMethod())) {
+        response.getHeaders().put(HttpHeader.ALLOW, "GET");
+        return PlainText.refuse(HttpStatus.METHOD_NOT_ALLOWED_405, "use GET", response, callback);
+      }
+      return stream(asked -> file.apply(asked, response).serve(), request, response, callback);
+    };
   }
 
   private Request.Handler streamOr(Request.Handler page, BooleanSupplier isDraining) {

@@ -96,6 +96,14 @@ record ApiRequest(Request http, ByteString body, long arrivedNanos) {
     };
   }
 
+  static boolean flag(Map<String, String> parameters, String name) {
+    return switch (parameters.getOrDefault(name, "false")) {
+      case "true" -> true;
+      case "false" -> false;
+      default -> throw new IllegalArgumentException(name + " must be true or false");
+    };
+  }
+
   static long number(String name, String text) {
     if (!NUMBER.matcher(text).matches()) {
       throw new IllegalArgumentException(

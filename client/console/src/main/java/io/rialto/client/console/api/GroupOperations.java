@@ -2,14 +2,20 @@ package io.rialto.client.console.api;
 
 import static io.rialto.client.console.api.ResourceOperations.body;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.protobuf.Message;
 import io.rialto.client.cli.GroupJson;
 import io.rialto.client.cli.ResourceJson;
 import io.rialto.client.console.web.JsonAnswer;
+import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.GatewayClient;
+import io.rialto.client.sdk.TradingClient;
 import io.rialto.proto.calls.ActionPage;
 import io.rialto.proto.calls.ActionReply;
+import io.rialto.proto.calls.ClosingPage;
+import io.rialto.proto.calls.ClosingPrice;
+import io.rialto.proto.calls.GetClosingRequest;
 import io.rialto.proto.calls.GetPortfolioRequest;
 import io.rialto.proto.calls.GetRankingRequest;
 import io.rialto.proto.calls.GetRulesRequest;
@@ -18,22 +24,28 @@ import io.rialto.proto.calls.HaltReply;
 import io.rialto.proto.calls.HaltSymbolRequest;
 import io.rialto.proto.calls.ListActionsRequest;
 import io.rialto.proto.calls.ListHaltsRequest;
+import io.rialto.proto.calls.ListValuesRequest;
 import io.rialto.proto.calls.Portfolio;
 import io.rialto.proto.calls.RankingPage;
 import io.rialto.proto.calls.ResetAccountRequest;
 import io.rialto.proto.calls.ResumeSymbolRequest;
 import io.rialto.proto.calls.Rules;
+import io.rialto.proto.calls.SetClosingPriceRequest;
 import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.calls.SettleSymbolRequest;
 import io.rialto.proto.calls.SplitSymbolRequest;
+import io.rialto.proto.calls.ValueHistory;
 import io.rialto.proto.trading.Consistency;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
-/** Rules, portfolios, the ranking, halts and actions. Nodes check the values. Thread-safe. */
+/**
+ * Rules, portfolios, rankings, closings, halts and actions. Nodes check the values. Thread-safe.
+ */
 record GroupOperations(GatewayClient cluster, PageBudget budget) {
+  private static final List<String> CONTEST_TIMES = List.of("opens", "closes", "dailyClosing");
   private static final TypedCalls.Fields RULES = body -> ResourceJson.of(Rules.parseFrom(body));
   private static final TypedCalls.Fields HALT = body -> GroupJson.of(HaltReply.parseFrom(body));
   private static final TypedCalls.Fields ACTION = body -> GroupJson.of(ActionReply.parseFrom(body));
@@ -51,7 +63,33 @@ record GroupOperations(GatewayClient cluster, PageBudget budget) {
     JsonBody body = JsonBody.parse(request.body().toByteArray());
     SetRulesRequest.Builder change = SetRulesRequest.newBuilder();
     body.json().fieldNames().forEachRemaining(name -> setRule(change, body, name));
-    return commandOnce(request, change.build(), RULES);
+    if (CONTEST_TIMES.stream().noneMatch(name -> body.json().path(name).isNull())) {
+      return commandOnce(request, change.build(), RULES);
+    }
+    return new TypedCalls(cluster, request)
+        .query(GetRulesRequest.getDefaultInstance(), Consistency.STRICT, RULES)
+        .thenCompose(
+            current ->
+                current.kind() == CommandResult.Kind.DONE
+                    ? commandOnce(
+                        request, withoutIdleNulls(body, current.body().get("rules")), RULES)
+                    : CompletableFuture.completedFuture(current));
+  }
+
+  /**
+   * A program may send back all that it has read, and storage format 7 refuses even an unset time.
+   */
+  private static SetRulesRequest withoutIdleNulls(JsonBody body, JsonNode current) {
+    SetRulesRequest.Builder change = SetRulesRequest.newBuilder();
+    body.json().properties().stream()
+        .filter(field -> !field.getValue().isNull() || current.hasNonNull(field.getKey()))
+        .forEach(field -> setRule(change, body, field.getKey()));
+    return change.build();
+  }
+
+  private static long bound(JsonBody body, String name) {
+    JsonNode time = body.json().get(name);
+    return time.isNull() || time.asText().equals("none") ? 0 : body.millis(name);
   }
 
   private static void setRule(SetRulesRequest.Builder change, JsonBody body, String name) {
@@ -66,6 +104,14 @@ record GroupOperations(GatewayClient cluster, PageBudget budget) {
       case "marketOrderWaitMillis" -> change.setMarketOrderWaitMillis(body.count(name));
       case "sourceDelayMillis" -> change.setSourceDelayMillis(body.count(name));
       case "priceIntervalMillis" -> change.setPriceIntervalMillis(body.count(name));
+      case "opens" -> change.setOpensMillis(bound(body, name));
+      case "closes" ->
+          change.setClosesMillis(
+              body.json().get(name).asText().equals("now")
+                  ? TradingClient.CLOSES_NOW
+                  : bound(body, name));
+      case "dailyClosing" ->
+          change.setDailyClosing(body.json().hasNonNull(name) ? body.text(name) : "off");
       default ->
           throw new IllegalArgumentException(
               "the field " + name + " is unknown; GET /rules shows all of them");
@@ -89,10 +135,65 @@ record GroupOperations(GatewayClient cluster, PageBudget budget) {
   }
 
   CompletableFuture<JsonAnswer> readRanking(ApiRequest request) {
+    Map<String, String> given =
+        request.parameters("final", "closing", "after", "limit", "consistency");
+    GetRankingRequest.Builder query = whichRanking(given);
     return page(
         request,
-        (after, limit) -> GetRankingRequest.newBuilder().setAfter(after).setLimit(limit).build(),
+        given,
+        (after, limit) -> query.setAfter(after).setLimit(limit).build(),
         body -> GroupJson.of(RankingPage.parseFrom(body)));
+  }
+
+  static GetRankingRequest.Builder whichRanking(Map<String, String> given) {
+    return GetRankingRequest.newBuilder()
+        .setFinal(ApiRequest.flag(given, "final"))
+        .setClosing(numberOrZero(given, "closing"));
+  }
+
+  private static long numberOrZero(Map<String, String> given, String name) {
+    return given.containsKey(name) ? ApiRequest.number(name, given.get(name)) : 0;
+  }
+
+  CompletableFuture<JsonAnswer> readClosing(ApiRequest request) {
+    Map<String, String> given =
+        request.parameters("number", "waiting", "after", "limit", "consistency");
+    GetClosingRequest.Builder query =
+        GetClosingRequest.newBuilder()
+            .setNumber(numberOrZero(given, "number"))
+            .setWaiting(ApiRequest.flag(given, "waiting"));
+    return page(
+        request,
+        given,
+        (after, limit) -> query.setAfter(after).setLimit(limit).build(),
+        body -> GroupJson.of(ClosingPage.parseFrom(body)));
+  }
+
+  CompletableFuture<JsonAnswer> decidePrice(ApiRequest request) {
+    JsonBody body = body(request, "symbol", "price").require("symbol", "price");
+    return commandOnce(
+        request,
+        SetClosingPriceRequest.newBuilder()
+            .setSymbol(body.text("symbol"))
+            .setPriceCents(body.centsOrZero("price"))
+            .build(),
+        reply ->
+            JsonNodeFactory.instance
+                .objectNode()
+                .set("closingPrice", GroupJson.of(ClosingPrice.parseFrom(reply))));
+  }
+
+  CompletableFuture<JsonAnswer> listValues(ApiRequest request) {
+    Map<String, String> given = request.parameters("user", "consistency");
+    Consistency consistency = ApiRequest.consistency(given);
+    TypedCalls calls = new TypedCalls(cluster, request);
+    return calls.withUser(
+        given.get("user"),
+        user ->
+            calls.query(
+                ListValuesRequest.newBuilder().setUser(user).build(),
+                consistency,
+                body -> GroupJson.of(ValueHistory.parseFrom(body))));
   }
 
   CompletableFuture<JsonAnswer> listHalts(ApiRequest request) {
@@ -172,7 +273,14 @@ record GroupOperations(GatewayClient cluster, PageBudget budget) {
 
   private CompletableFuture<JsonAnswer> page(
       ApiRequest request, BiFunction<String, Integer, Message> query, TypedCalls.Fields fields) {
-    Map<String, String> given = request.parameters("after", "limit", "consistency");
+    return page(request, request.parameters("after", "limit", "consistency"), query, fields);
+  }
+
+  private CompletableFuture<JsonAnswer> page(
+      ApiRequest request,
+      Map<String, String> given,
+      BiFunction<String, Integer, Message> query,
+      TypedCalls.Fields fields) {
     return new TypedCalls(cluster, request)
         .query(
             query.apply(given.getOrDefault("after", ""), budget.limit(request, given)),

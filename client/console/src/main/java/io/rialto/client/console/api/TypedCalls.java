@@ -174,7 +174,8 @@ record TypedCalls(GatewayClient cluster, ApiRequest request) {
     }
     int status =
         switch (answer.body().path("detail").asText()) {
-          case "NO_SUCH_ORDER", "NO_QUOTE", "NOT_HALTED" -> HttpStatus.NOT_FOUND_404;
+          case "NO_SUCH_ORDER", "NO_QUOTE", "NOT_HALTED", "NO_SUCH_CLOSING" ->
+              HttpStatus.NOT_FOUND_404;
           case "EVENTS_HIDDEN", "EVENTS_LOST", "EVENTS_UNDONE", "RANKING_EXPIRED" ->
               HttpStatus.GONE_410;
           default -> answer.status();

@@ -60,13 +60,20 @@ public enum Route {
       128,
       512),
   API_GROUP(
-      "/api/v1/portfolio /api/v1/ranking /api/v1/halts /api/v1/halts/* /api/v1/actions",
+      "/api/v1/portfolio /api/v1/ranking /api/v1/halts /api/v1/halts/* /api/v1/actions"
+          + " /api/v1/closing /api/v1/closing/prices /api/v1/values",
       Caller.NODE_DECIDES,
       CALL_BYTES_MAX,
       256,
       32,
       128),
-  API_RANKING_FILE("/api/v1/ranking.csv", Caller.NODE_DECIDES, 0, 8, 2, 4),
+  API_RANKING_FILE(
+      "/api/v1/ranking.csv /api/v1/trades.csv /api/v1/holdings.csv /trades.csv /holdings.csv",
+      Caller.NODE_DECIDES,
+      0,
+      8,
+      2,
+      4),
   /** A stream that begins before its token's user is cached counts by its address to its end. */
   API_EVENTS("/api/v1/events", Caller.NODE_DECIDES, 0, 1_536, 1_024, 1_280),
   ACCOUNT("/account", Caller.NODE_DECIDES, 0, WATCHES_MAX, 32, 100),

@@ -23,6 +23,8 @@ public record RankingCsvCall(Visitors visitors) implements PageCalls.Call {
     String after = question.text("after");
     GetRankingRequest query =
         GetRankingRequest.newBuilder()
+            .setFinal(question.flag("final"))
+            .setClosing(question.body().path("closing").asLong())
             .setAfter(after)
             .setLimit(ConsoleLimits.API_PAGE_ITEMS_MAX)
             .build();

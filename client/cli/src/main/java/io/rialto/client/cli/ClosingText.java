@@ -1,0 +1,84 @@
+package io.rialto.client.cli;
+
+import io.rialto.proto.calls.Closing;
+import io.rialto.proto.calls.ClosingPage;
+import io.rialto.proto.calls.ClosingPrice;
+import io.rialto.proto.calls.Rules;
+import io.rialto.proto.shape.Money;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What the final closing waits for at {@code nowMillis}, and what an administrator can do. */
+record ClosingText(Rules rules, long nowMillis) {
+  /** Stocks take turns when the budget is short, so one missed interval is no cause for alarm. */
+  private static final int OVERDUE_INTERVALS = 5;
+
+  private static final long MINUTE_MILLIS = 60_000;
+
+  /** The page is that of the newest closing, if any, with the prices that are waiting. */
+  List<String> progress(ClosingPage page) {
+    Closing closing = page.getClosing();
+    if (nowMillis <= rules.getClosesMillis()) {
+      return List.of("the contest closes " + when(rules.getClosesMillis()));
+    }
+    if (!closing.getFinal()) {
+      return List.of("waiting for the final closing to begin");
+    }
+    if (!closing.getStatus().equals("pricing")) {
+      return List.of("valuing the accounts: " + closing.getAccounts() + " so far");
+    }
+    long delayEndMillis = closing.getWaitsUntilMillis();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "stocks left to price: "
+            + closing.getWaitingSymbols()
+            + " of "
+            + closing.getSymbols()
+            + (nowMillis > delayEndMillis
+                ? ""
+                : "; the source delay ends " + when(delayEndMillis)));
+    boolean isOverdue =
+        nowMillis - delayEndMillis
+            > Math.max(MINUTE_MILLIS, OVERDUE_INTERVALS * rules.getPriceIntervalMillis());
+    page.getPricesList().stream()
+        .filter(price -> isOverdue || !price.getProblem().isEmpty())
+        .map(ClosingText::advice)
+        .forEach(lines::add);
+    return lines;
+  }
+
+  private static String advice(ClosingPrice price) {
+    String symbol = price.getSymbol();
+    String word = symbol.matches("[A-Z0-9.]+") ? symbol : "'" + symbol + "'";
+    String trouble =
+        switch (price.getProblem()) {
+          case "SYMBOL_HALTED" ->
+              "is halted. An administrator accepts its price with `./rialto resume "
+                  + word
+                  + "`, enters a split with `./rialto split "
+                  + word
+                  + " NEW:OLD`, or";
+          case "SPLIT" -> "has no price since its split. Unless one comes, an administrator";
+          case "" ->
+              "is still not fetched; check the price source. Unless it answers, an administrator";
+          default -> "gets " + price.getProblem() + " from the price source. An administrator";
+        };
+    return symbol
+        + (price.hasPriceCents() ? ", last at " + Money.format(price.getPriceCents()) + ", " : " ")
+        + trouble
+        + " decides its price with `./rialto ranking --final --price "
+        + word
+        + "=PRICE`";
+  }
+
+  /** Coarse, because every change prints a line. */
+  private String when(long millis) {
+    Duration left = Duration.ofMillis(millis - nowMillis);
+    String at = "at " + Moments.withOffset(millis - (millis % 1_000)) + ", in ";
+    if (left.toHours() >= 2) {
+      return at + (left.toDays() >= 2 ? left.toDays() + "d" : left.toHours() + "h");
+    }
+    return at + (left.toMinutes() == 0 ? "under a minute" : left.toMinutes() + "m");
+  }
+}

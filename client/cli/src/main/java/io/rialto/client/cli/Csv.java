@@ -1,0 +1,42 @@
+package io.rialto.client.cli;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Lines of CSV (RFC 4180) for spreadsheets. */
+final class Csv {
+  /** What a spreadsheet could read as a formula, a number, a truth value or a date. */
+  private static final Pattern NOT_TEXT =
+      Pattern.compile(
+          "(?i)[^a-z].*|true|false|(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)"
+              + "(r?uary|ch|il|e|y|ust|t|t?ember|ober)?[-./0-9]+");
+
+  /** Where semicolons separate cells, a formula could begin after one, despite the quotes. */
+  private static final Pattern SEMICOLON = Pattern.compile(";(?=[^A-Za-z])");
+
+  private Csv() {}
+
+  static String header(List<String> columns) {
+    return String.join(",", columns) + "\r\n";
+  }
+
+  /** A null or absent cell is empty. Text that a user chose must have passed {@link #text}. */
+  static String row(List<String> columns, ObjectNode cells) {
+    return columns.stream()
+        .map(column -> cells.hasNonNull(column) ? cells.get(column).asText() : "")
+        .collect(Collectors.joining(",", "", "\r\n"));
+  }
+
+  static String text(String text) {
+    String guarded =
+        (NOT_TEXT.matcher(text).matches() ? "'" : "") + SEMICOLON.matcher(text).replaceAll(";'");
+    return "\"" + guarded.replace("\"", "\"\"") + "\"";
+  }
+
+  static String time(long millis) {
+    return millis == 0 ? "" : Instant.ofEpochMilli(millis).toString();
+  }
+}

@@ -1,0 +1,25 @@
+package io.rialto.client.cli;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import io.rialto.proto.trading.QueryReply;
+import java.util.Optional;
+
+/**
+ * A CSV file that is made from a series of queries, one page at a time. It does no I/O, so that the
+ * command line and the HTTP API can share it. An instance serves one export, and one thread at a
+ * time.
+ */
+public interface CsvExport {
+  /** The most that nodes put into a page. */
+  int PAGE_ITEMS = 1_000;
+
+  /** The first line, with its end. */
+  String header();
+
+  /** What to ask next; empty once the file is complete. */
+  Optional<Message> nextQuery();
+
+  /** Takes the successful reply to that query, and returns its lines, which may be none. */
+  String rows(QueryReply reply) throws InvalidProtocolBufferException;
+}

@@ -1,0 +1,243 @@
+package io.rialto.client.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rialto.client.scripted.ScriptedCalls;
+import io.rialto.client.sdk.ClientOptions;
+import io.rialto.client.sdk.RialtoClient;
+import io.rialto.client.sdk.VirtualClient;
+import io.rialto.proto.calls.ClosingPage;
+import io.rialto.proto.calls.EventPage;
+import io.rialto.proto.calls.HoldingPage;
+import io.rialto.proto.calls.ListEventsRequest;
+import io.rialto.proto.calls.RankingPage;
+import io.rialto.proto.calls.Rules;
+import io.rialto.proto.shape.Money;
+import io.rialto.proto.trading.QueryReply;
+import io.rialto.proto.trading.Reply;
+import io.rialto.proto.trading.ResultCode;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine.TypeConversionException;
+
+/** The contest's times, its final ranking and the exports, against a scripted node. */
+@Timeout(120)
+class ContestVerbsTest {
+  private static final Rules RULES =
+      Rules.newBuilder().setClosesMillis(600_000).setPriceIntervalMillis(60_000).build();
+
+  private final ScriptedCalls node = new ScriptedCalls();
+
+  private CommandLineRun run(String line) {
+    return CommandLineRun.onVirtualTime(node, line.split(" ", -1));
+  }
+
+  private static ClosingPage.Builder closing(String status, String problem) {
+    ClosingPage.Builder page = ClosingPage.newBuilder();
+    page.getClosingBuilder()
+        .setFinal(true)
+        .setStatus("pricing")
+        .setSymbols(9)
+        .setWaitingSymbols(1)
+        .setWaitsUntilMillis(900_000);
+    page.addPricesBuilder()
+        .setSymbol("FB")
+        .setStatus(status)
+        .setProblem(problem)
+        .setPriceCents(19_000);
+    return page;
+  }
+
+  private void answerNotYet() {
+    node.reject("NOT_FINAL_YET", RankingPage.newBuilder());
+    node.answer(RULES.toBuilder());
+    node.answer(closing("waiting", "UNKNOWN_SYMBOL"));
+  }
+
+  private void answerUsers(long logIndex, HoldingPage.Builder page) {
+    node.answers.add(
+        QueryReply.newBuilder().setLogIndex(logIndex).setBody(page.build().toByteString()).build());
+  }
+
+  @Test
+  void theWaitOutlastsAnOutageAndTheFileNamesDoubtfulPrices() {
+    answerNotYet();
+    answerNotYet();
+    node.answers.add(
+        QueryReply.newBuilder().setCode(ResultCode.OVERLOADED).setRetryAfterMillis(60_000).build());
+    RankingPage.Builder page = RankingPage.newBuilder().setWarningsTotal(5);
+    page.getClosingBuilder().setFinal(true);
+    page.addWarningsBuilder().setSymbol("FB").setReason("decided");
+    page.addWarningsBuilder().setSymbol("A").setReason("stale");
+    page.addWarningsBuilder().setSymbol("B").setReason("stale");
+    page.addAccountsBuilder().setRank(1).setPreviousRank(2).setReturnChangePpm(50);
+    node.answer(page);
+    String warnings = "1 decided (FB), 2 stale (A B), and 2 more";
+
+    CommandLineRun run = run("ranking --final --csv");
+
+    assertThat(run.exitCode()).isZero();
+    assertThat(run.error())
+        .containsOnlyOnce("ranking --final --price FB=PRICE")
+        .contains("1 of 9", "does not answer", warnings);
+    assertThat(run.out())
+        .startsWith(RankingCsv.HEADER)
+        .hasLineCount(2)
+        .contains(",2,,0.0050,final,", warnings);
+    assertThat(String.join("\n", new ValueText(0).ranking(page.build())))
+        .contains("final ranking", "+0.0050%", warnings);
+  }
+
+  @Test
+  void anExplicitDeadlineEndsTheWaitWithoutOutput() {
+    answerNotYet();
+
+    CommandLineRun run = run("ranking --final --csv --deadline 1");
+
+    assertThat(run.exitCode()).isEqualTo(ExitCodes.RETRY);
+    assertThat(run.out()).isEmpty();
+  }
+
+  @Test
+  void format7IsReportedWithoutARetry() {
+    node.answers.add(
+        QueryReply.newBuilder()
+            .setCode(ResultCode.OVERLOADED)
+            .setMessage("rialto.calls.v1.GetRankingRequest needs storage format 8: run it")
+            .build());
+
+    assertThat(run("ranking --final").error()).hasLineCount(1).contains("storage format 8");
+    assertThat(node.queries).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, '', 1, in 10m",
+    "700000, '', 1, source delay ends",
+    "700000, SYMBOL_HALTED, 2, rialto resume FB",
+    "1200000, '', 1, 1 of 9",
+    "1200001, '', 2, still not fetched"
+  })
+  void progressNamesAStockOnceItNeedsHelp(long nowMillis, String problem, int lines, String last) {
+    assertThat(new ClosingText(RULES, nowMillis).progress(closing("waiting", problem).build()))
+        .hasSize(lines)
+        .last()
+        .asString()
+        .contains(last);
+  }
+
+  @Test
+  void aPriceIsDecidedOnceAndAnotherOneIsNotSwallowed() {
+    node.answer(closing("waiting", "UNKNOWN_SYMBOL"));
+    node.answer(closing("decided", ""));
+    node.answer(closing("decided", ""));
+    node.replies.add(Reply.getDefaultInstance());
+    node.replies.add(Reply.newBuilder().setCode(ResultCode.RULE_FAILED).build());
+
+    assertThat(decide("FB=190.00")).isEmpty();
+    assertThat(decide("fb=190")).isEmpty();
+    assertThat(node.requests).hasSize(1);
+    assertThat(decide("FB=0").orElseThrow().getMessage()).contains("FB counts at 190.00");
+  }
+
+  private Optional<Reply> decide(String option) {
+    try (RialtoClient client =
+        VirtualClient.connect(ClientOptions.of(List.of(node.endpoint())), node)) {
+      return new FinalRanking(client.trading(), line -> {})
+          .decide("root", List.of(new RankingVerb.Decision().convert(option)));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "rules set --closes 2030-04-12T16:05, such as 2030-04-12T16:05-04:00",
+    "rules set --closes 1969-12-31T23:59:59.999Z, after 1970",
+    "rules set --opens now, with its zone",
+    "ranking --price FB=1, needs --final",
+    "ranking --final --price FB, FB=190.00",
+    "ranking --final --price BRK-B=1 --price BRK.B=2, twice",
+    "portfolio, USER",
+    "portfolio ann --csv, --all --csv",
+    "orders export --json, CSV"
+  })
+  void aMistakeIsAUsageError(String line, String advice) {
+    CommandLineRun run = run(line);
+
+    assertThat(run.exitCode()).isEqualTo(ExitCodes.USAGE);
+    assertThat(run.error()).contains(advice);
+  }
+
+  @Test
+  void anyTimeAndPriceIsReadAsItIsWritten() {
+    Random random = new Random(85);
+    RulesVerb.Close times = new RulesVerb.Close();
+    for (int round = 0; round < 1_000; round++) {
+      long millis = random.nextLong(1, 1L << 47);
+      long cents = random.nextInt(1 << random.nextInt(30));
+      OffsetDateTime time =
+          Instant.ofEpochMilli(millis)
+              .atOffset(ZoneOffset.ofTotalSeconds(900 * random.nextInt(-48, 57)));
+      assertThat(times.convert(time.toString())).isEqualTo(millis);
+      assertThat(times.convert(Moments.withOffset(millis))).isEqualTo(millis);
+      assertThatThrownBy(() -> times.convert(time.toLocalDateTime().toString()))
+          .isInstanceOf(TypeConversionException.class);
+      assertThat(new RankingVerb.Decision().convert("GC=F=" + Money.format(cents)).getPriceCents())
+          .isEqualTo(cents);
+    }
+  }
+
+  @Test
+  void tradesAreReadUserByUserUpToOneLogIndex() {
+    answerUsers(9, HoldingPage.newBuilder().addUsers("=a").setNext("=a").setFeedAfterLogIndex(2));
+    node.answer(EventPage.newBuilder().setMore(true).setCursor("c"));
+    EventPage.Builder page = EventPage.newBuilder().setMore(true);
+    page.addEventsBuilder().setSharesChange(-3).setReservedSharesChange(3);
+    page.addEventsBuilder()
+        .setUser("=a")
+        .setSymbol("X")
+        .setLogIndex(9)
+        .setSharesChange(3)
+        .setPriceCents(5_000)
+        .setCashChangeCents(3_000)
+        .setReservedChangeCents(-18_000)
+        .getOrderBuilder()
+        .setType("limit")
+        .setId("8-1");
+    page.addEventsBuilder().setLogIndex(10).setSharesChange(1);
+    node.answer(page);
+    answerUsers(20, HoldingPage.newBuilder().addUsers("bob"));
+    node.answer(EventPage.newBuilder().addEvents(page.getEvents(2)));
+
+    CommandLineRun run = run("orders export");
+
+    assertThat(run.exitCode()).isZero();
+    assertThat(run.out())
+        .hasLineCount(3)
+        .contains("\n,,omitted,")
+        .endsWith("\"'=a\",,buy,\"X\",3,50.00,-150.00,,limit,\"'8-1\",9\r\n");
+    assertThat(List.of(1, 2, 4))
+        .map(place -> ListEventsRequest.parseFrom(node.queries.get(place).getCall().getBody()))
+        .map(asked -> asked.getUser() + "/" + asked.getAfter())
+        .containsExactly("=a/", "=a/c", "bob/");
+  }
+
+  @Test
+  void aGapInTheFeedIsInTheFileAndTheExitCode() {
+    answerUsers(9, HoldingPage.newBuilder().addUsers("ann"));
+    node.reject("EVENTS_LOST", EventPage.newBuilder().setCursor("c"));
+
+    CommandLineRun run = run("orders export");
+
+    assertThat(run.exitCode()).isEqualTo(ExitCodes.REJECTED);
+    assertThat(run.out()).contains("\nINCOMPLETE");
+  }
+}

@@ -1,0 +1,116 @@
+package io.rialto.client.console.api;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.rialto.client.cli.CsvExport;
+import io.rialto.client.console.web.JsonAnswer;
+import io.rialto.client.sdk.GatewayClient;
+import io.rialto.proto.trading.Consistency;
+import io.rialto.proto.trading.QueryReply;
+import io.rialto.proto.trading.ResultCode;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+
+/**
+ * Streams a CSV file, with one page in memory. If a later page fails, the response is aborted, so
+ * that no client takes a part for the whole.
+ */
+final class CsvDownload {
+  private final CompletableFuture<JsonAnswer> outcome = new CompletableFuture<>();
+  private final GatewayClient cluster;
+  private final String token;
+  private final Consistency consistency;
+  private final CsvExport export;
+  private final Response response;
+
+  CsvDownload(
+      GatewayClient cluster,
+      String token,
+      Consistency consistency,
+      CsvExport export,
+      Response response) {
+    this.cluster = cluster;
+    this.token = token;
+    this.consistency = consistency;
+    this.export = export;
+    this.response = response;
+  }
+
+  /** The answer is still to be written, unless the response is committed. */
+  CompletableFuture<JsonAnswer> serve() {
+    // Many pages in a row can be without a line. A write that stalls still times out.
+    response.getRequest().addIdleTimeoutListener(timeout -> false);
+    sendNextPage();
+    // As a dependent stage, it wraps a failure as every other operation does.
+    return outcome.copy();
+  }
+
+  /**
+   * Each page has a deadline of its own. Their futures are not chained, which would keep them all.
+   */
+  private void sendNextPage() {
+    new ApiRequest(response.getRequest(), ByteString.EMPTY)
+        .via(cluster)
+        .query(token, export.nextQuery().orElseThrow(), consistency)
+        .thenCompose(reply -> send(reply).thenRun(() -> continueAfter(reply)))
+        .exceptionally(
+            failure -> {
+              outcome.completeExceptionally(failure);
+              return null;
+            });
+  }
+
+  private void continueAfter(QueryReply reply) {
+    if (reply.getCode() == ResultCode.OK && export.nextQuery().isPresent()) {
+      sendNextPage();
+    } else {
+      outcome.complete(TypedCalls.answer(reply, body -> JsonNodeFactory.instance.objectNode()));
+    }
+  }
+
+  private CompletableFuture<Void> send(QueryReply reply) {
+    if (reply.getCode() != ResultCode.OK) {
+      return response.isCommitted()
+          ? CompletableFuture.failedFuture(
+              new IOException(fileName() + " is incomplete: " + reply.getMessage()))
+          : CompletableFuture.completedFuture(null);
+    }
+    try {
+      return write(export.rows(reply));
+    } catch (InvalidProtocolBufferException malformed) {
+      return CompletableFuture.failedFuture(malformed);
+    }
+  }
+
+  private CompletableFuture<Void> write(String rows) {
+    boolean isFirst = !response.isCommitted();
+    boolean isLast = export.nextQuery().isEmpty();
+    if (isFirst) {
+      response
+          .getHeaders()
+          .put(HttpHeader.CONTENT_TYPE, "text/csv; charset=utf-8")
+          .put(HttpHeader.CACHE_CONTROL, "no-store")
+          .put(HttpHeader.CONTENT_DISPOSITION, "attachment; filename=\"" + fileName() + "\"");
+      if (!isLast) {
+        // After "Connection: close", Jetty would send no chunks, and an abort would look like the
+        // end.
+        response.getHeaders().put(HttpHeader.TRANSFER_ENCODING, "chunked");
+      }
+    }
+    Callback.Completable written = new Callback.Completable();
+    Content.Sink.write(response, isLast, (isFirst ? export.header() : "") + rows, written);
+    return written;
+  }
+
+  /** The end of its route. */
+  private String fileName() {
+    String path = Request.getPathInContext(response.getRequest());
+    return path.substring(path.lastIndexOf('/') + 1);
+  }
+}
