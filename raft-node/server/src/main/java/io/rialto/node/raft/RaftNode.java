@@ -180,7 +180,7 @@ public final class RaftNode implements AutoCloseable {
     PeerAddresses.checkReplies(server, floors);
     orders = new EngineOrders(server, self, groupId);
     members = new MemberChanges(server, groupId, orders, membership);
-    replicas = new ReplicaChanges(server, groupId, orders, membership);
+    replicas = new ReplicaChanges(server, groupId, orders, membership, members);
     snapshotScheduler =
         new SnapshotScheduler(
             host,

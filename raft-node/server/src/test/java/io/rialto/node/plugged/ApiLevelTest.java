@@ -1,15 +1,20 @@
 package io.rialto.node.plugged;
 
 import static io.rialto.node.plugged.Edition.pin;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.Message;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.client.sdk.Commands;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.machine.Context;
+import io.rialto.machine.Rejection;
+import io.rialto.machine.RowWriter;
 import io.rialto.machine.plugin.RuleLimits;
 import io.rialto.node.FreePorts;
 import io.rialto.node.NodeCluster;
@@ -46,6 +51,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -133,21 +139,65 @@ class ApiLevelTest {
       var members = cluster.node("n1").members();
       var newcomer = InProcessCluster.member("n2");
       var calls = ClusterGrpc.newBlockingStub(cluster.channel("n1"));
-      CompletableFuture<Void> trial = new CompletableFuture<>();
+      var replicas = cluster.node("n1").replicas();
 
-      assertThatThrownBy(
-              () ->
-                  members
-                      .withoutNewcomers(() -> members.admit(newcomer, 0, () -> trial))
-                      .getNow(false))
-          .hasMessageContaining("is being upgraded");
-      assertThat(members.admit(newcomer, 0, () -> trial)).isNotDone();
-      assertThatThrownBy(() -> calls.upgradeRows(UpgradeRowsRequest.getDefaultInstance()))
-          .hasMessageContaining("is being taken in");
+      for (boolean isVoter : List.of(true, false)) {
+        CompletableFuture<Void> trial = new CompletableFuture<>();
+        Supplier<CompletableFuture<?>> admission =
+            () ->
+                isVoter
+                    ? members.admit(newcomer, 0, () -> trial)
+                    : replicas.add(newcomer, () -> trial);
+        assertThatThrownBy(
+                () ->
+                    members
+                        .withoutNewcomers(() -> CompletableFuture.allOf(admission.get()))
+                        .getNow(null))
+            .hasMessageContaining("is being upgraded");
+        assertThat(admission.get()).isNotDone();
+        assertThatThrownBy(() -> calls.upgradeRows(UpgradeRowsRequest.getDefaultInstance()))
+            .hasMessageContaining("is being taken in");
+        trial.cancel(false);
+      }
 
-      trial.cancel(false);
       assertThat(calls.upgradeRows(UpgradeRowsRequest.getDefaultInstance()).getRowForm())
           .isEqualTo(8);
+    }
+  }
+
+  @Test
+  void anUpgradeDoesNotOverlookAReplicaWhoseAdmissionIsNotAppliedYet(@TempDir Path directory) {
+    CompletableFuture<Void> applying = new CompletableFuture<>();
+    CompletableFuture<Void> resume = new CompletableFuture<>();
+    Mailbox stalling =
+        new Mailbox() {
+          @Override
+          public Message execute(Message command, Context context, RowWriter rows)
+              throws Rejection {
+            applying.complete(null);
+            resume.join();
+            return super.execute(command, context, rows);
+          }
+        };
+    try (NodeCluster cluster = new NodeCluster(directory, "n1")) {
+      cluster.start("n1", new Plugged(stalling));
+      CompletableFuture<Reply> stalled =
+          CompletableFuture.supplyAsync(
+              () -> cluster.execute(pin("a")), task -> new Thread(task).start());
+      var node = cluster.node("n1");
+      try {
+        assertThat(applying).succeedsWithin(TestNode.PATIENCE);
+        assertThat(node.replicas().add(InProcessCluster.member("r1"), () -> completedFuture(null)))
+            .succeedsWithin(TestNode.PATIENCE);
+
+        assertThatThrownBy(() -> node.members().withoutNewcomers(() -> completedFuture(0)).join())
+            .hasMessageContaining("r1 is being taken in");
+      } finally {
+        resume.complete(null);
+      }
+      stalled.join();
+      cluster.execute(pin("b"));
+      assertThat(node.members().withoutNewcomers(() -> completedFuture(0))).isCompleted();
     }
   }
 
@@ -278,6 +328,41 @@ class ApiLevelTest {
       assertThat(replies).extracting(Reply::getNumber).isSorted();
       assertThat(replies.stream().collect(Collectors.groupingBy(Reply::getLogIndex)).values())
           .allMatch(ofEntry -> ofEntry.size() <= RuleLimits.ENTRY_FULL_BYTES / 250_000 + 1);
+    }
+  }
+
+  @Test
+  void aRequestThatFindsItsEntryFullKeepsItsIdForTheRetry() {
+    try (TestNode node = new TestNode(Plugged.of(SECOND), List.of())) {
+      node.execute(pin("a"));
+      int fitting = RuleLimits.ENTRY_FULL_BYTES / 250_000 + 1;
+      List<ExecuteRequest> requests =
+          IntStream.concat(IntStream.rangeClosed(0, fitting), IntStream.of(0))
+              .mapToObj(
+                  number ->
+                      ExecuteRequest.newBuilder()
+                          .setRequestId("id" + number)
+                          .setCommand(pin("poster" + number))
+                          .build())
+              .toList();
+      LogEntry.Builder entry = LogEntry.newBuilder().setFormatVersion(5);
+      requests.forEach(
+          request ->
+              entry
+                  .addOperationsBuilder()
+                  .getRequestCommandBuilder()
+                  .setRequestId(request.getRequestId())
+                  .setCommand(request.getCommand()));
+
+      List<Result> results = node.machine.submit(entry.build()).join().results();
+
+      assertThat(results.subList(fitting - 1, fitting + 2))
+          .as("the last that fits, the next, and a duplicate")
+          .map(result -> Replies.code(result.reply().outcome()))
+          .containsExactly(ResultCode.OK, ResultCode.OVERLOADED, ResultCode.OK);
+      Reply retried = node.calls().execute(requests.get(fitting));
+      assertThat(retried.getCode()).isEqualTo(ResultCode.OK);
+      assertThat(retried.getDuplicate()).isFalse();
     }
   }
 

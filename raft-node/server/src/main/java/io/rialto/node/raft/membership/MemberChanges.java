@@ -59,11 +59,12 @@ public final class MemberChanges {
    */
   public CompletableFuture<Boolean> admit(
       Member newcomer, long appliedIndex, Supplier<CompletableFuture<Void>> trial) {
-    return excluding(
-        admissions,
-        upgrades,
-        "the cluster is being upgraded",
-        () -> step(newcomer, appliedIndex, trial));
+    return withoutUpgrades(() -> step(newcomer, appliedIndex, trial));
+  }
+
+  /** Runs the admission of a voter or a read replica, unless an upgrade is in flight. */
+  <T> CompletableFuture<T> withoutUpgrades(Supplier<CompletableFuture<T>> admission) {
+    return excluding(admissions, upgrades, "the cluster is being upgraded", admission);
   }
 
   /**
@@ -77,12 +78,23 @@ public final class MemberChanges {
         "a node is being taken in",
         () -> {
           try {
-            requireNoListener(server.getDivision(group).getRaftConf());
+            RaftConfiguration now = server.getDivision(group).getRaftConf();
+            requireNoListener(now);
+            requireReplicasApplied(now);
             return upgrade.get();
           } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
           }
         });
+  }
+
+  /** An admission ends at its commit, but an upgrade checks the applied configuration. */
+  private void requireReplicasApplied(RaftConfiguration now) throws IOException {
+    for (RaftPeer replica : Configuration.readReplicas(now)) {
+      if (!membership.hasReadReplica(replica.getId().toString())) {
+        throw new IOException("one change at a time: " + replica.getId() + " is being taken in");
+      }
+    }
   }
 
   /** Each kind counts itself before it looks at the other, so they never both go ahead. */

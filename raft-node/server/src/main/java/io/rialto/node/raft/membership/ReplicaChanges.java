@@ -28,13 +28,19 @@ public final class ReplicaChanges {
   private final RaftGroupId group;
   private final EngineOrders orders;
   private final Membership membership;
+  private final MemberChanges members;
 
   public ReplicaChanges(
-      RaftServer server, RaftGroupId group, EngineOrders orders, Membership membership) {
+      RaftServer server,
+      RaftGroupId group,
+      EngineOrders orders,
+      Membership membership,
+      MemberChanges members) {
     this.server = server;
     this.group = group;
     this.orders = orders;
     this.membership = membership;
+    this.members = members;
   }
 
   /**
@@ -42,9 +48,13 @@ public final class ReplicaChanges {
    *
    * @param trial comes first; if it fails, nothing changes
    * @return the log index of a committed configuration that has it; fails if this node does not
-   *     lead, or if another change is in flight
+   *     lead, or if another change or an upgrade is in flight
    */
   public CompletableFuture<Long> add(Member replica, Supplier<CompletableFuture<Void>> trial) {
+    return members.withoutUpgrades(() -> admit(replica, trial));
+  }
+
+  private CompletableFuture<Long> admit(Member replica, Supplier<CompletableFuture<Void>> trial) {
     try {
       RaftConfiguration now = committed();
       RaftPeer peer = Configuration.readReplica(replica);
@@ -66,7 +76,7 @@ public final class ReplicaChanges {
           .thenRun(() -> membership.meet(replica))
           .thenCompose(passed -> orders.change(now, now.getCurrentPeers(), replicas))
           .thenRun(() -> LOG.info("{} is a read replica now", replica.id()))
-          .thenCompose(added -> add(replica, trial));
+          .thenCompose(added -> admit(replica, trial));
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -85,7 +95,10 @@ public final class ReplicaChanges {
     return !Configuration.readReplicas(now).contains(Configuration.readReplica(replica));
   }
 
-  /** Completes when the removal is committed; fails as {@link #add} does. */
+  /**
+   * Completes when the removal is committed; fails if this node does not lead, or if another change
+   * is in flight.
+   */
   public CompletableFuture<Void> remove(String id) {
     try {
       RaftConfiguration now = committed();
