@@ -164,6 +164,9 @@ public final class Limits {
   /** The same for valuations, which come in bursts. */
   public static final long VALUATIONS_AHEAD_MILLIS = 21_600_000;
 
+  /** For so long after a valuation was refused, nothing else may use their part of the minute. */
+  public static final long VALUATIONS_HELD_MILLIS = 120_000;
+
   /** Added at random to a background request's wait for the budget, at most. */
   public static final long BUDGET_JITTER_MILLIS = 3_000;
 

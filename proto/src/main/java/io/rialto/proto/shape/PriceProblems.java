@@ -43,6 +43,13 @@ public final class PriceProblems {
     return reason.isEmpty() ? "" : "Open orders are not being checked: " + text(reason) + ".";
   }
 
+  /** A sentence that says that valuations wait for the budget; empty if they do not. */
+  public static String valuations(boolean areWaiting) {
+    return areWaiting
+        ? "Valuations are waiting for the budget of price requests, so the ranking has old prices."
+        : "";
+  }
+
   /** A sentence that counts the symbols that a move has halted; empty if there are none. */
   public static String halted(long count) {
     return count == 0

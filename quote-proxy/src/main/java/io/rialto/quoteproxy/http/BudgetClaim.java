@@ -10,12 +10,14 @@ enum BudgetClaim {
   BACKGROUND,
   VALUATION,
   SCHEDULE,
+  /** A scheduled fetch under latest-price. */
+  CLOSING,
   NEXT_PRICE_COMMAND,
   NEXT_PRICE_VALUATION;
 
   static BudgetClaim of(FetchTerms terms, Demand.Want want) {
     if (terms.isScheduled()) {
-      return SCHEDULE;
+      return terms.isNextPrice() ? SCHEDULE : CLOSING;
     }
     if (terms.isNextPrice()) {
       return terms.isValuation() ? NEXT_PRICE_VALUATION : NEXT_PRICE_COMMAND;
@@ -28,6 +30,10 @@ enum BudgetClaim {
 
   boolean isBackground() {
     return this == BACKGROUND || this == SCHEDULE;
+  }
+
+  boolean isScheduled() {
+    return this == SCHEDULE || this == CLOSING;
   }
 
   boolean isValuation() {

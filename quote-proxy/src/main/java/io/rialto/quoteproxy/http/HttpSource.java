@@ -202,7 +202,7 @@ public final class HttpSource implements Upstream {
         throw SourceException.rejected(rejection.get(), request.symbol());
       }
       requireKey();
-      budget.spend(claim, request.terms().ordersPerMinute());
+      budget.spend(claim, request.terms());
     } catch (SourceException refused) {
       return CompletableFuture.failedFuture(refused);
     }

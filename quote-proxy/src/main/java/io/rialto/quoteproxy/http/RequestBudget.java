@@ -5,12 +5,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rialto.proto.quotes.HttpSourceStatus;
 import io.rialto.proto.shape.PriceProblems;
 import io.rialto.quoteproxy.Limits;
+import io.rialto.quoteproxy.legacy.FetchTerms;
 import io.rialto.quoteproxy.legacy.SourceException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
@@ -26,7 +28,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Under next-price the schedule owns those three quarters, and what commands use does not count
  * against them. Commands get the last quarter, and borrow from the minute what open orders do not
- * need. Valuations stop earliest. Any thread.
+ * need. Under latest-price, the minute is divided in that way while a closing fetches.
+ *
+ * <p>Valuations own a sixteenth of the day, and a third of the commands' part of the minute, which
+ * others borrow until a valuation is refused. Beyond that they stop earliest. Any thread.
  */
 public final class RequestBudget {
   /** Its file in the proxy's data directory. */
@@ -59,6 +64,12 @@ public final class RequestBudget {
   private final MinuteWindow minute = new MinuteWindow();
   private final MinuteWindow scheduledMinute = new MinuteWindow();
   private final MinuteWindow unscheduledMinute = new MinuteWindow();
+  private final MinuteWindow valuationMinute = new MinuteWindow();
+
+  /** Unscheduled requests other than valuations. */
+  private final MinuteWindow lookupMinute = new MinuteWindow();
+
+  private long heldForValuationsUntilMillis;
   private long day;
   private long today;
   private long backgroundToday;
@@ -78,17 +89,20 @@ public final class RequestBudget {
   }
 
   /** Counts one request; throws, and counts nothing, if it may not be sent now. */
-  synchronized void spend(BudgetClaim claim, long ordersPerMinute) throws SourceException {
+  synchronized void spend(BudgetClaim claim, FetchTerms terms) throws SourceException {
     long now = advance();
     if (pausedUntilMillis > now) {
       throw SourceException.paused(PriceProblems.RATE_LIMITED, rateLimited(pausedUntilMillis - now))
           .lasting(pausedUntilMillis - now);
     }
     boolean isBackground = claim == BudgetClaim.BACKGROUND;
-    require("today's", dayWaitMillis(claim, now), isBackground);
-    require("this minute's", minuteWaitMillis(claim, ordersPerMinute, now), isBackground);
-    minute.add(now);
-    minuteOf(claim).add(now);
+    require("today's", dayWaitMillis(claim, terms.hasClosings(), now), isBackground);
+    long waitMillis = minuteWaitMillis(claim, terms, now);
+    if (waitMillis > 0 && claim.isValuation()) {
+      heldForValuationsUntilMillis = now + Limits.VALUATIONS_HELD_MILLIS;
+    }
+    require("this minute's", waitMillis, isBackground);
+    minutesOf(claim).forEach(window -> window.add(now));
     count(claim, 1);
   }
 
@@ -96,8 +110,7 @@ public final class RequestBudget {
   synchronized void refund(BudgetClaim claim) {
     advance();
     if (minute.count() > 0 && today > 0) {
-      minute.removeLatest();
-      minuteOf(claim).removeLatest();
+      minutesOf(claim).forEach(MinuteWindow::removeLatest);
       count(claim, -1);
     }
   }
@@ -116,6 +129,10 @@ public final class RequestBudget {
     }
     if (perDay > 0) {
       status.setPerDay(perDay).setDayLeft(Math.max(0, perDay - today));
+      long share = backgroundShare(perDay);
+      long released =
+          Math.min(share, (now % DAY_MILLIS + Limits.BUDGET_AHEAD_MILLIS) * share / DAY_MILLIS + 1);
+      status.setScheduleLeft(Math.max(0, Math.min(released - backgroundToday, perDay - today)));
     }
   }
 
@@ -148,24 +165,30 @@ public final class RequestBudget {
     }
   }
 
-  private long dayWaitMillis(BudgetClaim claim, long now) {
+  private long dayWaitMillis(BudgetClaim claim, boolean hasClosings, long now) {
     if (perDay == 0) {
       return 0;
     }
     long share = backgroundShare(perDay);
     long quarter = quarter(perDay);
     long valuations = Math.max(1, quarter / 2);
+    long forValuations = Math.max(0, quarter / Limits.BUDGET_PARTS - valuationsToday);
+    long forClosings = hasClosings ? quarter : 0;
     long left =
         switch (claim) {
-          case COMMAND -> perDay - today;
-          case BACKGROUND -> share - (today - valuationsToday);
-          case VALUATION -> Math.min(valuations - valuationsToday, share - today);
+          case COMMAND -> perDay - today - forValuations - forClosings;
+          case BACKGROUND -> share - (today - valuationsToday) - forClosings;
+          case VALUATION ->
+              Math.max(forValuations, Math.min(valuations - valuationsToday, share - today));
           case SCHEDULE -> share - backgroundToday;
-          case NEXT_PRICE_COMMAND -> quarter - (today - backgroundToday);
+          case CLOSING -> perDay - today - forValuations;
+          case NEXT_PRICE_COMMAND -> quarter - (today - backgroundToday) - forValuations;
           case NEXT_PRICE_VALUATION ->
-              Math.min(
-                  valuations - valuationsToday,
-                  backgroundShare(quarter) - (today - backgroundToday));
+              Math.max(
+                  forValuations,
+                  Math.min(
+                      valuations - valuationsToday,
+                      backgroundShare(quarter) - (today - backgroundToday)));
         };
     if (left <= 0 || today >= perDay) {
       return untilTomorrow(now);
@@ -179,24 +202,41 @@ public final class RequestBudget {
     return claim.isBackground() ? dueMillis - now % DAY_MILLIS : 0;
   }
 
-  private long minuteWaitMillis(BudgetClaim claim, long ordersPerMinute, long now) {
+  private long minuteWaitMillis(BudgetClaim claim, FetchTerms terms, long now) {
     if (perMinute == 0) {
       return 0;
     }
-    long share = backgroundShare(perMinute);
-    // This keeps a quarter free for symbols that get their first order within the minute.
-    long spare = Math.max(quarter(perMinute), share - ordersPerMinute);
+    long room = unscheduledRoom(terms);
+    long valuations = ((terms.isNextPrice() ? room : quarter(room)) + 1) / 3;
+    long held = now < heldForValuationsUntilMillis ? valuations : 0;
     long waitMillis =
         switch (claim) {
-          case COMMAND -> 0;
-          case BACKGROUND -> minute.waitMillis(share, now);
+          case SCHEDULE, CLOSING -> scheduledMinute.waitMillis(backgroundShare(perMinute), now);
+          case COMMAND, NEXT_PRICE_COMMAND -> lookupMinute.waitMillis(room - held, now);
+          case BACKGROUND ->
+              unscheduledMinute.waitMillis(
+                  backgroundShare(room) + Math.min(valuations, valuationMinute.count()), now);
           case VALUATION ->
-              minute.waitMillis(Math.min(perMinute / 2, share - ordersPerMinute), now);
-          case SCHEDULE -> scheduledMinute.waitMillis(share, now);
-          case NEXT_PRICE_COMMAND -> unscheduledMinute.waitMillis(spare, now);
-          case NEXT_PRICE_VALUATION -> unscheduledMinute.waitMillis(spare * 2 / 3, now);
+              unscheduledMinute.waitMillis(
+                  Math.min(room / 2, backgroundShare(room) - terms.ordersPerMinute()), now);
+          case NEXT_PRICE_VALUATION -> unscheduledMinute.waitMillis(room * 2 / 3, now);
         };
+    if (claim.isValuation()) {
+      waitMillis = Math.min(waitMillis, valuationMinute.waitMillis(valuations, now));
+    }
+    if (!claim.isScheduled()) {
+      waitMillis = Math.max(waitMillis, unscheduledMinute.waitMillis(room, now));
+    }
     return Math.max(waitMillis, minute.waitMillis(perMinute, now));
+  }
+
+  /** What the schedule leaves of the minute. It keeps a quarter for what it has not announced. */
+  private long unscheduledRoom(FetchTerms terms) {
+    if (!terms.isNextPrice() && terms.closingPerMinute() == 0) {
+      return perMinute;
+    }
+    long announced = terms.isNextPrice() ? terms.ordersPerMinute() : terms.closingPerMinute();
+    return Math.max(quarter(perMinute), backgroundShare(perMinute) - announced);
   }
 
   private static long quarter(long budget) {
@@ -207,8 +247,10 @@ public final class RequestBudget {
     return Math.max(1, budget - quarter(budget));
   }
 
-  private MinuteWindow minuteOf(BudgetClaim claim) {
-    return claim == BudgetClaim.SCHEDULE ? scheduledMinute : unscheduledMinute;
+  private List<MinuteWindow> minutesOf(BudgetClaim claim) {
+    return claim.isScheduled()
+        ? List.of(minute, scheduledMinute)
+        : List.of(minute, unscheduledMinute, claim.isValuation() ? valuationMinute : lookupMinute);
   }
 
   private void count(BudgetClaim claim, long requests) {
@@ -224,6 +266,10 @@ public final class RequestBudget {
     minute.advance(now);
     scheduledMinute.advance(now);
     unscheduledMinute.advance(now);
+    valuationMinute.advance(now);
+    lookupMinute.advance(now);
+    heldForValuationsUntilMillis =
+        Math.min(heldForValuationsUntilMillis, now + Limits.VALUATIONS_HELD_MILLIS);
     pausedUntilMillis = Math.min(pausedUntilMillis, now + DAY_MILLIS);
     if (now / DAY_MILLIS > day) {
       today = 0;

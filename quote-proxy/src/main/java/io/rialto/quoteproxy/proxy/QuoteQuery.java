@@ -46,7 +46,9 @@ record QuoteQuery(LegacyRequest request, long number, long notOlderThanMillis, b
             new FetchTerms(
                 request.getPurpose(),
                 request.getNextPrice(),
-                Integer.toUnsignedLong(request.getOrdersPerMinute()))),
+                Integer.toUnsignedLong(request.getOrdersPerMinute()),
+                request.hasClosingPerMinute(),
+                Integer.toUnsignedLong(request.getClosingPerMinute()))),
         request.getNumber(),
         request.getNotOlderThanMillis(),
         request.getForTrigger());
@@ -56,9 +58,9 @@ record QuoteQuery(LegacyRequest request, long number, long notOlderThanMillis, b
     return request.terms();
   }
 
-  /** Commands go first, but under next-price the schedule does. */
+  /** The schedule goes first, and under latest-price so do commands. */
   boolean givesWay() {
-    return terms().isNextPrice() ? !terms().isScheduled() : forTrigger;
+    return !terms().isScheduled() && (terms().isNextPrice() || forTrigger);
   }
 
   /** The node paces these by the price interval, which can be shorter than the cache's minute. */

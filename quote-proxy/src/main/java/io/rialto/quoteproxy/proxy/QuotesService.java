@@ -53,7 +53,7 @@ final class QuotesService extends QuotesGrpc.QuotesImplBase {
     quote.whenComplete(
         (found, failure) -> {
           figures.calls().answered(System.nanoTime() - start);
-          if (found != null && !query.terms().isNextPrice() && !query.terms().isValuation()) {
+          if (found != null && !query.skipsCache() && !query.terms().isValuation()) {
             // Who got none asks again, and that is not more demand.
             hot.asked(query);
           }

@@ -2,6 +2,8 @@ package io.rialto.quoteproxy.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.proto.quotes.QuotePurpose;
+import io.rialto.quoteproxy.legacy.FetchTerms;
 import io.rialto.quoteproxy.legacy.SourceException;
 import io.rialto.quoteproxy.proxy.ManualTime;
 import java.nio.file.Path;
@@ -11,6 +13,8 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RequestBudgetTest {
   private static final long MIDNIGHT = 20_000 * RequestBudget.DAY_MILLIS;
@@ -24,12 +28,24 @@ class RequestBudgetTest {
   }
 
   private static long waitMillis(RequestBudget budget, boolean isBackground) {
-    return waitMillis(budget, isBackground ? BudgetClaim.BACKGROUND : BudgetClaim.COMMAND, 0);
+    return waitMillis(
+        budget,
+        isBackground ? BudgetClaim.BACKGROUND : BudgetClaim.COMMAND,
+        terms(BudgetClaim.COMMAND, 0));
   }
 
-  private static long waitMillis(RequestBudget budget, BudgetClaim claim, int ordersPerMinute) {
+  private static FetchTerms terms(BudgetClaim claim, int ordersPerMinute) {
+    return new FetchTerms(
+        QuotePurpose.QUOTE_PURPOSE_UNSPECIFIED,
+        claim.name().startsWith("NEXT_PRICE"),
+        ordersPerMinute,
+        false,
+        0);
+  }
+
+  private static long waitMillis(RequestBudget budget, BudgetClaim claim, FetchTerms terms) {
     try {
-      budget.spend(claim, ordersPerMinute);
+      budget.spend(claim, terms);
       return 0;
     } catch (SourceException refused) {
       return refused.lastsMillis();
@@ -55,7 +71,7 @@ class RequestBudgetTest {
   }
 
   @Test
-  void anArmedSymbolIsRefreshedAllDayAndLeavesAQuarterToCommands() {
+  void anArmedSymbolIsRefreshedAllDayAndLeavesAQuarterToCommandsAndValuations() {
     RequestBudget budget = budget(8, 800);
     int[] byHour = new int[24];
     for (int minute = 0; minute < 23 * 60; minute++) {
@@ -69,7 +85,8 @@ class RequestBudgetTest {
     while (waitMillis(budget, false) == 0) {
       commands++;
     }
-    assertThat(commands).isEqualTo(200);
+    assertThat(commands).isEqualTo(150);
+    assertThat(useUp(budget, BudgetClaim.VALUATION, 0)).isEqualTo(50);
     assertThat(waitMillis(budget, false)).isEqualTo(HOUR);
     time.pass(HOUR);
     assertThat(waitMillis(budget, false)).isZero();
@@ -88,8 +105,12 @@ class RequestBudgetTest {
   }
 
   private static int useUp(RequestBudget budget, BudgetClaim claim, int ordersPerMinute) {
+    return useUp(budget, claim, terms(claim, ordersPerMinute));
+  }
+
+  private static int useUp(RequestBudget budget, BudgetClaim claim, FetchTerms terms) {
     int sent = 0;
-    while (waitMillis(budget, claim, ordersPerMinute) == 0) {
+    while (waitMillis(budget, claim, terms) == 0) {
       sent++;
     }
     return sent;
@@ -103,7 +124,8 @@ class RequestBudgetTest {
     assertThat(useUp(budget, BudgetClaim.SCHEDULE, 15)).isEqualTo(30);
     time.pass(61_000);
     assertThat(useUp(budget, BudgetClaim.SCHEDULE, 500)).isEqualTo(45);
-    assertThat(useUp(budget, BudgetClaim.NEXT_PRICE_COMMAND, 500)).isEqualTo(15);
+    assertThat(useUp(budget, BudgetClaim.NEXT_PRICE_COMMAND, 500)).isEqualTo(10);
+    assertThat(useUp(budget, BudgetClaim.NEXT_PRICE_VALUATION, 500)).isEqualTo(5);
   }
 
   @Test
@@ -118,11 +140,45 @@ class RequestBudgetTest {
   @Test
   void valuationsTakeNothingFromTriggers() {
     time.pass(23 * HOUR);
-    assertThat(useUp(budget(8, 80), BudgetClaim.VALUATION, 6)).isZero();
+    RequestBudget budget = budget(8, 80);
     assertThat(directory.resolve(RequestBudget.FILE)).content().doesNotContain("valuations");
-    assertThat(useUp(budget(8, 80), BudgetClaim.VALUATION, 4)).isEqualTo(2);
-    assertThat(useUp(budget(8, 80), BudgetClaim.BACKGROUND, 4)).isEqualTo(4);
-    assertThat(useUp(budget(0, 80), BudgetClaim.VALUATION, 4)).isEqualTo(8);
-    assertThat(useUp(budget(0, 80), BudgetClaim.BACKGROUND, 4)).isEqualTo(56);
+    assertThat(useUp(budget, BudgetClaim.VALUATION, 6)).isOne();
+    assertThat(useUp(budget, BudgetClaim.BACKGROUND, 6)).isEqualTo(6);
+    assertThat(useUp(budget(0, 80), BudgetClaim.VALUATION, 4)).isEqualTo(9);
+    assertThat(useUp(budget(0, 80), BudgetClaim.BACKGROUND, 4)).isEqualTo(54);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"COMMAND, VALUATION, 60, 5", "NEXT_PRICE_COMMAND, NEXT_PRICE_VALUATION, 45, 15"})
+  void lookupsBorrowTheValuationsPartOfTheMinuteOnlyUntilOneIsRefused(
+      BudgetClaim lookup, BudgetClaim valuation, int room, int own) {
+    RequestBudget budget = budget(60, 0);
+    assertThat(useUp(budget, lookup, 0)).isEqualTo(room);
+    assertThat(useUp(budget, valuation, 0)).isZero();
+    time.pass(61_000);
+    assertThat(useUp(budget, lookup, 0)).isEqualTo(room - own);
+    assertThat(useUp(budget, valuation, 0)).isEqualTo(own);
+    time.pass(HOUR);
+    assertThat(useUp(budget, lookup, 0)).isEqualTo(room);
+  }
+
+  @Test
+  void underNextPriceLookupsLeaveValuationsTheirPartOfTheDay() {
+    time.pass(23 * HOUR);
+    assertThat(useUp(budget(0, 80), BudgetClaim.NEXT_PRICE_COMMAND, 0)).isEqualTo(15);
+    assertThat(useUp(budget(0, 80), BudgetClaim.NEXT_PRICE_VALUATION, 0)).isEqualTo(5);
+  }
+
+  @Test
+  void underLatestPriceAClosingHasItsPartOfTheMinuteAndOfTheDay() {
+    time.pass(23 * HOUR);
+    FetchTerms closing = new FetchTerms(QuotePurpose.QUOTE_PURPOSE_UNSPECIFIED, false, 0, true, 30);
+    RequestBudget budget = budget(60, 160);
+    assertThat(useUp(budget, BudgetClaim.BACKGROUND, closing)).isEqualTo(12);
+    assertThat(useUp(budget, BudgetClaim.COMMAND, closing)).isEqualTo(3);
+    assertThat(useUp(budget, BudgetClaim.CLOSING, closing)).isEqualTo(45);
+    assertThat(useUp(budget(0, 160), BudgetClaim.BACKGROUND, closing)).isEqualTo(20);
+    assertThat(useUp(budget(0, 160), BudgetClaim.COMMAND, closing)).isEqualTo(30);
+    assertThat(useUp(budget(0, 160), BudgetClaim.CLOSING, closing)).isEqualTo(40);
   }
 }

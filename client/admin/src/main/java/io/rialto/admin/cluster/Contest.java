@@ -4,9 +4,12 @@ import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.sdk.CallResult;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.files.DurableFiles;
+import io.rialto.proto.access.AccessGrpc;
+import io.rialto.proto.access.AccessReply;
 import io.rialto.proto.access.InvitationReply;
 import io.rialto.proto.calls.Rules;
 import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.quotes.SignedQuote;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
@@ -118,7 +121,16 @@ public record Contest(ClusterFile cluster) {
     try (RialtoClient client =
         RialtoClient.connect(cluster.clientOptions().withLogIn(root, password))) {
       if (!done(client.trading().rules().join()).getFills().equals(ContestRules.NEXT_PRICE)) {
-        done(client.trading().setRules(root, rules).join());
+        limitLookups(client);
+        done(
+            client
+                .trading()
+                .setRules(
+                    root,
+                    hasClosings(client)
+                        ? rules.toBuilder().setDailyClosing(ContestRules.DAILY_CLOSING).build()
+                        : rules)
+                .join());
       }
       InvitationReply invitation = client.access().createInvitation(SEATS, INVITATION_LIFE);
       if (invitation.getCode() != ResultCode.OK) {
@@ -127,6 +139,37 @@ public record Contest(ClusterFile cluster) {
       DurableFiles.writePrivate(marker(), "ready\n");
       return invitation;
     }
+  }
+
+  private void limitLookups(RialtoClient client) throws ClusterException {
+    AccessReply reply =
+        client
+            .access()
+            .call(
+                AccessGrpc.getSetTierMethod(),
+                ContestRules.tier(QuoteProxies.status(cluster).getHttpSource()));
+    if (reply.getCode() != ResultCode.OK) {
+      throw unfinished(reply.getMessage());
+    }
+  }
+
+  /** A follower may be down, or not have applied the first entry yet. */
+  private boolean hasClosings(RialtoClient client) throws ClusterException {
+    int format =
+        cluster.endpoints().stream()
+            .mapToInt(
+                node ->
+                    client
+                        .status(node, 0)
+                        .thenApply(NodeStatus::getRowForm)
+                        .exceptionally(down -> 0)
+                        .join())
+            .max()
+            .orElse(0);
+    if (format == 0) {
+      throw unfinished("no node tells its storage format");
+    }
+    return format >= ContestRules.CLOSINGS_FORMAT;
   }
 
   private SetRulesRequest rules(Consumer<String> progress) throws ClusterException {

@@ -1,5 +1,6 @@
 package io.rialto.admin.cluster;
 
+import io.rialto.proto.access.TierLimits;
 import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.quotes.HttpSourceStatus;
 import java.util.concurrent.TimeUnit;
@@ -8,10 +9,20 @@ import java.util.concurrent.TimeUnit;
 final class ContestRules {
   static final String NEXT_PRICE = "next-price";
 
+  /** After the US market's close all year. */
+  static final String DAILY_CLOSING = "22:00Z";
+
+  static final int CLOSINGS_FORMAT = 8;
+
+  /** A trader may cause one in so many of a minute's requests: a third of the lookups' quarter. */
+  private static final int LOOKUP_PARTS = 12;
+
+  private static final int LOOKUPS_PER_MINUTE_MAX = 60;
+
   /** The part of each budget that the proxy gives to open orders. */
   private static final double ORDERS_SHARE = 0.75;
 
-  /** Symbols with open orders that the budget should cover: at a peak, and all day. */
+  /** Symbols with open orders that the budget should roughly cover: at a peak, and all day. */
   private static final int PEAK_SYMBOLS = 45;
 
   private static final int ALL_DAY_SYMBOLS = 12;
@@ -46,6 +57,15 @@ final class ContestRules {
         .build();
   }
 
+  /** The limit on each trader's lookups. */
+  static TierLimits tier(HttpSourceStatus source) {
+    long perMinute = source.getPerMinute() == 0 ? Long.MAX_VALUE : source.getPerMinute();
+    return TierLimits.newBuilder()
+        .setQuotesPerMinute(
+            (int) Math.max(1, Math.min(perMinute / LOOKUP_PARTS, LOOKUPS_PER_MINUTE_MAX)))
+        .build();
+  }
+
   /** The shortest interval that a budget allows; 0 is no limit. */
   private static long seconds(int symbolSeconds, long budget) {
     long needed = budget == 0 ? 0 : (long) Math.ceil(symbolSeconds / (ORDERS_SHARE * budget));
@@ -54,6 +74,7 @@ final class ContestRules {
 
   private static SetRulesRequest.Builder common() {
     return SetRulesRequest.newBuilder()
+        .setClientIdRetentionMillis(TimeUnit.DAYS.toMillis(400))
         .setDeposits("administrators")
         .setStartingCashCents(100_000_00)
         .setFills(NEXT_PRICE)

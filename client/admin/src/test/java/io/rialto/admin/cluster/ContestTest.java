@@ -44,6 +44,15 @@ class ContestTest {
     assertThat(rules.getSourceDelayMillis()).isEqualTo(delaySeconds * 1_000);
   }
 
+  @ParameterizedTest
+  @CsvSource({"60, 5", "8, 1", "0, 60", "6000, 60"})
+  void aTradersLookupsFollowTheBudget(long perMinute, int lookups) {
+    assertThat(
+            ContestRules.tier(HttpSourceStatus.newBuilder().setPerMinute(perMinute).build())
+                .getQuotesPerMinute())
+        .isEqualTo(lookups);
+  }
+
   @Test
   void aSeedIsPrivateRandomAndNeverReplaced() throws IOException {
     contest("a").begin();

@@ -362,7 +362,13 @@ public final class Limits {
   /** With a daily budget, a scheduled symbol that is unchanged for so long is fetched hourly. */
   public static final int PRICE_QUIET_MILLIS = 600_000;
 
-  /** Held symbols that are kept fresh at one time. */
+  /** How many slots ahead scheduled fetches are booked. */
+  public static final int TIMETABLE_SLOTS_MAX = 131_072;
+
+  /** Slots for scheduled fetches in a minute, however large the budget is. */
+  public static final int TIMETABLE_SLOTS_PER_MINUTE_MAX = 3_600;
+
+  /** Held symbols that are kept fresh at one time: for portfolios, and as many for the ranking. */
   public static final int VALUED_SYMBOLS_MAX = 1_024;
 
   /** For how long one look at an account or the ranking keeps its symbols fresh. */

@@ -1,18 +1,20 @@
 package io.rialto.node.trading;
 
-import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.trading.quotes.QuoteUnavailableException;
 import io.rialto.proto.cluster.PriceHealth;
 import io.rialto.proto.shape.PriceProblems;
 import io.rialto.proto.trading.MissingPrice;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
-/** Which symbols have open orders, which of them get no price, and why. Thread-safe. */
+/**
+ * Which stocks have open orders, which of them get no price, and why. Symbols are as in {@link
+ * Stocks#keyOf}. Thread-safe.
+ */
 final class OrderChecks {
   /** Reasons that can concern one symbol while others have prices. */
   private static final Set<String> OF_ONE_SYMBOL =
@@ -35,8 +37,8 @@ final class OrderChecks {
     return failure.reason() == QuoteUnavailableException.Reason.REJECTED;
   }
 
-  synchronized void follow(List<ArmedSymbol> symbols) {
-    armed = symbols.stream().map(ArmedSymbol::symbol).collect(Collectors.toSet());
+  synchronized void follow(Collection<String> symbols) {
+    armed = Set.copyOf(symbols);
     failures.keySet().retainAll(armed);
   }
 
@@ -65,6 +67,13 @@ final class OrderChecks {
           failure.problem().equals(PriceProblems.BUDGET)
               && now + failure.pauseMillis() - since < Limits.BUDGET_WAIT_REPORTED_MILLIS;
       failures.put(symbol, new Failure(failure.problem(), since, isFinal(failure), !isBrief));
+    }
+  }
+
+  /** Its next fetch is long overdue. */
+  synchronized void waitsForBudget(String symbol, long now) {
+    if (isArmed(symbol)) {
+      failures.putIfAbsent(symbol, new Failure(PriceProblems.BUDGET, now, false, true));
     }
   }
 

@@ -3,11 +3,15 @@ package io.rialto.node.trading;
 import io.rialto.proto.cluster.PriceHealth;
 import io.rialto.proto.shape.PriceProblems;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Logs when orders are not being checked, and when a move halts a symbol. One thread at a time. */
+/**
+ * Logs when orders are not being checked or valuations wait, and when a move halts a symbol. One
+ * thread at a time.
+ */
 final class PriceAlarms {
   private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(10);
 
@@ -21,9 +25,13 @@ final class PriceAlarms {
 
   void saw(PriceHealth health, long nowNanos) {
     warnedNanos.values().removeIf(warned -> nowNanos - warned >= REPEAT_NANOS);
-    String unchecked = PriceProblems.unchecked(health.getUncheckedReason());
-    if (!unchecked.isEmpty() && warnedNanos.putIfAbsent(unchecked, nowNanos) == null) {
-      warn.accept(unchecked);
+    for (String text :
+        List.of(
+            PriceProblems.unchecked(health.getUncheckedReason()),
+            PriceProblems.valuations(health.getValuationsWaiting()))) {
+      if (!text.isEmpty() && warnedNanos.putIfAbsent(text, nowNanos) == null) {
+        warn.accept(text);
+      }
     }
     if (health.getHaltedByMove() > halted) {
       warn.accept(

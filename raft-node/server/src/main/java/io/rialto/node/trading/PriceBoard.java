@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 
 /**
  * Which symbols have a valid quote in the log, or in an entry ahead in the pipeline, and which new
@@ -29,9 +30,15 @@ final class PriceBoard {
   private final Map<String, Submitted> submitted = new HashMap<>();
   private final Map<String, FreshQuote> fresh = new LinkedHashMap<>();
 
+  private final UnaryOperator<String> stockOf;
   private long sweptAtMillis;
 
   private record Submitted(long timeMillis, long entryNumber) {}
+
+  /** Times are kept by stock, and new quotes by the spelling that was asked for. */
+  PriceBoard(UnaryOperator<String> stockOf) {
+    this.stockOf = stockOf;
+  }
 
   /** Sees each applied entry. */
   void applied(EntryResult result) {
@@ -49,7 +56,7 @@ final class PriceBoard {
     }
   }
 
-  /** Learns the times of the quotes that the state holds, by symbol. */
+  /** Learns the times of the quotes that the state holds, by stock. */
   void know(Map<String, Long> quoteTimes) {
     quoteTimes.forEach((symbol, time) -> appliedTimes.merge(symbol, time, Math::max));
   }
@@ -76,8 +83,9 @@ final class PriceBoard {
   }
 
   private long newestTime(String symbol) {
-    Submitted ahead = submitted.get(symbol);
-    long time = appliedTimes.getOrDefault(symbol, Long.MIN_VALUE / 2);
+    String stock = stockOf.apply(symbol);
+    Submitted ahead = submitted.get(stock);
+    long time = appliedTimes.getOrDefault(stock, Long.MIN_VALUE / 2);
     return ahead == null ? time : Math.max(time, ahead.timeMillis);
   }
 
@@ -111,7 +119,7 @@ final class PriceBoard {
     boolean useful =
         logTimeMillis - time <= Limits.QUOTE_AGE_MILLIS_MAX && time > newestTime(symbol);
     if (useful) {
-      submitted.put(symbol, new Submitted(time, entryNumber));
+      submitted.put(stockOf.apply(symbol), new Submitted(time, entryNumber));
     }
     return useful;
   }

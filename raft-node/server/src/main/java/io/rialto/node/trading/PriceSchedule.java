@@ -1,22 +1,26 @@
 package io.rialto.node.trading;
 
+import io.rialto.node.machine.trading.PriceReader;
 import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
 import io.rialto.node.ops.Limits;
+import io.rialto.proto.calls.Rules;
+import io.rialto.proto.quotes.HttpSourceStatus;
 import io.rialto.proto.quotes.SignedQuote;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /**
- * When symbols with next-price orders are fetched. Each symbol has a grid of times that depends
- * only on its name and the interval, so neither the moment of an order nor a change of leader
- * shifts it. A symbol that misses its time for lack of budget stays due, and the one that has
- * waited longest goes first.
+ * When stocks are fetched for next-price orders and for a closing. Each stock has a grid of times
+ * that depends only on its name and the interval, so neither the moment of an order nor a change of
+ * leader shifts it. If the source has a budget, a {@link Timetable} gives each time a slot. A stock
+ * whose fetch is refused stays due, and the one that has waited longest goes first.
  *
  * <p>Times are log time. Confined to the sequencer's thread.
  */
@@ -30,13 +34,45 @@ final class PriceSchedule {
 
   private final Map<String, Turn> turns = new LinkedHashMap<>();
   private final Set<String> inFlight = new HashSet<>();
-  private long intervalMillis;
+  private Rules rules = Rules.getDefaultInstance();
+  private HttpSourceStatus budget = HttpSourceStatus.getDefaultInstance();
+
+  /** Null without a budget. */
+  private Timetable timetable;
+
   private long lookedMillis;
   private long pausedUntilMillis;
   private boolean isShortOfBudget;
 
+  /**
+   * Why a stock is on the schedule.
+   *
+   * @param closingFromMillis from when a closing counts its fetches; {@link #NEVER} without one
+   */
+  record Wish(ArmedSymbol ask, boolean hasOrders, long closingFromMillis) {
+    static final long NEVER = Long.MAX_VALUE;
+
+    static Wish ofOrders(ArmedSymbol ask) {
+      return new Wish(ask, true, NEVER);
+    }
+
+    boolean isForClosing() {
+      return closingFromMillis != NEVER;
+    }
+
+    long fromMillis() {
+      return hasOrders ? 0 : closingFromMillis;
+    }
+  }
+
   private static final class Turn {
-    ArmedSymbol armed;
+    final String stock;
+    Wish wish;
+
+    /** Null until the timetable has seen it. */
+    Timetable.Row row;
+
+    boolean hasSlot;
 
     /** When it was last fetched, or armed. */
     long waitingSinceMillis;
@@ -45,61 +81,154 @@ final class PriceSchedule {
     long changedMillis;
     long deferredMillis;
     boolean isQuiet;
-  }
 
-  /**
-   * Takes the symbols that are armed now.
-   *
-   * @param waitingSince gives the time from which a symbol waits that is new here
-   */
-  void follow(List<ArmedSymbol> armed, long interval, ToLongFunction<String> waitingSince) {
-    intervalMillis = interval;
-    turns.keySet().retainAll(armed.stream().map(ArmedSymbol::symbol).collect(Collectors.toSet()));
-    for (ArmedSymbol symbol : armed) {
-      Turn turn = turns.computeIfAbsent(symbol.symbol(), name -> new Turn());
-      if (turn.armed == null) {
-        turn.waitingSinceMillis = waitingSince.applyAsLong(symbol.symbol());
-      }
-      turn.armed = symbol;
+    Turn(String stock, long waitingSinceMillis) {
+      this.stock = stock;
+      this.waitingSinceMillis = waitingSinceMillis;
     }
   }
 
-  /** Those whose time has come and that are not being fetched, longest-waiting first. */
-  List<ArmedSymbol> due(long now) {
-    return turns.values().stream()
-        .filter(turn -> !inFlight.contains(turn.armed.symbol()) && dueMillis(turn) <= now)
-        .sorted(
-            Comparator.comparingLong(
-                turn -> Math.max(turn.waitingSinceMillis, turn.deferredMillis)))
-        .map(turn -> turn.armed)
-        .toList();
-  }
-
-  /** Those to fetch now. Short of budget it is one, so that they reach the proxy in order. */
-  List<ArmedSymbol> take(long now) {
+  /**
+   * Takes the stocks that are wanted now.
+   *
+   * @param waitingSince gives the time from which a stock waits that is new here
+   */
+  void follow(
+      Map<String, Wish> wishes, Rules current, ToLongFunction<String> waitingSince, long now) {
     if (now < lookedMillis) {
       rewind(now);
     }
     lookedMillis = now;
+    if (current.getPriceIntervalMillis() != rules.getPriceIntervalMillis()) {
+      dropTimetable();
+    }
+    rules = current;
+    turns.keySet().retainAll(wishes.keySet());
+    wishes.forEach(
+        (stock, wish) -> {
+          Turn turn = turns.get(stock);
+          if (turn == null
+              || Math.max(now, turn.wish.fromMillis()) != Math.max(now, wish.fromMillis())) {
+            turn = new Turn(stock, waitingSince.applyAsLong(stock));
+            turns.put(stock, turn);
+          }
+          turn.wish = wish;
+        });
+  }
+
+  /** Fits the coming fetches into the source's budget, if it has one. */
+  void plan(HttpSourceStatus source, boolean isNextPrice, long now) {
+    if (source.getPerMinute() != budget.getPerMinute()
+        || source.getPerDay() != budget.getPerDay()) {
+      dropTimetable();
+    }
+    budget = source;
+    if (!source.hasPerMinute() && !source.hasPerDay()) {
+      return;
+    }
+    if (timetable == null) {
+      timetable = new Timetable(source.getPerMinute());
+    }
+    for (Turn turn : turns.values()) {
+      if (turn.row == null) {
+        turn.row =
+            timetable
+            .new Row(
+                Math.max(now, turn.wish.fromMillis()),
+                turn.waitingSinceMillis,
+                after -> dueMillis(turn, after),
+                () -> feedDelayMillis(turn.latest));
+      }
+      turn.hasSlot |= turn.row.call(now);
+    }
+    timetable.plan(
+        rows(),
+        now,
+        isNextPrice && source.hasScheduleLeft() ? source.getScheduleLeft() : Long.MAX_VALUE);
+  }
+
+  /** A feed is no later than its price was old. */
+  private long feedDelayMillis(SignedQuote quote) {
+    long ageMillis = quote.getTimeMillis() - quote.getQuoteServerTimeMillis();
+    return PriceReader.timeFault(quote.getTimeMillis(), quote.getQuoteServerTimeMillis()).isEmpty()
+        ? Math.min(Math.max(0, ageMillis), rules.getSourceDelayMillis())
+        : rules.getSourceDelayMillis();
+  }
+
+  private List<Timetable.Row> rows() {
+    return turns.values().stream().map(turn -> turn.row).filter(Objects::nonNull).toList();
+  }
+
+  private void dropTimetable() {
+    timetable = null;
+    turns.values().forEach(turn -> turn.row = null);
+  }
+
+  /** See {@link Timetable#load}. */
+  int load(long now) {
+    return timetable == null ? 0 : timetable.load(rows(), now);
+  }
+
+  /** Null unless the stock is on the schedule by now. */
+  Wish wish(String stock) {
+    Turn turn = turns.get(stock);
+    return turn == null || turn.wish.fromMillis() > lookedMillis ? null : turn.wish;
+  }
+
+  /** The stocks that wait long for a slot. */
+  List<String> late(long now) {
+    return turns.values().stream()
+        .filter(turn -> turn.row != null && turn.row.isLate(now))
+        .map(turn -> turn.stock)
+        .toList();
+  }
+
+  /** The stocks whose time has come and that are not being fetched, longest-waiting first. */
+  List<String> due(long now) {
+    return turns.values().stream()
+        .filter(turn -> !inFlight.contains(turn.stock) && turn.wish.fromMillis() <= now)
+        .filter(
+            turn ->
+                timetable == null ? dueMillis(turn, turn.waitingSinceMillis) <= now : turn.hasSlot)
+        .sorted(
+            Comparator.comparingLong(
+                turn -> Math.max(turn.waitingSinceMillis, turn.deferredMillis)))
+        .map(turn -> turn.stock)
+        .toList();
+  }
+
+  /** Those to fetch now. Short of budget it is one, so that they reach the proxy in order. */
+  List<String> take(long now) {
     if (now < pausedUntilMillis) {
       return List.of();
     }
-    List<ArmedSymbol> due = due(now);
+    List<String> due = due(now);
     isShortOfBudget &= !due.isEmpty() || !inFlight.isEmpty();
     int room = Limits.REFRESHES_OUTSTANDING_MAX - inFlight.size();
-    List<ArmedSymbol> taken =
-        due.stream().limit(isShortOfBudget ? Math.min(1, room) : room).toList();
-    taken.forEach(symbol -> inFlight.add(symbol.symbol()));
+    List<String> taken = due.stream().limit(isShortOfBudget ? Math.min(1, room) : room).toList();
+    inFlight.addAll(taken);
     return taken;
   }
 
-  private long dueMillis(Turn turn) {
-    long phase = (turn.armed.symbol().hashCode() * GOLDEN_RATIO) >>> Integer.SIZE;
-    long from =
-        turn.isQuiet && intervalMillis < HOUR_MILLIS
-            ? nextOnGrid(turn.waitingSinceMillis, HOUR_MILLIS, OPENING_MILLIS)
-            : turn.waitingSinceMillis;
-    return nextOnGrid(from, intervalMillis, phase);
+  /** A closing need not wait for the grid: nobody picks its beginning, nor the end of its delay. */
+  private long dueMillis(Turn turn, long after) {
+    Wish wish = turn.wish;
+    if (after < wish.fromMillis()) {
+      return wish.fromMillis();
+    }
+    long intervalMillis = rules.getPriceIntervalMillis();
+    long phase = (turn.stock.hashCode() * GOLDEN_RATIO) >>> Integer.SIZE;
+    if (!wish.isForClosing()) {
+      long from =
+          turn.isQuiet && intervalMillis < HOUR_MILLIS
+              ? nextOnGrid(after, HOUR_MILLIS, OPENING_MILLIS)
+              : after;
+      return nextOnGrid(from, intervalMillis, phase);
+    }
+    return LongStream.of(
+            wish.closingFromMillis(), rules.getClosesMillis() + rules.getSourceDelayMillis() + 1)
+        .filter(time -> time > after)
+        .reduce(nextOnGrid(after, intervalMillis, phase), Math::min);
   }
 
   private static long nextOnGrid(long after, long step, long phase) {
@@ -107,9 +236,9 @@ final class PriceSchedule {
   }
 
   /** The fetch that began at {@code askedMillis} has brought a quote. */
-  void fetched(SignedQuote quote, long askedMillis, boolean hasDailyBudget) {
-    pass(quote.getSymbol(), askedMillis);
-    Turn turn = turns.get(quote.getSymbol());
+  void fetched(String stock, SignedQuote quote, long askedMillis) {
+    pass(stock, askedMillis);
+    Turn turn = turns.get(stock);
     if (turn == null) {
       return;
     }
@@ -118,32 +247,34 @@ final class PriceSchedule {
       turn.changedMillis = askedMillis;
     }
     turn.latest = quote;
-    turn.isQuiet = hasDailyBudget && askedMillis - turn.changedMillis >= Limits.PRICE_QUIET_MILLIS;
+    turn.isQuiet =
+        budget.hasPerDay() && askedMillis - turn.changedMillis >= Limits.PRICE_QUIET_MILLIS;
   }
 
-  /** The symbol has had its turn, with a quote or without. */
-  void pass(String symbol, long askedMillis) {
-    inFlight.remove(symbol);
-    Turn turn = turns.get(symbol);
+  /** The stock has had its turn, with a quote or without. */
+  void pass(String stock, long askedMillis) {
+    inFlight.remove(stock);
+    Turn turn = turns.get(stock);
     if (turn != null) {
       turn.waitingSinceMillis =
           Math.max(turn.waitingSinceMillis, Math.min(askedMillis, lookedMillis));
       turn.isQuiet = false;
+      turn.hasSlot = false;
       turn.deferredMillis = 0;
     }
   }
 
-  /** No symbol can be fetched for a while. This one keeps its place. */
-  void pause(String symbol, long now, long millis) {
-    inFlight.remove(symbol);
+  /** No stock can be fetched for a while. This one keeps its place. */
+  void pause(String stock, long now, long millis) {
+    inFlight.remove(stock);
     isShortOfBudget = true;
     // Asking costs no budget, and a new key or plan ends a long pause early.
     pausedUntilMillis = now + Math.min(millis, Limits.RETRY_QUOTE_MILLIS_MAX);
   }
 
-  /** The symbol stays due, but lets those that wait go first: it may have caused the pause. */
-  void defer(String symbol, long now) {
-    Turn turn = turns.get(symbol);
+  /** The stock stays due, but lets those that wait go first: it may have caused the pause. */
+  void defer(String stock, long now) {
+    Turn turn = turns.get(stock);
     if (turn != null) {
       turn.deferredMillis = now;
     }
@@ -152,6 +283,7 @@ final class PriceSchedule {
   /** Log time has gone back. */
   private void rewind(long now) {
     pausedUntilMillis = 0;
+    dropTimetable();
     turns
         .values()
         .forEach(

@@ -1,7 +1,6 @@
 package io.rialto.node.trading;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedOutputStream;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.Reply;
@@ -10,6 +9,7 @@ import io.rialto.node.machine.trading.DeclaredCall;
 import io.rialto.node.machine.trading.Figures;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.PriceReader;
+import io.rialto.node.machine.trading.PriceReader.ClosingFetch;
 import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
 import io.rialto.node.machine.trading.TradingStatus;
@@ -27,10 +27,10 @@ import io.rialto.node.trading.quotes.QuoteSource;
 import io.rialto.node.trading.quotes.QuoteUnavailableException;
 import io.rialto.node.trading.quotes.QuoteUnavailableException.Reason;
 import io.rialto.proto.calls.PlaceOrderRequest;
-import io.rialto.proto.log.LogEntry;
-import io.rialto.proto.log.MissingQuote;
+import io.rialto.proto.calls.Rules;
 import io.rialto.proto.quotes.QuotePurpose;
 import io.rialto.proto.quotes.SignedQuote;
+import io.rialto.proto.shape.PriceProblems;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.RejectionDetail;
 import io.rialto.proto.trading.ResultCode;
@@ -38,21 +38,25 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
- * Gets quotes into the log: for commands, armed symbols and holdings. The key is the symbol. Under
- * next-price, an armed symbol gets quotes only from {@link ScheduledFetches}.
+ * Gets quotes into the log: for commands, armed symbols, closings and holdings. The key is the
+ * spelling that is fetched, so one that the source refuses holds up no other. Under next-price, a
+ * stock on the schedule gets quotes only from {@link ScheduledFetches}.
  */
 public final class QuoteInput implements ExternalInput {
 
   /** Of 2 to the power of 32: multiplied by it, numbers that are close lie far apart. */
   private static final int GOLDEN_RATIO = 0x9E3779B9;
 
-  private final PriceBoard prices = new PriceBoard();
+  private final PriceBoard prices;
+  private final Stocks stocks;
+  private final FinalAnswers finalAnswers = new FinalAnswers();
 
   /** Symbols that are asked for, and whether for triggers alone. */
   private final Map<String, Boolean> asked = new HashMap<>();
@@ -70,11 +74,19 @@ public final class QuoteInput implements ExternalInput {
   /** Null until a term's first refresh. */
   private ScheduledFetches scheduled;
 
+  /** As in quotes.proto's QuoteRequest. */
   private int ordersPerMinute;
+
+  private OptionalInt closingPerMinute = OptionalInt.empty();
+
+  /** The held symbols for which valuations are in flight, by the spelling that is fetched. */
+  private final Map<String, String> valued = new HashMap<>();
 
   public QuoteInput(ReplicatedMachine machine, QuoteSource source) {
     this.machine = machine;
     this.source = source;
+    this.stocks = new Stocks(machine);
+    this.prices = new PriceBoard(stocks::keyOf);
     this.priceNeed = new PriceNeed(machine);
   }
 
@@ -99,7 +111,9 @@ public final class QuoteInput implements ExternalInput {
       boolean isOrder =
           command.getCall().getType().equals(PlaceOrderRequest.getDescriptor().getFullName());
       boolean needsQuote = call.needsQuote(body) || (isOrder && isNextPrice());
-      return needsQuote && lacksQuote(call.symbolOf(body), logTime) ? call.symbolOf(body) : null;
+      return needsQuote && lacksQuote(call.symbolOf(body), logTime)
+          ? stocks.spellingToFetch(call.symbolOf(body))
+          : null;
     }
     boolean needsQuote =
         switch (command.getKind()) {
@@ -107,7 +121,9 @@ public final class QuoteInput implements ExternalInput {
           case BUY, SELL -> !isNextPrice();
           default -> false;
         };
-    return needsQuote && lacksQuote(command.getSymbol(), logTime) ? command.getSymbol() : null;
+    return needsQuote && lacksQuote(command.getSymbol(), logTime)
+        ? stocks.spellingToFetch(command.getSymbol())
+        : null;
   }
 
   private boolean lacksQuote(String symbol, long logTime) {
@@ -118,24 +134,24 @@ public final class QuoteInput implements ExternalInput {
     return TradingStatus.of(machine.standing()).fillsAtNextPrice();
   }
 
-  /** How often an armed symbol is fetched. */
-  private long intervalMillis() {
-    TradingStatus status = TradingStatus.of(machine.standing());
-    return status.fillsAtNextPrice()
-        ? status.rules().getPriceIntervalMillis()
-        : Limits.QUOTE_AGE_MILLIS_MAX;
-  }
-
   /** For how long commands and valuations make do with a quote. */
   private long reuseMillis() {
-    return Math.min(intervalMillis(), Limits.QUOTE_AGE_MILLIS_MAX);
+    TradingStatus status = TradingStatus.of(machine.standing());
+    return status.fillsAtNextPrice()
+        ? Math.min(status.rules().getPriceIntervalMillis(), Limits.QUOTE_AGE_MILLIS_MAX)
+        : Limits.QUOTE_AGE_MILLIS_MAX;
   }
 
   /** The state machine knows of orders that came since the last refresh. */
   private boolean isScheduled(String symbol) {
     return isNextPrice()
-        && (checks.isArmed(symbol)
+        && (checks.isArmed(stocks.keyOf(symbol))
+            || isClosing(symbol)
             || machine.withMachine(chassis -> PriceReader.isArmed(chassis, symbol)));
+  }
+
+  private boolean isClosing(String symbol) {
+    return scheduled != null && scheduled.isClosing(stocks.keyOf(symbol));
   }
 
   @Override
@@ -161,20 +177,27 @@ public final class QuoteInput implements ExternalInput {
   public void fetch(String symbol, Waiting operation, long logTime) {
     Command command = operation.command();
     ask(
-        new QuoteAsk(
-            symbol,
-            command.getUser(),
-            command.getNumber(),
-            logTime,
-            false,
-            QuotePurpose.QUOTE_PURPOSE_UNSPECIFIED,
-            isNextPrice(),
-            ordersPerMinute),
+        lookup(symbol, command.getUser(), command.getNumber(), logTime, false),
         command.getNumber() == 0 ? operation : null);
+  }
+
+  private QuoteAsk lookup(
+      String symbol, String user, long number, long logTime, boolean forTrigger) {
+    return new QuoteAsk(
+        symbol,
+        stocks.lookupUser(user),
+        number,
+        logTime,
+        forTrigger,
+        QuotePurpose.QUOTE_PURPOSE_UNSPECIFIED,
+        isNextPrice(),
+        ordersPerMinute,
+        closingPerMinute);
   }
 
   @Override
   public void supply(EntryBuilder entry, long entryNumber, long logTime) {
+    finalAnswers.supply(entry);
     for (FreshQuote fresh : prices.pollFresh()) {
       if (prices.admit(fresh, entryNumber, logTime)) {
         fresh.addTo(entry);
@@ -206,6 +229,8 @@ public final class QuoteInput implements ExternalInput {
   @Override
   public void forgetUnapplied() {
     asked.clear();
+    valued.clear();
+    finalAnswers.clear();
     pausedRefreshes.clear();
     if (scheduled != null) {
       scheduled.stop();
@@ -235,12 +260,14 @@ public final class QuoteInput implements ExternalInput {
     return Figures.in(reply).quoteTimeMillis();
   }
 
-  /** Fetches the armed symbols that are due, and then held ones that somebody looks at. */
-  public void refresh(List<ArmedSymbol> armed, long logTime) {
-    boolean isNextPrice = isNextPrice();
-    long interval = intervalMillis();
-    checks.follow(armed);
-    ordersPerMinute = (int) ((TimeUnit.MINUTES.toMillis(armed.size()) + interval - 1) / interval);
+  /**
+   * Fetches the armed symbols and a closing's that are due, and then held ones that somebody looks
+   * at.
+   */
+  public void refresh(List<ArmedSymbol> armed, List<ClosingFetch> closing, long logTime) {
+    TradingStatus status = TradingStatus.of(machine.standing());
+    boolean isNextPrice = status.fillsAtNextPrice();
+    checks.follow(armed.stream().map(symbol -> stocks.keyOf(symbol.symbol())).toList());
     // A new leader goes on where the last one stopped.
     Map<String, Long> fetched =
         scheduled == null && isNextPrice ? machine.withMachine(Trading::quoteTimes) : Map.of();
@@ -248,37 +275,58 @@ public final class QuoteInput implements ExternalInput {
       scheduled = new ScheduledFetches(source, this::send, prices, checks);
     }
     scheduled.refresh(
-        isNextPrice ? armed : List.of(),
-        interval,
-        symbol -> fetched.getOrDefault(symbol, logTime),
+        stocks.wishes(isNextPrice ? armed : List.of(), closing),
+        status,
+        stock -> fetched.getOrDefault(stock, logTime),
         logTime);
+    ordersPerMinute = isNextPrice ? scheduled.load() : armed.size();
+    closingPerMinute =
+        isNextPrice ? OptionalInt.empty() : closingLoad(status.rules(), closing, logTime);
     if (!isNextPrice) {
       refreshTriggers(armed, logTime);
     }
     refreshHoldings(logTime);
   }
 
-  private void refreshHoldings(long logTime) {
+  private OptionalInt closingLoad(Rules rules, List<ClosingFetch> closing, long logTime) {
+    if (closing.stream()
+        .anyMatch(fetch -> fetch.fromMillis() <= logTime + Timetable.MARGIN_MILLIS)) {
+      return OptionalInt.of(Math.max(1, scheduled.load()));
+    }
+    boolean hasDaily = !rules.getDailyClosing().isEmpty() && !rules.getDailyClosing().equals("off");
+    return hasDaily || rules.getClosesMillis() != 0 ? OptionalInt.of(0) : OptionalInt.empty();
+  }
 
+  private void refreshHoldings(long logTime) {
     Predicate<String> needsPrice =
         symbol ->
-            !checks.isArmed(symbol)
-                && !asked.containsKey(symbol)
-                && !prices.isFresh(symbol)
+            !checks.isArmed(stocks.keyOf(symbol))
+                && !isFetching(symbol)
                 && lacksQuote(symbol, logTime);
     for (WantedPrices.Want want : wanted.take(needsPrice)) {
-      ask(
-          new QuoteAsk(
-              want.symbol(),
-              want.user(),
-              0,
-              logTime,
-              true,
-              QuotePurpose.VALUATION,
-              isNextPrice(),
-              ordersPerMinute),
-          null);
+      String spelling = stocks.spellingToFetch(want.symbol());
+      if (isFetching(spelling)) {
+        wanted.served(want.symbol(), 0);
+      } else {
+        valued.put(spelling, want.symbol());
+        ask(
+            new QuoteAsk(
+                spelling,
+                stocks.valuationUser(want.user()),
+                0,
+                logTime,
+                true,
+                QuotePurpose.VALUATION,
+                isNextPrice(),
+                ordersPerMinute,
+                closingPerMinute),
+            null);
+      }
     }
+  }
+
+  private boolean isFetching(String symbol) {
+    return asked.containsKey(symbol) || prices.isFresh(symbol);
   }
 
   /** Wants fresh quotes for those armed symbols whose quote ran out some while before log time. */
@@ -288,7 +336,7 @@ public final class QuoteInput implements ExternalInput {
     armed.stream()
         .filter(symbol -> !pausedRefreshes.containsKey(symbol.symbol()))
         .filter(symbol -> !prices.valid(symbol.symbol(), logTime - spreadMillis(symbol.symbol())))
-        .forEach(s -> ask(new QuoteAsk(s.symbol(), s.user(), s.number(), logTime, true), null));
+        .forEach(s -> ask(lookup(s.symbol(), s.user(), s.number(), logTime, true), null));
   }
 
   /** How long a symbol's refresh waits, so that not all come at the same moment. */
@@ -325,18 +373,39 @@ public final class QuoteInput implements ExternalInput {
             throw new IllegalStateException("fetching a quote failed", failure);
           }
 
+          noteAnswer(ask, (QuoteUnavailableException) failure);
           then.accept(quote, (QuoteUnavailableException) failure);
         });
+  }
+
+  /** The answer to a command's lookup goes into the log with the command. */
+  private void noteAnswer(QuoteAsk ask, QuoteUnavailableException failure) {
+    if (failure == null) {
+      finalAnswers.priced(ask.symbol());
+    } else if (failure.reason() == Reason.REJECTED
+        && ask.forTrigger()
+        && machine.standing().has(Feature.STOCK_PRICES)) {
+      finalAnswers.add(
+          ask.symbol(),
+          failure.rejection(),
+          ask.isScheduled() && isClosing(ask.symbol()),
+          ask.logTimeMillis());
+    }
   }
 
   private void quoteSettled(
       QuoteAsk ask, Waiting asker, SignedQuote quote, QuoteUnavailableException failure) {
     String symbol = ask.symbol();
     asked.remove(symbol);
-    if (ask.isValuation() && failure != null && OrderChecks.concernsAll(failure)) {
-      wanted.refused(symbol);
-    } else if (ask.isValuation()) {
-      wanted.served(symbol, reuseMillis());
+    String held = valued.remove(symbol);
+    if (held != null && failure != null && OrderChecks.concernsAll(failure)) {
+      wanted.refused(held, failure.problem().equals(PriceProblems.BUDGET));
+    } else if (held != null) {
+      wanted.served(held, reuseMillis());
+    }
+    if (prices.isFresh(symbol)) {
+      // A scheduled quote has just come. It must not be replaced, and wakes the commands.
+      return;
     }
     if (isScheduled(symbol) || (ask.isValuation() && failure != null)) {
       // Commands that joined it now need no quote, or ask for themselves.
@@ -344,12 +413,12 @@ public final class QuoteInput implements ExternalInput {
     } else if (failure == null) {
       boolean hitForAsker = !quote.getCached() && quote.getUser().equals(ask.user());
       pausedRefreshes.remove(symbol);
-      checks.priced(symbol, "", ask.logTimeMillis());
+      checks.priced(stocks.keyOf(symbol), "", ask.logTimeMillis());
       prices.addFresh(new FreshQuote(quote, hitForAsker ? asker : null));
     } else if (isNextPrice() && mayUseOldPrice(symbol, failure)) {
       proceedWithLatestPrice(symbol);
     } else {
-      checks.failed(symbol, failure, ask.logTimeMillis());
+      checks.failed(stocks.keyOf(symbol), failure, ask.logTimeMillis());
       quoteFailed(ask, failure);
     }
   }
@@ -371,7 +440,8 @@ public final class QuoteInput implements ExternalInput {
     if (ask.forTrigger() && unavailable.pauseMillis() > 0) {
       pauseRefresh(ask.symbol(), unavailable.pauseMillis());
     } else if (unavailable.reason() == Reason.REJECTED && hasMissingQuotes()) {
-      reject(ask.symbol(), unavailable.rejection());
+      context.proceedWithout(
+          ask.symbol(), entry -> FinalAnswers.addTo(entry, ask.symbol(), unavailable.rejection()));
     } else {
       long retryWithinMillis =
           unavailable.reason() == Reason.NOT_IN_TIME ? Limits.QUOTE_DEADLINE_MILLIS * 9L / 10 : 0;
@@ -390,12 +460,6 @@ public final class QuoteInput implements ExternalInput {
   /** Whether entries may say that a symbol has no price. */
   private boolean hasMissingQuotes() {
     return machine.standing().has(Feature.MISSING_QUOTES);
-  }
-
-  private void reject(String symbol, RejectionDetail reason) {
-    MissingQuote missing = MissingQuote.newBuilder().setSymbol(symbol).setReason(reason).build();
-    int bytes = CodedOutputStream.computeMessageSize(LogEntry.MISSING_QUOTES_FIELD_NUMBER, missing);
-    context.proceedWithout(symbol, entry -> entry.input(bytes).addMissingQuotes(missing));
   }
 
   private static Refusal noPrice(String symbol, QuoteUnavailableException failure) {

@@ -2,13 +2,17 @@ package io.rialto.node.trading;
 
 import io.rialto.node.machine.trading.PriceReader;
 import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
+import io.rialto.node.machine.trading.TradingStatus;
 import io.rialto.node.trading.quotes.QuoteAsk;
 import io.rialto.node.trading.quotes.QuoteSource;
 import io.rialto.node.trading.quotes.QuoteUnavailableException;
+import io.rialto.proto.quotes.HttpSourceStatus;
 import io.rialto.proto.quotes.QuotePurpose;
 import io.rialto.proto.quotes.SignedQuote;
 import io.rialto.proto.shape.PriceProblems;
-import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
 
@@ -20,6 +24,8 @@ final class ScheduledFetches {
   private final PriceBoard prices;
   private final OrderChecks checks;
   private long logTime;
+  private boolean isNextPrice;
+  private boolean mayFetch;
 
   /**
    * Fetches nothing yet.
@@ -39,19 +45,44 @@ final class ScheduledFetches {
 
   /** Fetches what is due. The parameters are those of {@link PriceSchedule#follow}. */
   void refresh(
-      List<ArmedSymbol> armed, long intervalMillis, ToLongFunction<String> waitingSince, long now) {
+      Map<String, PriceSchedule.Wish> wishes,
+      TradingStatus status,
+      ToLongFunction<String> waitingSince,
+      long now) {
     logTime = now;
-    schedule.follow(armed, intervalMillis, waitingSince);
+    isNextPrice = status.fillsAtNextPrice();
+    schedule.follow(wishes, status.rules(), waitingSince, now);
+    Optional<HttpSourceStatus> budget = source.budget();
+    budget.ifPresent(known -> schedule.plan(known, isNextPrice, now));
+    mayFetch = budget.isPresent();
+    if (isNextPrice) {
+      schedule.late(now).forEach(stock -> checks.waitsForBudget(stock, now));
+    }
     fetchDue();
+  }
+
+  /** Whether a closing has the stock on the schedule by now. */
+  boolean isClosing(String stock) {
+    PriceSchedule.Wish wish = schedule.wish(stock);
+    return wish != null && wish.closingFromMillis() <= logTime;
+  }
+
+  /** See {@link Timetable#load}. */
+  int load() {
+    return schedule.load(logTime);
   }
 
   /** Requests in flight lead to no further ones. */
   void stop() {
-    schedule.follow(List.of(), 0, symbol -> 0);
+    mayFetch = false;
   }
 
   private void fetchDue() {
-    for (ArmedSymbol due : schedule.take(logTime)) {
+    if (!mayFetch) {
+      return;
+    }
+    for (String stock : schedule.take(logTime)) {
+      ArmedSymbol due = schedule.wish(stock).ask();
       QuoteAsk ask =
           new QuoteAsk(
               due.symbol(),
@@ -60,30 +91,34 @@ final class ScheduledFetches {
               logTime,
               true,
               QuotePurpose.SCHEDULE,
-              true,
-              0);
-      send.accept(ask, (quote, failure) -> settled(ask, quote, failure));
+              isNextPrice,
+              0,
+              OptionalInt.empty());
+      send.accept(ask, (quote, failure) -> settled(stock, ask, quote, failure));
     }
   }
 
-  private void settled(QuoteAsk ask, SignedQuote quote, QuoteUnavailableException failure) {
+  private void settled(
+      String stock, QuoteAsk ask, SignedQuote quote, QuoteUnavailableException failure) {
     if (failure == null) {
-      schedule.fetched(quote, ask.logTimeMillis(), source.hasDailyBudget());
+      schedule.fetched(stock, quote, ask.logTimeMillis());
       checks.priced(
-          ask.symbol(),
-          PriceReader.timeFault(quote.getTimeMillis(), quote.getQuoteServerTimeMillis()),
+          stock,
+          ask.isNextPrice()
+              ? PriceReader.timeFault(quote.getTimeMillis(), quote.getQuoteServerTimeMillis())
+              : "",
           logTime);
       prices.addFresh(new FreshQuote(quote, null));
       fetchDue();
     } else if (OrderChecks.concernsAll(failure)) {
-      schedule.pause(ask.symbol(), logTime, failure.pauseMillis());
+      schedule.pause(stock, logTime, failure.pauseMillis());
       if (!failure.problem().equals(PriceProblems.BUDGET)) {
-        schedule.defer(ask.symbol(), logTime);
+        schedule.defer(stock, logTime);
       }
-      schedule.due(logTime).forEach(due -> checks.failed(due.symbol(), failure, logTime));
+      schedule.due(logTime).forEach(due -> checks.failed(due, failure, logTime));
     } else {
-      schedule.pass(ask.symbol(), ask.logTimeMillis());
-      checks.failed(ask.symbol(), failure, logTime);
+      schedule.pass(stock, ask.logTimeMillis());
+      checks.failed(stock, failure, logTime);
     }
   }
 }

@@ -46,6 +46,7 @@ import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.Summary;
 import io.rialto.proto.trading.WatchRequest;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -53,6 +54,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -113,6 +115,7 @@ public final class TradingAdapter implements MachineAdapter {
   private PriceHealth health() {
     PriceHealth.Builder health = desk.health().toBuilder().setHaltedByMove(haltedByMove);
     input.checks().describe(health);
+    health.setValuationsWaiting(input.wanted().isWaitingForBudget());
     return health.build();
   }
 
@@ -120,7 +123,15 @@ public final class TradingAdapter implements MachineAdapter {
   public List<MissingPrice> missingPrices(StateView view, String user) {
     List<MissingPrice> missing = input.checks().missing();
     Set<String> own = missing.isEmpty() ? Set.of() : PriceReader.orderSymbols(view, user);
-    return missing.stream().filter(price -> own.contains(price.getSymbol())).toList();
+    Stocks stocks = new Stocks(machine);
+    Map<String, List<String>> spellings =
+        own.stream().collect(Collectors.groupingBy(stocks::keyOf));
+    return missing.stream()
+        .flatMap(
+            price ->
+                spellings.getOrDefault(price.getSymbol(), List.of()).stream()
+                    .map(symbol -> price.toBuilder().setSymbol(symbol).build()))
+        .toList();
   }
 
   private void refreshTriggers(Sequencer sequencer) {
@@ -128,7 +139,8 @@ public final class TradingAdapter implements MachineAdapter {
       haltedByMove = sequencer.leading() ? TradingStatus.of(machine.standing()).haltedByMove() : 0;
       if (sequencer.leading()) {
         List<ArmedSymbol> armed = machine.withMachine(Trading::armedSymbols);
-        sequencer.whileLeading(logTime -> input.refresh(armed, logTime));
+        List<PriceReader.ClosingFetch> closing = machine.withMachine(PriceReader::closingFetches);
+        sequencer.whileLeading(logTime -> input.refresh(armed, closing, logTime));
       }
     } catch (RejectedExecutionException stopping) {
       LOG.debug("no refresh: the node is stopping");

@@ -2,6 +2,7 @@ package io.rialto.node.trading;
 
 import io.rialto.node.ops.Limits;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -12,9 +13,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/** Held symbols that somebody looks at, which take turns at being refreshed. Thread-safe. */
+/**
+ * Held symbols that somebody looks at, which take turns at being refreshed. The ranking's go first,
+ * and have a bound of their own. Thread-safe.
+ */
 final class WantedPrices {
-  /** The name under which the audit log has the quotes for a ranking. */
+  /** The name under which the audit log has the quotes for a ranking, before storage format 8. */
   private static final String EVERYBODY = "ranking";
 
   /** A symbol, and the user under whose name its quote is audited. */
@@ -23,12 +27,18 @@ final class WantedPrices {
   /** In the order of their turns. */
   private final Map<String, Want> wants = new LinkedHashMap<>();
 
+  /** When a ranking last showed each of its symbols. */
+  private final Map<String, Long> rankedNanos = new HashMap<>();
+
   /** Until when a symbol has no further turn. */
   private final Map<String, Long> restingNanos = new HashMap<>();
 
   private final Set<String> inFlight = new HashSet<>();
   private final LongSupplier nanos;
   private Long pausedUntilNanos;
+
+  /** Since when the budget has kept some symbol waiting; null if it does not. */
+  private Long shortSinceNanos;
 
   WantedPrices(LongSupplier nanos) {
     this.nanos = nanos;
@@ -38,7 +48,13 @@ final class WantedPrices {
   synchronized void want(String user, Collection<String> symbols) {
     long now = expire();
     for (String symbol : symbols) {
-      if (wants.size() < Limits.VALUED_SYMBOLS_MAX || wants.containsKey(symbol)) {
+      if (user.isEmpty()
+          && (rankedNanos.size() < Limits.VALUED_SYMBOLS_MAX || rankedNanos.containsKey(symbol))) {
+        rankedNanos.put(symbol, now);
+      }
+      if (rankedNanos.containsKey(symbol)
+          || wants.containsKey(symbol)
+          || wants.size() < Limits.VALUED_SYMBOLS_MAX) {
         wants.put(symbol, new Want(symbol, user.isEmpty() ? EVERYBODY : user, now));
       }
     }
@@ -55,11 +71,24 @@ final class WantedPrices {
     List<Want> taken =
         wants.values().stream()
             .filter(
-                want -> !restingNanos.containsKey(want.symbol()) && needsPrice.test(want.symbol()))
+                want ->
+                    !restingNanos.containsKey(want.symbol()) && !inFlight.contains(want.symbol()))
+            .sorted(Comparator.comparing(want -> !rankedNanos.containsKey(want.symbol())))
+            .filter(want -> needsPrice.test(want.symbol()))
             .limit(Limits.VALUATIONS_OUTSTANDING_MAX - inFlight.size())
             .toList();
     taken.forEach(want -> inFlight.add(want.symbol()));
+    if (inFlight.isEmpty()) {
+      shortSinceNanos = null;
+    }
     return taken;
+  }
+
+  /** Whether symbols have been waiting for the budget for long enough to report it. */
+  synchronized boolean isWaitingForBudget() {
+    return shortSinceNanos != null
+        && nanos.getAsLong() - shortSinceNanos
+            >= TimeUnit.MILLISECONDS.toNanos(Limits.BUDGET_WAIT_REPORTED_MILLIS);
   }
 
   /** The symbol has had its turn, with a quote or without, and goes behind all others. */
@@ -73,7 +102,12 @@ final class WantedPrices {
   }
 
   /** No symbol can be fetched at present. This one keeps its place. */
-  synchronized void refused(String symbol) {
+  synchronized void refused(String symbol, boolean isByBudget) {
+    if (!isByBudget) {
+      shortSinceNanos = null;
+    } else if (shortSinceNanos == null) {
+      shortSinceNanos = nanos.getAsLong();
+    }
     inFlight.remove(symbol);
     pausedUntilNanos =
         nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(Limits.RETRY_QUOTE_MILLIS_MAX);
@@ -82,12 +116,14 @@ final class WantedPrices {
   /** This node leads no more, and will not hear of its requests. */
   synchronized void forgetInFlight() {
     inFlight.clear();
+    shortSinceNanos = null;
   }
 
   private long expire() {
     long now = nanos.getAsLong();
     long keptNanos = TimeUnit.MILLISECONDS.toNanos(Limits.VALUATION_LOOK_MILLIS);
     wants.values().removeIf(want -> now - want.lookedNanos() > keptNanos);
+    rankedNanos.values().removeIf(looked -> now - looked > keptNanos);
     restingNanos.values().removeIf(until -> until - now <= 0);
     return now;
   }

@@ -104,13 +104,13 @@ class EntryAssemblyTest {
       machine.submit(fetched.build()).join();
       assemblyOf(machine).elected();
       long runOut = FETCHED_MILLIS + Limits.QUOTE_AGE_MILLIS_MAX;
-      quotes.refresh(armed, runOut);
+      quotes.refresh(armed, List.of(), runOut);
       assertThat(asked).as("all are valid still").isEmpty();
 
       long looks = Limits.TRIGGER_REFRESH_SPREAD_MILLIS / Limits.TRIGGER_REFRESH_MILLIS;
       for (int look = 1; look <= looks; look++) {
         int before = asked.size();
-        quotes.refresh(armed, runOut + (long) look * Limits.TRIGGER_REFRESH_MILLIS);
+        quotes.refresh(armed, List.of(), runOut + (long) look * Limits.TRIGGER_REFRESH_MILLIS);
         assertThat(asked.size() - before)
             .as("in look " + look)
             .isBetween(1, (int) (2 * SYMBOLS / looks));
@@ -126,7 +126,7 @@ class EntryAssemblyTest {
     try (TestNode node = new TestNode()) {
       assertThat(node.execute(add("alice", 1_00)).getCode()).isEqualTo(ResultCode.OK);
       EntryAssembly assembly = assemblyOf(node.machine);
-      quotes.refresh(List.of(new ArmedSymbol("ABC", "bob", 1)), FETCHED_MILLIS);
+      quotes.refresh(List.of(new ArmedSymbol("ABC", "bob", 1)), List.of(), FETCHED_MILLIS);
       assertThat(asked).hasSize(1);
       assertThat(hurried).isEmpty();
 

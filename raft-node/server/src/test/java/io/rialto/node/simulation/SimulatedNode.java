@@ -5,6 +5,7 @@ import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.PriceReader;
 import io.rialto.node.machine.trading.Trading;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.NodeClock;
@@ -247,7 +248,8 @@ final class SimulatedNode implements ReplicatedMachine, RaftMember.Host, NodeClo
         () -> {
           if (sequencer.leading()) {
             var armed = Trading.armedSymbols(state.machine());
-            sequencer.whileLeading(logTime -> quoteInput.refresh(armed, logTime));
+            var closing = PriceReader.closingFetches(state.machine());
+            sequencer.whileLeading(logTime -> quoteInput.refresh(armed, closing, logTime));
           }
           refreshPrices();
         });

@@ -2,7 +2,6 @@ package io.rialto.node.trading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
 import io.rialto.node.trading.quotes.QuoteUnavailableException;
 import io.rialto.node.trading.quotes.QuoteUnavailableException.Reason;
 import io.rialto.proto.cluster.PriceHealth;
@@ -16,7 +15,7 @@ class OrderChecksTest {
   private final OrderChecks checks = new OrderChecks();
 
   OrderChecksTest() {
-    checks.follow(List.of(new ArmedSymbol("KO", "alice", 1), new ArmedSymbol("PEP", "bob", 2)));
+    checks.follow(List.of("KO", "PEP"));
   }
 
   private void fail(String symbol, String problem, long now) {
@@ -54,11 +53,13 @@ class OrderChecksTest {
     List<String> log = new ArrayList<>();
     PriceAlarms alarms = new PriceAlarms(log::add);
     for (int halted : List.of(0, 1, 1, 0)) {
-      alarms.saw(health().toBuilder().setHaltedByMove(halted).build(), 0);
+      alarms.saw(
+          health().toBuilder().setHaltedByMove(halted).setValuationsWaiting(true).build(), 0);
     }
     assertThat(log)
         .satisfiesExactly(
             line -> assertThat(line).contains("not being checked", "budget"),
+            line -> assertThat(line).startsWith("Valuations are waiting"),
             line -> assertThat(line).contains("halted 1 symbol."));
     checks.priced("KO", "", 10_000);
     assertThat(checks.missing()).isEmpty();

@@ -12,7 +12,7 @@ class PriceBoardTest {
 
   @Test
   void onlyQuotesThatExpiredLongAgoAreForgotten() {
-    PriceBoard board = new PriceBoard();
+    PriceBoard board = new PriceBoard(symbol -> symbol);
     board.know(Map.of("VALID", NOW - 60_000, "EXPIRED", NOW - 120_000, "OLD", NOW - 120_001));
     board.applied(
         new EntryResult(

@@ -3,10 +3,14 @@ package io.rialto.node.trading;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.node.machine.trading.TradingMachine.ArmedSymbol;
+import io.rialto.node.trading.PriceSchedule.Wish;
+import io.rialto.proto.calls.Rules;
+import io.rialto.proto.quotes.HttpSourceStatus;
 import io.rialto.proto.quotes.SignedQuote;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class PriceScheduleTest {
@@ -15,28 +19,41 @@ class PriceScheduleTest {
 
   private PriceSchedule schedule = new PriceSchedule();
 
+  private HttpSourceStatus budget = HttpSourceStatus.getDefaultInstance();
+  private Rules rules = Rules.newBuilder().setPriceIntervalMillis(MINUTE).build();
+
   private List<String> take(long now, String... armed) {
-    schedule.follow(
-        Stream.of(armed).map(symbol -> new ArmedSymbol(symbol, "alice", 1)).toList(),
-        MINUTE,
-        symbol -> now);
-    return schedule.take(now).stream().map(ArmedSymbol::symbol).toList();
+    Map<String, Wish> wishes = new TreeMap<>();
+    for (String symbol : armed) {
+      wishes.put(symbol, Wish.ofOrders(new ArmedSymbol(symbol, "alice", 1)));
+    }
+    return take(now, wishes);
+  }
+
+  private List<String> take(long now, Map<String, Wish> wishes) {
+    schedule.follow(wishes, rules, symbol -> now, now);
+    schedule.plan(budget, true, now);
+    return schedule.take(now);
   }
 
   /** The times at which KO is fetched, whose price stands still until the market opens. */
   private List<Long> fetches(long from, long to, long opening, boolean hasDailyBudget) {
     schedule = new PriceSchedule();
+    budget =
+        hasDailyBudget
+            ? HttpSourceStatus.newBuilder().setPerDay(800).build()
+            : HttpSourceStatus.getDefaultInstance();
     List<Long> times = new ArrayList<>();
     for (long now = from; now < to; now += 1_000) {
       for (String symbol : take(now, "KO")) {
         times.add(now);
         schedule.fetched(
+            symbol,
             SignedQuote.newBuilder()
                 .setSymbol(symbol)
                 .setQuoteServerTimeMillis(now < opening ? 1 : now)
                 .build(),
-            now,
-            hasDailyBudget);
+            now);
       }
     }
     return times;
@@ -68,9 +85,27 @@ class PriceScheduleTest {
   void aDailyBudgetIsSavedAtNightAndUsedFromTheOpening() {
     long opening = 3 * HOUR + 30 * MINUTE;
     List<Long> times = fetches(0, 4 * HOUR, opening, true);
-    assertThat(times).filteredOn(time -> time < opening).hasSize(11 + 3);
+    // Either change takes effect after the bookings that are firm, which here is one minute.
+    assertThat(times).filteredOn(time -> time < opening).hasSize(12 + 3);
     assertThat(times).filteredOn(time -> time >= opening).hasSize(29);
     assertThat(fetches(0, HOUR, opening, false)).hasSize(60);
+  }
+
+  @Test
+  void aClosingIsFetchedAtItsBeginningAndAfterItsDelayWhateverTheInterval() {
+    rules =
+        Rules.newBuilder()
+            .setPriceIntervalMillis(24 * HOUR)
+            .setClosesMillis(3 * MINUTE)
+            .setSourceDelayMillis(MINUTE)
+            .build();
+    Map<String, Wish> held = Map.of("KO", new Wish(new ArmedSymbol("KO", "", 0), false, MINUTE));
+    assertThat(take(0, held)).isEmpty();
+    assertThat(schedule.wish("KO")).isNull();
+    assertThat(take(MINUTE, held)).containsExactly("KO");
+    schedule.pass("KO", MINUTE);
+    assertThat(take(4 * MINUTE, held)).isEmpty();
+    assertThat(take(4 * MINUTE + 1, held)).containsExactly("KO");
   }
 
   @Test

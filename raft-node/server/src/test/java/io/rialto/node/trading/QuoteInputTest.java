@@ -6,11 +6,14 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.rialto.node.ingress.TestNode;
+import io.rialto.node.machine.trading.ClusterNames;
 import io.rialto.node.ops.NodeClock;
+import io.rialto.node.plugged.DevelopmentFormat;
 import io.rialto.proto.calls.GetPortfolioRequest;
 import io.rialto.proto.calls.GetRankingRequest;
 import io.rialto.proto.calls.PlaceOrderRequest;
 import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.log.MissingQuote;
 import io.rialto.proto.quotes.QuoteFailure;
 import io.rialto.proto.quotes.QuotePurpose;
 import io.rialto.proto.quotes.QuoteRequest;
@@ -24,35 +27,38 @@ import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummaryRequest;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which prices a leader fetches. Its wall clock moves only when a test says so. */
 class QuoteInputTest {
   private final AtomicLong millis = new AtomicLong(System.currentTimeMillis());
-  private final TestNode node =
-      new TestNode(
-          "n1",
-          new ConcurrentHashMap<>(),
-          new NodeClock() {
-            @Override
-            public long millis() {
-              return millis.get();
-            }
+  private final NodeClock clock =
+      new NodeClock() {
+        @Override
+        public long millis() {
+          return millis.get();
+        }
 
-            @Override
-            public long nanos() {
-              return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis.get());
-            }
-          });
+        @Override
+        public long nanos() {
+          return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis.get());
+        }
+      };
+  private TestNode node;
   private int orders;
 
   @BeforeEach
   void open() {
+    node = new TestNode("n1", new ConcurrentHashMap<>(), clock);
     node.proxy.beforeSigning(
         quote ->
             quote.toBuilder()
@@ -184,6 +190,127 @@ class QuoteInputTest {
                 node.machine.log().stream().filter(entry -> entry.getQuotesCount() > 0).count()
                     == 2);
     assertThat(fetched(QuotePurpose.VALUATION)).containsExactly("KO");
+  }
+
+  private void passUntil(Callable<Boolean> condition) {
+    await()
+        .atMost(TestNode.PATIENCE)
+        .until(
+            () -> {
+              millis.addAndGet(250);
+              return condition.call();
+            });
+  }
+
+  private void dropAll() {
+    node.proxy.fail(
+        Status.NOT_FOUND,
+        QuoteFailure.newBuilder().setReason(RejectionDetail.UNKNOWN_SYMBOL).build());
+  }
+
+  private List<String> loggedAsMissing() {
+    return node.machine.log().stream()
+        .flatMap(entry -> entry.getMissingQuotesList().stream())
+        .map(MissingQuote::getSymbol)
+        .toList();
+  }
+
+  /** KO is valued, and PEP is fetched again and again for an order. */
+  private void refuseFetchesWithoutACommand(boolean isNextPrice) {
+    done(buy("KO", 0));
+    if (isNextPrice) {
+      fillAtNextPrice();
+    }
+    done(quote("PEP"));
+    done(buy("PEP", 1_00));
+    dropAll();
+    millis.addAndGet(65_000);
+    look(GetRankingRequest.getDefaultInstance());
+    passUntil(() -> node.proxy.requestsFor("PEP") > 3 && node.proxy.requestsFor("KO") > 1);
+  }
+
+  @Test
+  void beforeFormatEightOnlyCommandsLogAFinalAnswer() {
+    refuseFetchesWithoutACommand(true);
+    assertThat(loggedAsMissing()).isEmpty();
+    assertThat(node.proxy.requests())
+        .extracting(QuoteRequest::getUser)
+        .containsOnly("alice", "ranking");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @ExtendWith(DevelopmentFormat.class)
+  void aFinalAnswerIsLoggedOnceWithoutACommand(boolean isNextPrice) {
+    refuseFetchesWithoutACommand(isNextPrice);
+    await()
+        .atMost(TestNode.PATIENCE)
+        .untilAsserted(() -> assertThat(loggedAsMissing()).containsExactlyInAnyOrder("KO", "PEP"));
+    assertThat(quote("PEP").getCode()).isEqualTo(ResultCode.NO_VALID_QUOTE);
+  }
+
+  @Test
+  @ExtendWith(DevelopmentFormat.class)
+  void aStockIsFetchedOnlyUnderTheSpellingThatTheSourceHasPriced() {
+    node.ingress.adapter().switchToExchangeSymbols(node.ingress.sequencer()).join();
+    done(quote("BRK-B"));
+    done(quote("BRK.B"));
+    millis.addAndGet(61_000);
+    done(quote("NYSE:BRK.B"));
+    fillAtNextPrice();
+    done(buy("BRK/B", 1_00));
+    failWith(PriceProblems.KEY_REJECTED);
+    passUntil(() -> !missing("alice").isEmpty());
+    done(quote("BRK.B"));
+    assertThat(missing("alice")).extracting(MissingPrice::getSymbol).containsExactly("BRK/B");
+    assertThat(fetched(QuotePurpose.QUOTE_PURPOSE_UNSPECIFIED)).containsExactly("BRK-B", "BRK-B");
+    assertThat(fetched(QuotePurpose.SCHEDULE)).containsOnly("BRK-B");
+  }
+
+  @Test
+  @ExtendWith(DevelopmentFormat.class)
+  void anOutdatedQuoteIsNotFetchedAgainWithinItsMinute() {
+    done(quote("KO"));
+    long weekAgo = millis.addAndGet(61_000) - TimeUnit.DAYS.toMillis(7);
+    node.proxy.beforeSigning(
+        quote ->
+            quote.toBuilder()
+                .setTimeMillis(millis.get())
+                .setQuoteServerTimeMillis(weekAgo)
+                .build());
+    assertThat(List.of(quote("KO"), quote("KO")))
+        .extracting(Reply::getCode)
+        .containsOnly(ResultCode.NO_VALID_QUOTE);
+    assertThat(node.proxy.requestsFor("KO")).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @ExtendWith(DevelopmentFormat.class)
+  void aClosingIsFetchedUnderANameThatNoLookupHas(boolean isNextPrice) {
+    done(buy("KO", 0));
+    done(node.execute(TestNode.add(ClusterNames.SCHEDULE, 1)));
+    done(node.execute(TestNode.quote(ClusterNames.SCHEDULE, "PEP")));
+    done(
+        call(
+            SetRulesRequest.newBuilder()
+                .setFills(isNextPrice ? "next-price" : "latest-price")
+                .setPriceIntervalMillis(1_000)
+                .setSourceDelayMillis(1_000)
+                .setClosesMillis(millis.get() + 1_000)
+                .build()));
+    QueryRequest last =
+        QueryRequest.newBuilder()
+            .setCall(MachineCalls.of(GetRankingRequest.newBuilder().setFinal(true).build()))
+            .build();
+    passUntil(() -> node.calls().query(last).getCode() == ResultCode.OK);
+    assertThat(node.proxy.requests())
+        .filteredOn(request -> request.getUser().equals(ClusterNames.SCHEDULE))
+        .isNotEmpty()
+        .allMatch(
+            request ->
+                request.getPurpose() == QuotePurpose.SCHEDULE
+                    && request.getNextPrice() == isNextPrice);
   }
 
   @Test

@@ -63,7 +63,10 @@ final class ClusterReportText {
     report.quoteFigures().ifPresent(figures -> text.append(line(figures)));
     service(text, "quote simulator", report.quoteSimulator());
     PriceHealth prices = prices(report);
-    Stream.of(unchecked(prices), PriceProblems.halted(prices.getHaltedByMove()))
+    Stream.of(
+            unchecked(prices),
+            PriceProblems.halted(prices.getHaltedByMove()),
+            PriceProblems.valuations(prices.getValuationsWaiting()))
         .filter(sentence -> !sentence.isEmpty())
         .forEach(sentence -> text.append(sentence).append(System.lineSeparator()));
     text.append(builds(report));
@@ -266,6 +269,7 @@ final class ClusterReportText {
         .put("source", prices.getSourceName())
         .put("uncheckedSymbols", prices.getUncheckedSymbols())
         .put("uncheckedReason", prices.getUncheckedReason())
+        .put("valuationsWaiting", prices.getValuationsWaiting())
         .put("haltedByMove", prices.getHaltedByMove());
     json.set("quoteProxy", quoteProxy);
     json.set("quoteSimulator", json(report.quoteSimulator()));

@@ -24,6 +24,7 @@ record PriceView(PriceHealth health) {
         .put("uncheckedReason", health.getUncheckedReason())
         .put("uncheckedText", PriceProblems.unchecked(health.getUncheckedReason()))
         .put("uncheckedSymbols", health.getUncheckedSymbols())
+        .put("valuationsWaiting", health.getValuationsWaiting())
         .put("haltedByMove", health.getHaltedByMove());
   }
 
@@ -52,7 +53,12 @@ record PriceView(PriceHealth health) {
                     health.getUncheckedSymbols() > 0
                         ? "Some symbols with open orders get no price."
                         : "",
-                    HELP));
+                    HELP))
+        .or(
+            () ->
+                warning(
+                    PriceProblems.valuations(health.getValuationsWaiting()),
+                    "Held symbols take turns. See docs/operating/prices.md#budgets"));
   }
 
   private static Optional<Verdict> warning(String text, String help) {

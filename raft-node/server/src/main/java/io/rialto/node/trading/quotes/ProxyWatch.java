@@ -2,8 +2,10 @@ package io.rialto.node.trading.quotes;
 
 import io.grpc.stub.StreamObserver;
 import io.rialto.proto.cluster.PriceHealth;
+import io.rialto.proto.quotes.HttpSourceStatus;
 import io.rialto.proto.quotes.QuoteProxyStatus;
 import java.util.List;
+import java.util.Optional;
 
 /** What the quote proxy in use says of its source, and whether any proxy answers. Thread-safe. */
 final class ProxyWatch implements StreamObserver<QuoteProxyStatus> {
@@ -13,6 +15,7 @@ final class ProxyWatch implements StreamObserver<QuoteProxyStatus> {
   private final List<ProxyLink> proxies;
   private QuoteProxyStatus latest = QuoteProxyStatus.getDefaultInstance();
   private boolean isAsking;
+  private boolean hasAnswered;
   private long failuresInARow;
 
   ProxyWatch(List<ProxyLink> proxies) {
@@ -36,6 +39,13 @@ final class ProxyWatch implements StreamObserver<QuoteProxyStatus> {
     return !proxies.isEmpty() && failuresInARow / proxies.size() >= SILENT_ROUNDS_MIN;
   }
 
+  /** Empty until a proxy has answered, or all have failed to. */
+  synchronized Optional<HttpSourceStatus> budget() {
+    return hasAnswered || failuresInARow >= proxies.size()
+        ? Optional.of(latest.getHttpSource())
+        : Optional.empty();
+  }
+
   synchronized PriceHealth health() {
     PriceHealth.Builder health =
         PriceHealth.newBuilder().setSourceName(latest.getSourceName()).setProxySilent(isSilent());
@@ -48,6 +58,7 @@ final class ProxyWatch implements StreamObserver<QuoteProxyStatus> {
   @Override
   public synchronized void onNext(QuoteProxyStatus status) {
     latest = status;
+    hasAnswered = true;
     failuresInARow = 0;
   }
 

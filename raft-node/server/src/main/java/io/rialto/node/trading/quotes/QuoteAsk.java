@@ -3,6 +3,7 @@ package io.rialto.node.trading.quotes;
 import io.rialto.node.ops.Limits;
 import io.rialto.proto.quotes.QuotePurpose;
 import io.rialto.proto.quotes.QuoteRequest;
+import java.util.OptionalInt;
 
 /**
  * A wish for a price.
@@ -12,7 +13,7 @@ import io.rialto.proto.quotes.QuoteRequest;
  * @param number the transaction that needs it, 0 if unnumbered
  * @param logTimeMillis log time now, as the leader knows it
  * @param forTrigger whether it is for an armed trigger and no command waits for it
- * @param purpose this and the next two as in quotes.proto's QuoteRequest
+ * @param purpose this and the next three as in quotes.proto's QuoteRequest
  */
 public record QuoteAsk(
     String symbol,
@@ -22,7 +23,8 @@ public record QuoteAsk(
     boolean forTrigger,
     QuotePurpose purpose,
     boolean isNextPrice,
-    int ordersPerMinute) {
+    int ordersPerMinute,
+    OptionalInt closingPerMinute) {
 
   /** For a command or a trigger under the default rules. */
   public QuoteAsk(String symbol, String user, long number, long logTimeMillis, boolean forTrigger) {
@@ -34,7 +36,8 @@ public record QuoteAsk(
         forTrigger,
         QuotePurpose.QUOTE_PURPOSE_UNSPECIFIED,
         false,
-        0);
+        0,
+        OptionalInt.empty());
   }
 
   public boolean isScheduled() {
@@ -51,7 +54,9 @@ public record QuoteAsk(
   }
 
   QuoteRequest request(boolean givesWay) {
-    return QuoteRequest.newBuilder()
+    QuoteRequest.Builder request = QuoteRequest.newBuilder();
+    closingPerMinute.ifPresent(request::setClosingPerMinute);
+    return request
         .setSymbol(symbol)
         .setUser(user)
         .setNumber(number)

@@ -6,6 +6,7 @@ import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Transport;
 import io.rialto.node.trading.quotes.QuoteUnavailableException.Reason;
 import io.rialto.proto.cluster.PriceHealth;
+import io.rialto.proto.quotes.HttpSourceStatus;
 import io.rialto.proto.quotes.QuoteFailure;
 import io.rialto.proto.quotes.QuoteRequest;
 import io.rialto.proto.quotes.SignedQuote;
@@ -174,8 +175,12 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
   }
 
   @Override
-  public boolean hasDailyBudget() {
-    return health().getHttpSource().hasPerDay();
+  public Optional<HttpSourceStatus> budget() {
+    Optional<HttpSourceStatus> known = watch.budget();
+    if (known.isEmpty()) {
+      pollProxy();
+    }
+    return known;
   }
 
   public Figures figures() {

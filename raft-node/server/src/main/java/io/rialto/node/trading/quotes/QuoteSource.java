@@ -1,6 +1,8 @@
 package io.rialto.node.trading.quotes;
 
+import io.rialto.proto.quotes.HttpSourceStatus;
 import io.rialto.proto.quotes.SignedQuote;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Where a leader gets prices. Thread-safe; no method blocks. */
@@ -12,8 +14,8 @@ public interface QuoteSource {
   /** A command now waits for a symbol that was requested for a trigger. */
   void hurry(String symbol);
 
-  /** Whether the price source is known to have a limit per day. */
-  default boolean hasDailyBudget() {
-    return false;
+  /** The price source's limits, if it has any; empty until a proxy has been asked for them. */
+  default Optional<HttpSourceStatus> budget() {
+    return Optional.of(HttpSourceStatus.getDefaultInstance());
   }
 }

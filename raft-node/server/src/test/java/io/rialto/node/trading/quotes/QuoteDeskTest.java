@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -414,7 +415,8 @@ class QuoteDeskTest {
                     true,
                     QuotePurpose.SCHEDULE,
                     true,
-                    0)))
+                    0,
+                    OptionalInt.empty())))
         .succeedsWithin(PATIENCE);
     assertThat(proxy.requestsFor(waiting)).isEqualTo(1);
   }
