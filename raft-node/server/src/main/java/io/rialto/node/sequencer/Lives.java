@@ -157,6 +157,10 @@ public final class Lives {
     }
   }
 
+  boolean isUpgrading() {
+    return !upgrades.isEmpty();
+  }
+
   /** Whoever ordered an upgrade has to ask again: its entry is lost, or was never written. */
   void lost(RefusedException why) {
     takeUpgrades().forEach(upgraded -> upgraded.completeExceptionally(why));

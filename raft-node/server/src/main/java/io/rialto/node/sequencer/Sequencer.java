@@ -391,8 +391,14 @@ public final class Sequencer implements AutoCloseable {
     Refusal refusal = refusalNow();
     answers.sendBack(assembly.takeAll(), refusal, refusal);
     fail(takeBarriers(), refusal);
-    lives.lost(new RefusedException(refusal));
     rewind.fail(refusal);
+    if (!leading || stopping) {
+      lives.lost(new RefusedException(refusal));
+    } else if (lives.isUpgrading() && inFlight.isEmpty()) {
+      // The term goes on, and a node that could not follow the upgrade may join once it is refused.
+      lives.lost(new RefusedException(refusal));
+      lookAtLife();
+    }
   }
 
   // Entries.

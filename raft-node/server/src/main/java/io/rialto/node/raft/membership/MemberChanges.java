@@ -80,7 +80,7 @@ public final class MemberChanges {
           try {
             RaftConfiguration now = server.getDivision(group).getRaftConf();
             requireNoListener(now);
-            requireReplicasApplied(now);
+            requireMembersApplied(now);
             return upgrade.get();
           } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
@@ -89,10 +89,13 @@ public final class MemberChanges {
   }
 
   /** An admission ends at its commit, but an upgrade checks the applied configuration. */
-  private void requireReplicasApplied(RaftConfiguration now) throws IOException {
-    for (RaftPeer replica : Configuration.readReplicas(now)) {
-      if (!membership.hasReadReplica(replica.getId().toString())) {
-        throw new IOException("one change at a time: " + replica.getId() + " is being taken in");
+  private void requireMembersApplied(RaftConfiguration now) throws IOException {
+    List<RaftPeer> members = new ArrayList<>(now.getCurrentPeers());
+    members.addAll(Configuration.readReplicas(now));
+    for (RaftPeer member : members) {
+      String id = member.getId().toString();
+      if (!membership.has(id) && !membership.hasReadReplica(id)) {
+        throw new IOException("one change at a time: " + id + " is being taken in");
       }
     }
   }

@@ -172,6 +172,22 @@ class ClockSkewTest {
   }
 
   @Test
+  void anUpgradeThatIsRefusedForTheClocksDoesNotHappenLater() {
+    second.setSilent(true);
+    third.close();
+    endpoints.put("n1", "127.0.0.1:1");
+    node = new TestNode("n1", endpoints, clock, TestNode.formatSixLog());
+    await().atMost(PATIENCE).until(node.ingress.sequencer()::leading);
+    assertThatThrownBy(() -> node.ingress.sequencer().upgradeRows().join())
+        .hasMessageContaining("does not know the clocks");
+
+    second.setSilent(false);
+
+    await().atMost(PATIENCE).until(() -> added().getCode() == ResultCode.OK);
+    assertThat(node.machine.standing().rowForm()).isEqualTo(6);
+  }
+
+  @Test
   void clocksThatDriftApartDuringATermEndIt() {
     start();
     assertThat(added().getCode()).isEqualTo(ResultCode.OK);

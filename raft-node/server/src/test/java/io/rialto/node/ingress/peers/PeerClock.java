@@ -1,6 +1,7 @@
 package io.rialto.node.ingress.peers;
 
 import io.grpc.Server;
+import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.rialto.proto.cluster.ClockReading;
@@ -14,6 +15,7 @@ import java.net.InetSocketAddress;
 public final class PeerClock extends PeersGrpc.PeersImplBase implements AutoCloseable {
   private final Server server;
   private volatile long errorMillis;
+  private volatile boolean isSilent;
   private volatile ClockReading build = ClockReading.getDefaultInstance();
 
   public PeerClock() {
@@ -36,12 +38,20 @@ public final class PeerClock extends PeersGrpc.PeersImplBase implements AutoClos
     build = ClockReading.newBuilder().setNewestRowForm(format).setFormatRevision(revision).build();
   }
 
+  void setSilent(boolean silent) {
+    isSilent = silent;
+  }
+
   void wrongBy(long millis) {
     errorMillis = millis;
   }
 
   @Override
   public void readClock(ClockRequest request, StreamObserver<ClockReading> replies) {
+    if (isSilent) {
+      replies.onError(Status.UNAVAILABLE.asException());
+      return;
+    }
     replies.onNext(
         build.toBuilder().setTimeMillis(System.currentTimeMillis() + errorMillis).build());
     replies.onCompleted();

@@ -149,6 +149,28 @@ class ListenerTest {
   }
 
   @Test
+  void anUpgradeIsRefusedUntilTheLeaderHasAppliedTheNewVoter() {
+    String id = cluster.leader();
+    RaftNode leader = cluster.node(id);
+    long before = leader.machine().lastLogIndex();
+    cluster.hold(id);
+    try {
+      leader.machine().submit(cluster.addition(leader, "alice", "held"));
+      await()
+          .atMost(InProcessCluster.PATIENCE)
+          .until(() -> leader.machine().lastLogIndex() > before);
+      leader.members().letVote(newcomer).join();
+
+      assertThatThrownBy(() -> leader.members().withoutNewcomers(ListenerTest::pass).join())
+          .hasMessageContaining("n4 is being taken in");
+    } finally {
+      cluster.release(id);
+    }
+    assertServesWithTheNewcomer();
+    assertThat(leader.members().withoutNewcomers(ListenerTest::pass)).isCompleted();
+  }
+
+  @Test
   void holdsOtherChangesUpOnlyAsLongAsItAsks() throws Exception {
     askUntil(false);
     Member next = cluster.startNewcomer("n5");
