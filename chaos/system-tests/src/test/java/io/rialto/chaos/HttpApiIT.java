@@ -115,6 +115,9 @@ class HttpApiIT {
     assertThat(one.command("s", buy.replace("BUY", "SELL").replace("1}", "9}")).at("/needed"))
         .isEqualTo("9");
     one.command("l", "{'command':'DUMPLOG','user':'alice','filename':'log'}");
+    assertThat(one.get("/history?user=alice&quotes=false").body().findValuesAsText("event"))
+        .contains("userCommand")
+        .doesNotContain("quoteServer");
     assertThat(one.get("/history?user=nobody").body().get("events")).isEmpty();
     assertThat(one.get("/history?user=alice&upTo=1700000000000").status()).isEqualTo(400);
     one.command("b", buy);

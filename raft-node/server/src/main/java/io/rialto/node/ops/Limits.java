@@ -484,6 +484,9 @@ public final class Limits {
   /** Log entries in one page of a user's audit log. */
   public static final int DUMP_PAGE_ENTRIES_MAX = 10_000;
 
+  /** Entries with nothing but quotes that such a page skips, if it leaves quotes out. */
+  public static final int DUMP_SKIPPED_ENTRIES_MAX = 250_000;
+
   // Watching.
 
   /** Users that one call may name. */

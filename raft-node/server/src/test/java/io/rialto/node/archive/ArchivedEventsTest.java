@@ -13,9 +13,12 @@ import io.rialto.node.machine.chassis.Operation;
 import io.rialto.node.machine.chassis.Role;
 import io.rialto.node.machine.chassis.Segment;
 import io.rialto.node.machine.chassis.User;
+import io.rialto.node.machine.trading.Call;
 import io.rialto.node.objects.FolderStore;
+import io.rialto.node.plugged.DevelopmentFormat;
 import io.rialto.proto.calls.Event;
 import io.rialto.proto.calls.EventPage;
+import io.rialto.proto.calls.HaltSymbolRequest;
 import io.rialto.proto.calls.ListEventsRequest;
 import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.trading.MachineCall;
@@ -33,6 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The event feed over three archived deposits and one that is still in the rows. */
@@ -132,5 +136,28 @@ class ArchivedEventsTest {
     cluster.apply(new Operation.SetTier(false, 12_000L, null, null, null));
     assertThat(follow("")).containsExactly("EVENTS_HIDDEN", 2, 3);
     assertThat(follow(second)).containsExactly(2, 3);
+  }
+
+  @Test
+  @ExtendWith(DevelopmentFormat.class)
+  void theArchiveKeepsTheClustersOwnRecordsOutOfATradersHistory() throws IOException {
+    cluster.close();
+    cluster =
+        new SteppedCluster(work.resolve("eight"), 8, url -> new FolderStore(Path.of(work + url)));
+    cluster.archiveTo("/other");
+    MachineCall halt = MachineCalls.of(HaltSymbolRequest.newBuilder().setSymbol("ABC").build());
+    cluster.apply(
+        new Operation.RequestCommand("", "", new Call("alice", 0, halt.getType(), halt.getBody())));
+    cluster.archiveADeposit();
+
+    List<String> names = new ArrayList<>();
+    cluster
+        .archive("n3")
+        .history(cluster.view("n3"), () -> {})
+        .blocks("", 0, Integer.MAX_VALUE, block -> names.addAll(block.users()));
+
+    assertThat(names).containsOnlyOnce("cluster alice", "alice");
+    assertThat(cluster.dump(0)).isEqualTo(cluster.deposits);
+    assertThat(cluster.verify()).isEmpty();
   }
 }

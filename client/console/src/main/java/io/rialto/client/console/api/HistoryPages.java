@@ -32,7 +32,8 @@ record HistoryPages(
       Set.of("timestamp", "transactionNum", "quoteServerTime", "logIndex", "signedAt");
 
   CompletableFuture<JsonAnswer> page(ApiRequest request) {
-    Map<String, String> parameters = request.parameters("user", "limit", "upTo", "consistency");
+    Map<String, String> parameters =
+        request.parameters("user", "limit", "upTo", "quotes", "consistency");
     long limit = ApiRequest.number("limit", parameters.getOrDefault("limit", "50"));
     String upTo = parameters.get("upTo");
     DumpLogRequest dump =
@@ -41,6 +42,7 @@ record HistoryPages(
             .setUpToLogIndex(upTo == null ? 0 : ApiRequest.number("upTo", upTo))
             .setLatestEntries((int) Math.min(limit, ConsoleLimits.API_HISTORY_ENTRIES_MAX))
             .setWithFills(true)
+            .setWithoutQuotes(!wantsQuotes(parameters))
             .setAcceptsLimitedHistory(true)
             .build();
     // An older page never changes, so it needs no quorum.
@@ -49,6 +51,14 @@ record HistoryPages(
             ? ApiRequest.consistency(parameters)
             : Consistency.STALE;
     return CompletableFuture.supplyAsync(() -> readAt(consistency, request, dump), threads);
+  }
+
+  private static boolean wantsQuotes(Map<String, String> parameters) {
+    return switch (parameters.getOrDefault("quotes", "true")) {
+      case "true" -> true;
+      case "false" -> false;
+      default -> throw new IllegalArgumentException("quotes must be true or false");
+    };
   }
 
   /**

@@ -58,9 +58,14 @@ public final class AuditReader {
         fromIndex,
         upToIndex,
         index -> {
-          AuditBlock block = AuditBlock.open(index, reader.get(Table.AUDIT, Keys.audit(index)));
+          AuditBlock block = at(reader, index);
           return !block.users().contains(user) || visitor.test(block);
         });
+  }
+
+  /** The block of an entry that has one. */
+  public static AuditBlock at(StateReader reader, long index) {
+    return AuditBlock.open(index, reader.get(Table.AUDIT, Keys.audit(index)));
   }
 
   /**

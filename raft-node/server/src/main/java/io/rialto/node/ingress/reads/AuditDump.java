@@ -8,6 +8,7 @@ import io.rialto.node.archive.AuditHistory;
 import io.rialto.node.ingress.adapter.MachineAdapter;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.AuditBlock;
+import io.rialto.node.machine.chassis.AuditReader;
 import io.rialto.node.machine.chassis.KnownUsers;
 import io.rialto.node.machine.chassis.Tier;
 import io.rialto.node.ops.Limits;
@@ -18,6 +19,7 @@ import io.rialto.proto.trading.DumpLogChunk;
 import io.rialto.proto.trading.DumpLogRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Deque;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
@@ -27,6 +29,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class AuditDump {
   private static final long HEARTBEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+  private static final int SKIP_ENTRIES = 250;
 
   private final StateView view;
   private final Archive archive;
@@ -104,10 +107,9 @@ public final class AuditDump {
     String user = request.getUser();
     long count =
         Math.min(Integer.toUnsignedLong(request.getLatestEntries()), Limits.DUMP_PAGE_ENTRIES_MAX);
-    long page =
-        user.isEmpty() || count == 0
-            ? 0
-            : history.pageStart(user, fromIndex, upToIndex, (int) count);
+    boolean isPage = !user.isEmpty() && count > 0;
+    long end = isPage && request.getWithoutQuotes() ? endBeforeQuotes(fromIndex) : upToIndex;
+    long page = isPage ? history.pageStart(user, fromIndex, end, (int) count) : 0;
     out.onNext(
         DumpLogChunk.newBuilder()
             .setUpToLogIndex(upToIndex)
@@ -115,7 +117,7 @@ public final class AuditDump {
             .setLimitedBeforeLogIndex(limitedBefore)
             .build());
     text.append(AuditXml.HEAD);
-    history.blocks(user, Math.max(fromIndex, page), upToIndex, this::write);
+    history.blocks(user, Math.max(fromIndex, page), end, this::write);
     text.append(AuditXml.FOOT);
     if (!stopped) {
       stopped = !send();
@@ -125,6 +127,39 @@ public final class AuditDump {
     } else {
       out.onCompleted();
     }
+  }
+
+  /**
+   * The user's latest entry that shows something, or the oldest that was examined. Before storage
+   * format 8, every quote for an open order is an entry of a trader's, and no index tells it from
+   * the others. The archive is not searched.
+   */
+  private long endBeforeQuotes(long fromIndex) {
+    long first = Math.max(fromIndex, history.firstLocalIndex());
+    long end = upToIndex + 1;
+    for (int skipped = 0;
+        skipped < Limits.DUMP_SKIPPED_ENTRIES_MAX && end > first;
+        skipped += SKIP_ENTRIES) {
+      Deque<Long> entries =
+          AuditReader.latestEntriesOf(view, request.getUser(), first, end - 1, SKIP_ENTRIES);
+      if (entries.isEmpty()) {
+        break;
+      }
+      while (!entries.isEmpty()) {
+        end = entries.removeLast();
+        if (showsSomething(end)) {
+          return end;
+        }
+      }
+      heartbeat();
+    }
+    return Math.min(end, upToIndex);
+  }
+
+  private boolean showsSomething(long index) {
+    StringBuilder shown = new StringBuilder();
+    adapter.dump(AuditReader.at(view, index), request, new AuditXml(shown));
+    return !shown.isEmpty();
   }
 
   /** Clients give up on a silent node. */

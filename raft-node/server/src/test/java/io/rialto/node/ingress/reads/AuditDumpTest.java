@@ -12,8 +12,15 @@ import io.grpc.StatusRuntimeException;
 import io.rialto.client.sdk.Commands;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.ingress.TestStream;
+import io.rialto.node.machine.chassis.AuditReader;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.Table;
 import io.rialto.node.machine.trading.AuditEvent;
+import io.rialto.node.machine.trading.ClusterNames;
+import io.rialto.node.plugged.DevelopmentFormat;
+import io.rialto.node.raft.StateView;
 import io.rialto.node.trading.TradingXml;
+import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.DumpLogChunk;
@@ -33,6 +40,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The audit log as XML. */
 @Tag("full")
@@ -242,6 +250,87 @@ class AuditDumpTest {
 
     assertThat(sizes).containsExactly(90, 90, 20);
     assertThat(lines).isEqualTo(events(dump("bob", 0)));
+  }
+
+  /** Replaces the node by one with a deposit of alice's, and then 12,000 entries of quotes. */
+  private void depositBeforeQuotesFor(String asker) {
+    node.execute(add("alice", 7_00));
+    List<LogEntry> log = new ArrayList<>(node.machine.log());
+    LogEntry last = log.get(log.size() - 1);
+    for (int i = 1; i <= 12_000; i++) {
+      long millis = last.getStampMillis() + i;
+      LogEntry.Builder entry =
+          last.toBuilder().clearOperations().clearLife().clearRowForm().setStampMillis(millis);
+      entry
+          .addQuotesBuilder()
+          .setSymbol("ABC")
+          .setPriceCents(10_00)
+          .setUser(asker)
+          .setTimeMillis(millis)
+          .setProxyName("proxy1")
+          .setCryptokey("key");
+      log.add(entry.build());
+    }
+    node.close();
+    node = new TestNode(node.machine.blueprint(), log);
+  }
+
+  @Test
+  void aPageWithoutQuotesSkipsALongRunOfThem() {
+    depositBeforeQuotesFor("alice");
+    DumpLogRequest.Builder request =
+        DumpLogRequest.newBuilder().setUser("alice").setLatestEntries(2);
+    assertThat(elements(text(chunks(request.build()))))
+        .containsExactly("quoteServer", "quoteServer");
+    node.execute(add("alice", 8_00));
+
+    List<DumpLogChunk> newer = chunks(request.setWithoutQuotes(true).build());
+    List<DumpLogChunk> older = chunks(request.setUpToLogIndex(start(newer) - 1).build());
+
+    assertThat(text(newer)).contains(">8.00<").doesNotContain(">7.00<");
+    assertThat(text(older)).contains(">7.00<").doesNotContain(">8.00<", "quoteServer");
+    assertThat(start(older)).isZero();
+    List<DumpLogChunk> between = chunks(request.setFromLogIndex(1_000).build());
+    assertThat(events(text(between))).isEmpty();
+    assertThat(start(between)).isZero();
+  }
+
+  private static long start(List<DumpLogChunk> page) {
+    return page.stream().mapToLong(DumpLogChunk::getFromLogIndex).sum();
+  }
+
+  @Test
+  @ExtendWith(DevelopmentFormat.class)
+  void inFormatEightTheClustersQuotesCostATradersHistoryNothing() throws Exception {
+    depositBeforeQuotesFor(ClusterNames.SCHEDULE);
+    List<byte[]> read = new ArrayList<>();
+    try (StateView view = node.machine.view()) {
+      StateReader counting =
+          new StateReader() {
+            @Override
+            public byte[] get(Table table, byte[] key) {
+              read.add(key);
+              return view.get(table, key);
+            }
+
+            @Override
+            public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
+              view.scan(table, from, to, (key, row) -> read.add(key) && visitor.visit(key, row));
+            }
+          };
+      assertThat(AuditReader.latestEntriesOf(counting, "alice", 0, Long.MAX_VALUE, 50)).hasSize(1);
+    }
+    assertThat(read).as("little but the open stretch, at each look back").hasSizeLessThan(1_000);
+
+    assertThat(
+            elements(
+                text(
+                    chunks(
+                        DumpLogRequest.newBuilder().setUser("alice").setLatestEntries(1).build()))))
+        .containsExactly("userCommand", "accountTransaction");
+    assertThat(events(dump(ClusterNames.SCHEDULE, 0))).isEmpty();
+    assertThat(dump("", 100)).contains("<username>cluster @schedule</username>");
+    validate(dump("", 100));
   }
 
   private static String text(List<DumpLogChunk> chunks) {
