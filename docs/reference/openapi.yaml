@@ -479,6 +479,10 @@ paths:
           in: query
           description: The previous page's `next`. An index beyond the end of the log gives 400.
           schema: {type: integer, format: int64, minimum: 1}
+        - name: quotes
+          in: query
+          description: With `false`, quotes are left out, and the page skips back to the latest entry that has another event.
+          schema: {type: boolean, default: true}
         - $ref: "#/components/parameters/Consistency"
       responses:
         "200":
@@ -627,6 +631,7 @@ components:
             token: {type: string}
             expiresAt: {$ref: "#/components/schemas/Count"}
             role: {type: string}
+            user: {type: string, description: "The exact name, which other requests need: a login ignores case."}
     Command:
       type: object
       additionalProperties: false

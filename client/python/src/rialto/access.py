@@ -33,6 +33,8 @@ class LogIn:
     token: str = field(repr=False)
     end_millis: int
     """The last millisecond of log time at which the token counts."""
+    user: str = ""
+    """The exact name, which commands need: a login ignores case."""
 
 
 @dataclass(frozen=True)
@@ -64,7 +66,7 @@ class Access:
         """For 12 hours, or for 30 days if it is to remember."""
         request = access.LogInRequest(user=user, password=password, remember=remember)
         reply = self._call(self._anybody, LOG_IN, request)
-        return LogIn(reply.token, reply.end_millis)
+        return LogIn(reply.token, reply.end_millis, reply.user or user)
 
     def log_out(self) -> None:
         """Ends the log-in that this client shows."""

@@ -40,7 +40,8 @@ class ClosedClusterIT {
     cli.ok("users", "add", "alice", "--role", "trader", "--as", "root");
     String next = cli.ok("users", "password", "alice", "--as", "root").strip();
     String code = next.substring(next.lastIndexOf(' ') + 1);
-    cli.ok("login", "alice", "--code", code, "--password-file", password);
+    assertThat(cli.ok("login", "ALICE", "--code", code, "--password-file", password))
+        .contains("alice is logged in");
 
     cli.ok("add", "alice", "100", "--as", "alice");
     LinkedCheckout.Ended foreign = cli.run("summary", "bob", "--as", "alice");

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The log-ins that somebody has for a cluster: tokens by user, in a file below the home directory
@@ -77,12 +78,23 @@ public final class LogInFile {
       return given;
     }
     ObjectNode kept = read();
-    String whose = user == null ? kept.path(LATEST).asText() : user;
+    String whose = user == null ? kept.path(LATEST).asText() : storedName(kept, user);
     String token = kept.path(TOKENS).path(whose).asText();
     if (token.isEmpty() && user != null) {
       throw new IOException(user + " has not logged in: ./rialto login " + user);
     }
     return token;
+  }
+
+  /** Logins ignore case, and are stored under the user's exact name. */
+  private static String storedName(ObjectNode kept, String typed) {
+    return kept.path(TOKENS).has(typed)
+        ? typed
+        : kept.path(TOKENS).properties().stream()
+            .map(Map.Entry::getKey)
+            .filter(typed::equalsIgnoreCase)
+            .findFirst()
+            .orElse(typed);
   }
 
   /** Keeps the token of a user, who is the latest now. */
@@ -94,8 +106,9 @@ public final class LogInFile {
 
   void remove(String user) throws IOException {
     ObjectNode kept = read();
-    kept.withObject("/" + TOKENS).remove(user);
-    if (kept.path(LATEST).asText().equals(user)) {
+    String name = storedName(kept, user);
+    kept.withObject("/" + TOKENS).remove(name);
+    if (kept.path(LATEST).asText().equals(name)) {
       kept.remove(LATEST);
     }
     write(kept);

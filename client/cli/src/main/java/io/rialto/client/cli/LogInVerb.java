@@ -96,14 +96,15 @@ final class LogInVerb extends AccessCall implements Callable<Integer> {
   }
 
   private int keep(Console console, LogInReply reply) throws IOException {
+    String user = reply.getUser().isEmpty() ? name : reply.getUser();
     if (reply.getCode() == ResultCode.OK) {
-      logIns().put(name, reply.getToken());
+      logIns().put(user, reply.getToken());
     }
     return tell(
         console,
         reply.getCode(),
         reply.getMessage(),
-        name
+        user
             + " is logged in as "
             + reply.getRole().name().toLowerCase(Locale.ROOT)
             + " until "

@@ -2,6 +2,7 @@ package io.rialto.node.access;
 
 import io.rialto.node.ops.Limits;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -45,7 +46,7 @@ public final class LoginThrottle {
   /** One more wrong try; the milliseconds after which it is to be answered. */
   public synchronized long wrong(String account, String address) {
     long now = System.nanoTime();
-    long byAccount = delayMillis(count("account " + account, now) - FREE_BY_ACCOUNT);
+    long byAccount = delayMillis(count(key(account), now) - FREE_BY_ACCOUNT);
     long byAddress = delayMillis(count("address " + address, now) - FREE_BY_ADDRESS);
     tries.put(
         pair(account, address), new Tries(0, now, now + TimeUnit.MILLISECONDS.toNanos(byAccount)));
@@ -53,7 +54,12 @@ public final class LoginThrottle {
   }
 
   private static String pair(String account, String address) {
-    return account + " " + address;
+    return key(account) + " " + address;
+  }
+
+  /** Logins ignore case. */
+  private static String key(String account) {
+    return "account " + account.toLowerCase(Locale.ROOT);
   }
 
   private int count(String who, long now) {
@@ -73,6 +79,6 @@ public final class LoginThrottle {
 
   /** The account's owner is there. */
   public synchronized void right(String account) {
-    tries.remove("account " + account);
+    tries.remove(key(account));
   }
 }

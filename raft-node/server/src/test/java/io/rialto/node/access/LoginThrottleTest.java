@@ -28,4 +28,14 @@ class LoginThrottleTest {
         .isGreaterThan(Limits.WRONG_ANSWER_MILLIS_MAX);
     assertThat(throttle.waitMillis("alice", "home")).isZero();
   }
+
+  @Test
+  void everySpellingOfANameIsOneAccount() {
+    for (int guess = 0; guess < 20; guess++) {
+      throttle.wrong("ALICE", "guesser");
+    }
+    assertThat(throttle.waitMillis("aLice", "guesser")).isPositive();
+    throttle.right("Alice");
+    assertThat(throttle.wrong("ALICE", "home")).isZero();
+  }
 }

@@ -2,6 +2,7 @@ package io.rialto.client.console.access;
 
 import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.console.ops.LruMap;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -47,7 +48,9 @@ final class LoginThrottle {
   }
 
   private static String pair(String address, String user) {
-    return address + " " + user.substring(0, Math.min(user.length(), NAME_CHARS_MAX));
+    return address
+        + " "
+        + user.substring(0, Math.min(user.length(), NAME_CHARS_MAX)).toLowerCase(Locale.ROOT);
   }
 
   /** Each is kept as the time at which it is full again. */

@@ -19,6 +19,7 @@ class LoginThrottleTest {
   @Test
   void afterABurstOneGuessAMinuteReachesAnAccount() {
     assertThat(guessesAtAlice(0)).isEqualTo(ConsoleLimits.ACCOUNT_FAILURES_MAX);
+    assertThat(throttle.tryAcquire("a", "ALICE", 0)).isFalse();
     assertThat(throttle.tryAcquire("a", "bob", 0)).as("a colleague behind one NAT").isTrue();
     assertThat(guessesAtAlice(ConsoleLimits.ACCOUNT_FAILURE_MILLIS)).isEqualTo(1);
   }

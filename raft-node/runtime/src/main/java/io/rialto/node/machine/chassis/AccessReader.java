@@ -26,7 +26,7 @@ public final class AccessReader {
   }
 
   /** The user whose name differs in case at most; null if there is none. */
-  static User userLike(StateReader reader, String id) {
+  public static User userLike(StateReader reader, String id) {
     byte[] row = reader.get(Table.USERS, User.key(id));
     return row == null ? null : User.decode(row);
   }

@@ -160,6 +160,7 @@ public final class AccessService extends AccessGrpc.AccessImplBase {
           .setToken(
               new Token(life, result.reply().index(), ByteString.copyFrom(secret), user.id())
                   .text())
+          .setUser(user.id())
           .setRole(Role.forNumber(user.role().number()))
           .setEndMillis(result.reply().logTimeMillis() + lifeMillis);
     }
@@ -187,6 +188,7 @@ public final class AccessService extends AccessGrpc.AccessImplBase {
         request.getPassword(),
         out,
         hashed -> {
+          ReservedNames.requireFree(machine, request.getUser());
           SignUp order = SignUp.newBuilder().setUser(request.getUser()).setPassword(hashed).build();
           orders.submit(caller, operation -> operation.setSignUp(order), out);
         });

@@ -65,7 +65,7 @@ public final class CredentialVerifier {
 
   private User userOfCode(String name, String code) {
     try (StateView view = machine.briefView()) {
-      User user = AccessReader.user(view, name);
+      User user = AccessReader.userLike(view, name);
       boolean isRight =
           user != null
               && !user.isDisabled()
@@ -78,7 +78,7 @@ public final class CredentialVerifier {
   /**
    * The same for a client's certificate.
    *
-   * @param name that it holds; empty if none was shown
+   * @param name that it holds, which must be exact; empty if none was shown
    */
   CompletableFuture<User> byCertificate(String name) {
     if (name.isEmpty()) {
@@ -87,7 +87,7 @@ public final class CredentialVerifier {
     return whenCurrent(
         () -> {
           User user = user(name);
-          return user == null || user.isDisabled()
+          return user == null || !user.id().equals(name) || user.isDisabled()
               ? refused(Refusal.noCertificate())
               : CompletableFuture.completedFuture(user);
         });
@@ -99,9 +99,10 @@ public final class CredentialVerifier {
         .thenComposeAsync(current -> look.get(), Context.current().fixedContextExecutor(threads));
   }
 
+  /** No two users' names differ only in case, so an exact name always finds its own user. */
   private User user(String name) {
     try (StateView view = machine.briefView()) {
-      return AccessReader.user(view, name);
+      return AccessReader.userLike(view, name);
     }
   }
 
@@ -133,7 +134,8 @@ public final class CredentialVerifier {
   }
 
   private CompletableFuture<User> wrong(String name, String address) {
-    notes.refused(user(name) == null ? "" : name);
+    User user = user(name);
+    notes.refused(user == null ? "" : user.id());
     long delayMillis = wrongTries.wrong(name, address);
     return CompletableFuture.runAsync(
             () -> {}, CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS))

@@ -183,18 +183,20 @@ public final class InvitationService extends InvitationsGrpc.InvitationsImplBase
         passwords.hash(request.getPassword()),
         out,
         KIND,
-        hashed ->
-            operations.submit(
-                caller,
-                operation ->
-                    operation
-                        .getSignUpBuilder()
-                        .setInvitation(secret)
-                        .setUser(request.getUser())
-                        .setPassword(hashed),
-                out,
-                KIND,
-                this::reply));
+        hashed -> {
+          ReservedNames.requireFree(machine, request.getUser());
+          operations.submit(
+              caller,
+              operation ->
+                  operation
+                      .getSignUpBuilder()
+                      .setInvitation(secret)
+                      .setUser(request.getUser())
+                      .setPassword(hashed),
+              out,
+              KIND,
+              this::reply);
+        });
   }
 
   /** Linearizable, or a deposed leader would take a new invitation for unknown. */

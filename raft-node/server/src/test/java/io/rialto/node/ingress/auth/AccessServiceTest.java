@@ -455,4 +455,22 @@ class AccessServiceTest {
     assertThatThrownBy(() -> own.forEachRemaining(reply -> {}))
         .hasMessageContaining("NOT_LOGGED_IN: that login or API key has ended");
   }
+
+  @Test
+  void aLoginIgnoresCaseAndTellsTheExactName() {
+    user("Maria", Role.TRADER);
+
+    LogInReply reply = logIn("mARIA", PASSWORD);
+
+    assertThat(reply.getUser()).isEqualTo("Maria");
+    assertThat(addAs(reply.getToken(), "Maria")).isEqualTo(ResultCode.OK);
+    assertThat(addAs(reply.getToken(), "mARIA")).isEqualTo(ResultCode.PERMISSION_DENIED);
+    assertThat(logIn("rnaria", PASSWORD).getCode()).isEqualTo(ResultCode.WRONG_PASSWORD);
+    assertThat(
+            access(root)
+                .putUser(PutUserRequest.newBuilder().setUser("maria").setIsNew(true).build())
+                .getCode())
+        .as("no second user can compete for the login")
+        .isEqualTo(ResultCode.USER_EXISTS);
+  }
 }

@@ -6,9 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.Futures;
 import io.grpc.Channel;
+import io.rialto.client.sdk.Commands;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.machine.trading.TestCallRules;
 import io.rialto.node.ops.NodeClock;
+import io.rialto.node.plugged.DevelopmentFormat;
 import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.access.AcceptInvitationRequest;
 import io.rialto.proto.access.CreateInvitationRequest;
@@ -16,6 +18,10 @@ import io.rialto.proto.access.InvitationReply;
 import io.rialto.proto.access.InvitationsGrpc;
 import io.rialto.proto.access.ListInvitationsRequest;
 import io.rialto.proto.access.RevokeInvitationRequest;
+import io.rialto.proto.access.Role;
+import io.rialto.proto.access.SetAccessRequest;
+import io.rialto.proto.access.SignUpRequest;
+import io.rialto.proto.calls.HaltSymbolRequest;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.trading.ResultCode;
 import java.util.List;
@@ -23,6 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 class InvitationsTest {
   private static final long DAY_MILLIS = TimeUnit.DAYS.toMillis(1);
@@ -129,6 +136,46 @@ class InvitationsTest {
         new TestNode("n1", new ConcurrentHashMap<>(), NodeClock.SYSTEM, log, 4711)) {
       await().atMost(PATIENCE).until(() -> restored.machine.standing().clusterLife() == 4711);
       assertThat(accept(restored, secret, "alice").getReason()).isEqualTo("INVITATION_REVOKED");
+    }
+  }
+
+  @Test
+  void nobodyChoosesANameUnderWhichTheClusterAuditsButAUserWhoHasOneKeepsIt() {
+    try (TestNode node = new TestNode()) {
+      Callers callers = new Callers(node.channel);
+      String secret = create(callers.root, 5, DAY_MILLIS).getSecret();
+      Callers.access(callers.root)
+          .setAccess(SetAccessRequest.newBuilder().setIsClosed(true).setAllowsSignUp(true).build());
+
+      for (String name : List.of("admin", "ranking")) {
+        assertThat(accept(node, secret, name).getMessage()).contains("is reserved");
+        assertThat(
+                Callers.access(node.channel)
+                    .signUp(
+                        SignUpRequest.newBuilder()
+                            .setUser(name)
+                            .setPassword("a long password")
+                            .build())
+                    .getMessage())
+            .contains("is reserved");
+      }
+      assertThat(node.machine.log().toString()).doesNotContain("ranking");
+
+      assertThat(Callers.openSession(callers.user("ranking", Role.TRADER))).isPositive();
+      assertThat(accept(node, secret, "ranking").getCode()).isEqualTo(ResultCode.USER_EXISTS);
+    }
+  }
+
+  @Test
+  @ExtendWith(DevelopmentFormat.class)
+  void inFormatEightSuchANameIsFreeUnlessTheAuditLogHasIt() {
+    try (TestNode node = new TestNode()) {
+      node.execute(TestNode.quote("ranking", "ABC"));
+      node.execute(Commands.call("admin", HaltSymbolRequest.newBuilder().setSymbol("ABC").build()));
+      String secret = create(node.channel, 5, DAY_MILLIS).getSecret();
+
+      assertThat(accept(node, secret, "ranking").getMessage()).contains("is reserved");
+      assertThat(accept(node, secret, "admin").getCode()).isEqualTo(ResultCode.OK);
     }
   }
 }

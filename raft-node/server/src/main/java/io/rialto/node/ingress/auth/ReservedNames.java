@@ -1,0 +1,35 @@
+package io.rialto.node.ingress.auth;
+
+import io.rialto.node.ingress.reads.Reads;
+import io.rialto.node.machine.chassis.AccessReader;
+import io.rialto.node.machine.chassis.Feature;
+import io.rialto.node.machine.chassis.KnownUsers;
+import io.rialto.node.machine.chassis.MachineMark;
+import io.rialto.node.raft.ReplicatedMachine;
+import io.rialto.node.raft.StateView;
+import io.rialto.node.sequencer.Refusal;
+import java.util.Set;
+
+/**
+ * The names under which a trading cluster audits its own work before storage format 8. Whoever
+ * signed up under one would find those records in their history.
+ */
+final class ReservedNames {
+  private static final Set<String> NAMES = Set.of("admin", "ranking");
+
+  private ReservedNames() {}
+
+  /** Throws a refusal if such records exist or can arise. A taken name is left to the log. */
+  static void requireFree(ReplicatedMachine machine, String name) {
+    if (!NAMES.contains(name) || !machine.blueprint().mark().equals(MachineMark.BUILT_IN)) {
+      return;
+    }
+    try (StateView view = machine.view()) {
+      if (AccessReader.user(view, name) == null
+          && (!Feature.CLUSTER_NAMES.isIn(view)
+              || KnownUsers.has(view, name, view.applied().index()))) {
+        Reads.require(Refusal.invalid("the name " + name + " is reserved; choose another"));
+      }
+    }
+  }
+}
