@@ -100,6 +100,10 @@ class BrowserContestIT {
     page.setViewportSize(width, 768);
     page.setDefaultTimeout(PATIENCE_MILLIS);
     page.onPageError(complaints::add);
+    if (width == 360) {
+      // As is reported for iPhones with a self-signed certificate.
+      page.addInitScript("WebSocket = class extends EventTarget { close() {} }");
+    }
     page.navigate(invitation);
     page.fill("form[name=join] [name=user]", user);
     page.fill("form[name=join] [name=password]", "a long enough one");

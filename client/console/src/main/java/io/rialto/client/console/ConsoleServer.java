@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.rialto.client.cli.MachineVerbs;
 import io.rialto.client.console.access.AccessCalls;
 import io.rialto.client.console.access.InvitationCalls;
+import io.rialto.client.console.access.KnownBrowsers;
 import io.rialto.client.console.access.UserCalls;
 import io.rialto.client.console.access.Visitors;
 import io.rialto.client.console.api.Api;
@@ -19,6 +20,7 @@ import io.rialto.client.console.ops.Refusals;
 import io.rialto.client.console.policy.PolicyFilter;
 import io.rialto.client.console.policy.ThreadChoice;
 import io.rialto.client.console.trade.AccountFeed;
+import io.rialto.client.console.trade.AccountPoll;
 import io.rialto.client.console.trade.AuditLogFile;
 import io.rialto.client.console.trade.RankingCsvCall;
 import io.rialto.client.console.trade.TradeCalls;
@@ -118,9 +120,15 @@ public final class ConsoleServer implements AutoCloseable {
       Optional<Contract> machine)
       throws IOException {
     this.options = options;
+    MachineKeys keys = MachineKeys.of(options.machineKeys());
     nodes = RialtoClient.connect(cluster);
     visitors = new Visitors(cluster, reads);
-    access = new AccessCalls(visitors, options.authenticationMarker(cluster.endpoints()), refusals);
+    access =
+        new AccessCalls(
+            visitors,
+            options.authenticationMarker(cluster.endpoints()),
+            refusals,
+            knownBrowsers(keys));
     api = new Api(cluster, reads, access, machine);
     playground = new Playground(visitors, options.helper(), this::tell);
     MachineDesk machines = new MachineDesk();
@@ -135,7 +143,7 @@ public final class ConsoleServer implements AutoCloseable {
     reports =
         new MachineReports(
             machines,
-            MachineKeys.of(options.machineKeys()),
+            keys,
             new AgentScript(
                 () ->
                     options.proxy().isUsed()
@@ -166,6 +174,12 @@ public final class ConsoleServer implements AutoCloseable {
     gracefulStop = new GracefulStop(context);
     server.setHandler(new ThreadChoice(new OriginGuard(options, refusals, gracefulStop)));
     start();
+  }
+
+  /** The consoles of several clusters on one host share the secret. */
+  private KnownBrowsers knownBrowsers(MachineKeys keys) {
+    return new KnownBrowsers(
+        text -> keys.signature("device", broadcast.latest().clusterId() + " " + text));
   }
 
   private ConnectionFactory[] protocols() throws IOException {
@@ -214,9 +228,26 @@ public final class ConsoleServer implements AutoCloseable {
     calls.putAll(playground.all());
     calls.put("method", api.pageCall());
     calls.put("ranking-csv", new RankingCsvCall(visitors));
+    calls.put("live", this::live);
+    calls.put("account", new AccountPoll(visitors));
     calls.put("history", this::history);
     calls.put("invite", this::invite);
     return calls;
+  }
+
+  /**
+   * What {@code /live} sends, for a page without a WebSocket. It must answer while no node does.
+   */
+  private CompletableFuture<Answer> live(Question question) {
+    CompletableFuture<Boolean> rights =
+        viewers.hasMachines()
+            ? maySeeMachines(question.token())
+            : CompletableFuture.completedFuture(false);
+    return rights
+        .completeOnTimeout(false, ConsoleLimits.BEAT_MILLIS, TimeUnit.MILLISECONDS)
+        .thenApply(
+            seesMachines ->
+                Answer.of(viewers.poll(question.body().path("after").asLong(), seesMachines)));
   }
 
   /** A figure's last hour, or its last day. */

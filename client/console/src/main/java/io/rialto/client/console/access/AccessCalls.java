@@ -49,6 +49,7 @@ public final class AccessCalls {
   private final Visitors visitors;
   private final AccessMode mode;
   private final Refusals refusals;
+  private final KnownBrowsers browsers;
   private final LoginThrottle throttle = new LoginThrottle();
   private final RoleCache roles = new RoleCache();
 
@@ -58,7 +59,8 @@ public final class AccessCalls {
   /**
    * @param marker a file that exists while authentication is known to be enabled
    */
-  public AccessCalls(Visitors visitors, Path marker, Refusals refusals) {
+  public AccessCalls(Visitors visitors, Path marker, Refusals refusals, KnownBrowsers browsers) {
+    this.browsers = browsers;
     this.refusals = refusals;
     this.visitors = visitors;
     this.mode = new AccessMode(visitors, marker);
@@ -181,7 +183,7 @@ public final class AccessCalls {
     return JsonNodeFactory.instance.objectNode().put("name", code.name()).put("message", message);
   }
 
-  private static Answer logIn(AccessClient access, Question question, String password) {
+  private Answer logIn(AccessClient access, Question question, String password) {
     boolean remember = question.flag("remember");
     LogInReply reply =
         access.call(
@@ -195,16 +197,30 @@ public final class AccessCalls {
     if (reply.getCode() != ResultCode.OK) {
       return Answer.of(json);
     }
+    json.put("device", browsers.issue(question.text("user"), System.currentTimeMillis()));
     long seconds = (reply.getEndMillis() - System.currentTimeMillis()) / MILLIS_PER_SECOND;
     return new Answer(json, reply.getToken(), remember ? Math.max(1, seconds) : -1);
+  }
+
+  /**
+   * Whom an attempt is charged to. While its address is held back, the browsers that have logged in
+   * to the account count as one further address, so more tokens buy no more guesses.
+   */
+  private String origin(Question question, long nowMillis) {
+    String user = question.text("user");
+    return throttle.waitMillis(question.address(), user, nowMillis) > 0
+            && browsers.isValid(question.text("device"), user, System.currentTimeMillis())
+        ? "browsers of " + user.toLowerCase(Locale.ROOT)
+        : question.address();
   }
 
   private CompletableFuture<Answer> throttled(Question question, Visitors.Errand<Answer> attempt) {
     String user = question.text("user");
     long nowMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-    if (!throttle.tryAcquire(question.address(), user, nowMillis)) {
+    String origin = origin(question, nowMillis);
+    if (!throttle.tryAcquire(origin, user, nowMillis)) {
       refusals.add(Refusals.Reason.LOGIN_THROTTLE);
-      long waitMillis = throttle.waitMillis(question.address(), user, nowMillis);
+      long waitMillis = throttle.waitMillis(origin, user, nowMillis);
       long seconds = (waitMillis + MILLIS_PER_SECOND - 1) / MILLIS_PER_SECOND;
       return CompletableFuture.completedFuture(
           Answer.of(
@@ -219,7 +235,7 @@ public final class AccessCalls {
         .thenApply(
             answer -> {
               if (NO_GUESS.contains(answer.body().path("name").asText())) {
-                throttle.refund(question.address(), user);
+                throttle.refund(origin, user);
               }
               return answer;
             });
@@ -239,6 +255,7 @@ public final class AccessCalls {
           ObjectNode json = outcome(reply.getCode(), reply.getMessage());
           if (reply.getCode() == ResultCode.OK) {
             json.put("token", reply.getToken())
+                .put("user", reply.getUser().isEmpty() ? question.text("user") : reply.getUser())
                 .put("expiresAt", reply.getEndMillis())
                 .put("role", lower(reply.getRole()));
           } else {
@@ -288,7 +305,7 @@ public final class AccessCalls {
   }
 
   /** An earlier attempt whose reply was lost may have taken the name, and the last seat too. */
-  private static Answer join(AccessClient access, Question question) {
+  private Answer join(AccessClient access, Question question) {
     String password = question.text("password");
     InvitationReply reply =
         access.acceptInvitation(question.text("secret"), question.text("user"), password);

@@ -76,11 +76,16 @@ public final class MachineKeys {
   }
 
   private String signed(String purpose, String text) {
+    return text + "." + signature(purpose, text);
+  }
+
+  /** Of an ASCII text. It is worthless for any other purpose, which is one word. */
+  public String signature(String purpose, String text) {
     try {
       Mac mac = Mac.getInstance(SIGNATURE);
       mac.init(secret);
       byte[] signature = mac.doFinal((purpose + " " + text).getBytes(StandardCharsets.US_ASCII));
-      return text + "." + TEXT.encodeToString(signature);
+      return TEXT.encodeToString(signature);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("this JDK has no " + SIGNATURE, e);
     }

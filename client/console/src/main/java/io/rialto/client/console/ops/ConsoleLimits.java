@@ -104,6 +104,9 @@ public final class ConsoleLimits {
   /** After those, one attempt is allowed this often. */
   public static final int ADDRESS_FAILURE_MILLIS = 2_000;
 
+  /** For so long after a login, its browser has attempts that others at its address lack. */
+  public static final int DEVICE_TOKEN_DAYS = 180;
+
   /** The most of the audit log that one call returns; a download has no limit. */
   public static final int EVENT_BYTES_MAX = 262_144;
 

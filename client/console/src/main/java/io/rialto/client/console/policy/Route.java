@@ -24,6 +24,7 @@ public enum Route {
       128,
       768),
   LIVE("/live", Caller.ANYBODY, 0, VIEWERS_MAX, 32, 100),
+  LIVE_POLL("/call/live", Caller.ANYBODY, CALL_BYTES_MAX, VIEWERS_MAX, 32, 100),
   WHO("/call/who", Caller.ANYBODY, CALL_BYTES_MAX, 256, 16, 48),
   HISTORY("/call/history", Caller.ANYBODY, CALL_BYTES_MAX, 64, 8, 16),
   LOG_IN(
@@ -77,6 +78,7 @@ public enum Route {
   /** A stream that begins before its token's user is cached counts by its address to its end. */
   API_EVENTS("/api/v1/events", Caller.NODE_DECIDES, 0, 1_536, 1_024, 1_280),
   ACCOUNT("/account", Caller.NODE_DECIDES, 0, WATCHES_MAX, 32, 100),
+  ACCOUNT_POLL("/call/account", Caller.NODE_DECIDES, CALL_BYTES_MAX, WATCHES_MAX, 32, 100),
   EVENT("/call/event", Caller.LOGIN, CALL_BYTES_MAX, 32, 2, 8),
   PRICES("/call/prices", Caller.LOGIN, CALL_BYTES_MAX, 32, 4, 8),
   /** Fewer than the threads that it shares with {@link #EVENT}. */

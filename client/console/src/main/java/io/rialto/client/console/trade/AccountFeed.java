@@ -67,7 +67,7 @@ public final class AccountFeed implements Session.Listener.AutoDemanding {
     }
   }
 
-  private static ObjectNode json(WatchReply reply) {
+  static ObjectNode json(WatchReply reply) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("logIndex", reply.getLogIndex());
     json.put("logTime", reply.getLogTimeMillis());

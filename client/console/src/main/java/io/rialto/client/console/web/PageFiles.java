@@ -67,6 +67,11 @@ public final class PageFiles {
           "ticket.js",
           "trade.js",
           "users.js",
+          "closing.js",
+          "contest.js",
+          "stocks.js",
+          "value-chart.js",
+          "warnings.js",
           "watchlist.js");
 
   private record PageFile(String type, ByteBuffer content, ByteBuffer packed) {}

@@ -1,6 +1,9 @@
 package io.rialto.client.console.web;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import io.rialto.client.console.ops.ConsoleLimits;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -75,14 +78,40 @@ public final class Viewers {
     private void send(Collection<String> frames) {
       if (isSending.compareAndSet(false, true)) {
         session.sendText(
-            "{\"frames\":["
-                + String.join(",", frames)
-                + "]"
-                + (seesMachines ? newsWithMachines : news)
-                + "}",
+            message(frames, seesMachines),
             Callback.from(() -> isSending.set(false), failure -> leave(this)));
       }
     }
+  }
+
+  private String message(Collection<String> frames, boolean seesMachines) {
+    return "{\"frames\":["
+        + String.join(",", frames)
+        + "]"
+        + (seesMachines ? newsWithMachines : news)
+        + "}";
+  }
+
+  /**
+   * The {@code messages} that a polling page has missed, and what it sends {@code next}.
+   *
+   * @param after from the previous answer; 0 at first
+   */
+  public synchronized ObjectNode poll(long after, boolean seesMachines) {
+    long missed = after < 0 || after > beats ? beats : beats - after;
+    ObjectNode answer = JsonNodeFactory.instance.objectNode();
+    answer.putObject("next").put("after", beats);
+    ArrayNode messages = answer.putArray("messages");
+    if (missed > 0) {
+      List<String> frames = latest.stream().skip(Math.max(0, latest.size() - missed)).toList();
+      messages.addRawValue(new RawValue(message(frames, seesMachines)));
+    }
+    return answer;
+  }
+
+  /** Whether a viewer's rights make a difference. */
+  public synchronized boolean hasMachines() {
+    return !news.equals(newsWithMachines);
   }
 
   private synchronized void enter(Viewer viewer) {

@@ -2,6 +2,7 @@ package io.rialto.client.console.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.client.console.ops.ConsoleLimits;
@@ -17,6 +18,8 @@ import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,6 +41,9 @@ class AccessCallsTest {
   private static final WhoAmIReply SILENCE = WhoAmIReply.newBuilder().setCode(NO_ANSWER).build();
   private static final WhoAmIReply REPLAYING = SILENCE.toBuilder().setIsReplaying(true).build();
 
+  private static final KnownBrowsers BROWSERS =
+      new KnownBrowsers(text -> Integer.toHexString(text.hashCode()));
+
   @TempDir private Path folder;
   private ScriptedNode node;
   private Visitors visitors;
@@ -51,7 +57,7 @@ class AccessCallsTest {
   }
 
   private void restartTheConsole() {
-    access = new AccessCalls(visitors, folder.resolve("marker"), new Refusals());
+    access = new AccessCalls(visitors, folder.resolve("marker"), new Refusals(), BROWSERS);
   }
 
   @AfterEach
@@ -160,16 +166,18 @@ class AccessCallsTest {
   }
 
   private String logIn(String address, String password) throws IOException {
+    return logIn(address, "alice", password, "").path("name").asText();
+  }
+
+  private JsonNode logIn(String address, String user, String password, String device)
+      throws IOException {
     ObjectNode body =
-        JsonNodeFactory.instance.objectNode().put("user", "alice").put("password", password);
-    return access
-        .all()
-        .get("log-in")
-        .answer(new Question(body, "", address))
-        .join()
-        .body()
-        .path("name")
-        .asText();
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("user", user)
+            .put("device", device)
+            .put("password", password);
+    return access.all().get("log-in").answer(new Question(body, "", address)).join().body();
   }
 
   @Test
@@ -189,5 +197,45 @@ class AccessCallsTest {
   void aClusterThatIsOpenedAgainLetsEverybodyIn() {
     assertThat(administers("", CLOSED)).isFalse();
     assertThat(administers("", OPEN)).isTrue();
+  }
+
+  @Test
+  void aKnownBrowserGetsPastAClassmatesGuessesAndHasFewOfItsOwn() throws IOException {
+    node.guard.password = "right";
+    String own = logIn("home", "Alice", "right", "").path("device").asText();
+    String classmates = logIn("school", "bob", "right", "").path("device").asText();
+    for (int i = 0; i < ConsoleLimits.ACCOUNT_FAILURES_MAX; i++) {
+      assertThat(logIn("school", "alice", "wrong", classmates).has("device")).isFalse();
+    }
+
+    assertThat(logIn("school", "alice", "right", classmates).toString()).contains("THROTTLED");
+    String renewed = logIn("school", "alice", "right", own).path("device").asText();
+    for (int i = 0; i < ConsoleLimits.ACCOUNT_FAILURES_MAX; i++) {
+      assertThat(logIn("school", "alice", "wrong", renewed).toString()).contains("WRONG_PASSWORD");
+    }
+    assertThat(logIn("school", "ALICE", "wrong", own).toString()).contains("THROTTLED");
+    assertThat(logIn("home", "alice", "right", own).has("device")).isTrue();
+  }
+
+  @Test
+  void aDeviceTokenExpiresAndSurvivesNoChange() {
+    String token = BROWSERS.issue("alice", 0);
+    long endMillis = TimeUnit.DAYS.toMillis(ConsoleLimits.DEVICE_TOKEN_DAYS);
+    assertThat(BROWSERS.isValid(token, "alice", endMillis)).isTrue();
+    assertThat(BROWSERS.isValid(token, "alice", endMillis + 1)).isFalse();
+    Random random = new Random(1);
+    for (int i = 0; i < 2_000; i++) {
+      int at = random.nextInt(token.length());
+      String changed =
+          new StringBuilder(token)
+              .replace(
+                  at,
+                  at + random.nextInt(3),
+                  Character.toString(random.nextInt(128)).repeat(random.nextInt(12)))
+              .toString();
+      assertThat(BROWSERS.isValid(changed, "alice", 0))
+          .as(changed)
+          .isEqualTo(changed.equals(token));
+    }
   }
 }

@@ -1,6 +1,7 @@
 // Follows one account and the latest prices. Nothing older than what was shown is ever shown.
 import { follow } from "./link.js";
 import { NEW_TICKET, change, state } from "./state.js";
+import { quoteKeys } from "./stocks.js";
 
 /** The cluster tells its time each second: while it does not, its clock stands still. */
 const HEARTBEAT_MILLIS = 1_500;
@@ -44,7 +45,7 @@ const blank = (life) => ({
 });
 
 function listen() {
-  unfollow = follow(`/account?user=${encodeURIComponent(state.person)}`, heard, () => {});
+  unfollow = follow("account", { user: state.person }, heard, () => {});
 }
 
 /** @param {string} refusal */
@@ -74,15 +75,16 @@ function heard(news) {
     refusal: "",
     logIndex: news.logIndex,
     logTime: news.logTime,
-    heardAt: performance.now(),
+    heardAt: news.logTime === state.logTime ? state.heardAt : performance.now(),
   });
 }
 
 /** @param {{ symbol: string, price: string, time: number, sourceTime: number }} quote */
 export function keepQuote({ symbol, price, time, sourceTime }) {
   // The source's own time says how old a price is: Friday's close is fetched again all weekend.
-  if (time > (state.quotes.get(symbol)?.fetchedAt ?? 0)) {
-    state.quotes.set(symbol, { price, time: Math.min(sourceTime || time, time), fetchedAt: time, sourceTime });
+  const quote = { price, time: Math.min(sourceTime || time, time), fetchedAt: time, sourceTime };
+  for (const key of quoteKeys(symbol)) {
+    if (time > (state.quotes.get(key)?.fetchedAt ?? 0)) state.quotes.set(key, quote);
   }
 }
 

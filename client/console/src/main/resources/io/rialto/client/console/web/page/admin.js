@@ -29,10 +29,10 @@ export const adminPage = (panels) =>
 /** @param {string} name its class @param {string} title @param {unknown} content */
 export const panel = (name, title, content) => html`<section class="panel ${name}" aria-label=${title}><h2>${title}</h2>${content}</section>`;
 
-/** @param {string} label @param {string} name @param {{ value?: string, placeholder?: string, isRequired?: boolean }} [options] */
-export const field = (label, name, { value = "", placeholder = "", isRequired = true } = {}) =>
+/** @param {string} label @param {string} name @param {{ value?: string, placeholder?: string, isRequired?: boolean, type?: string }} [options] */
+export const field = (label, name, { value = "", placeholder = "", isRequired = true, type = "text" } = {}) =>
   html`<label class="field">${label}
-    <input name=${name} autocomplete="off" autocapitalize="none" spellcheck="false" maxlength="64" placeholder=${placeholder}
+    <input name=${name} type=${type} autocomplete="off" autocapitalize="none" spellcheck="false" maxlength="64" placeholder=${placeholder}
       ?required=${isRequired} .value=${value}>
   </label>`;
 

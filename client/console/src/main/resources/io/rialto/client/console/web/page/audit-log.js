@@ -124,7 +124,7 @@ class AuditLog {
     const { events, from, limitedBefore } = await read(this.user, `latest=${count}&up-to=${this.from - 1}`);
     this.#begin(from, Math.min(limitedBefore, this.from));
     this.#keep([...events, ...this.#events]);
-    // Every quote for an open order is an entry, so thousands can lie between two events.
+    // Before storage format 8, every quote for an open order is an entry, so thousands can lie between two events.
     this.#olderCount = events.length < PAGE_LOG_ENTRIES ? Math.min(EXPORT_LOG_ENTRIES, 4 * count) : PAGE_LOG_ENTRIES;
   }
 

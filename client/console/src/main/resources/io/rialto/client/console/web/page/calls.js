@@ -6,7 +6,7 @@ import { change, state } from "./state.js";
 /**
  * @typedef {{ deposits: string, startingCashCents: string, fills: string, minimumPriceCents: string, haltOnMovePercent: number,
  *   ranking: string, marketOrderWaitMillis: string, sourceDelayMillis: string, priceIntervalMillis: string,
- *   clientIdRetentionMillis: string }} Rules
+ *   clientIdRetentionMillis: string, opensMillis: string, closesMillis: string, dailyClosing: string }} Rules
  * @typedef {{ symbol: string, reason: string, sinceMillis: string, fromPriceCents: string, toPriceCents: string,
  *   actionId: string }} Halt
  */
@@ -95,8 +95,13 @@ export function polled(key, everyMillis, load, version = "") {
 
 const mayQuery = () => hasTypedCalls() && state.who !== null && (!state.who.isClosed || state.who.user !== "");
 
+const pollRules = () => polled("rules", SETTINGS_MILLIS, () => query("GetRules"));
+
+/** Whether their first read has neither succeeded nor failed yet. */
+export const awaitsRules = () => mayQuery() && pollRules().value === null && pollRules().fault === "";
+
 /** @returns {Rules | null} null while they are unknown, and before storage format 7 */
-export const rules = () => (mayQuery() ? polled("rules", SETTINGS_MILLIS, () => query("GetRules")).value : null);
+export const rules = () => (mayQuery() ? pollRules().value : null);
 
 /** @returns {Halt[]} the first 1,000 */
 export const halts = () => (mayQuery() && polled("halts", SETTINGS_MILLIS, () => query("ListHalts", { limit: 1000 })).value?.halts) || [];

@@ -49,7 +49,7 @@ function show() {
   document.title = `${now === undefined || now.verdict.level === "good" ? "" : "▲ "}Rialto`;
 }
 
-const connect = () => follow("/live", heard, () => change({ isLive: false }));
+const connect = () => follow("live", {}, heard, () => change({ isLive: false }));
 
 async function identify() {
   try {

@@ -2,10 +2,12 @@
 import { hasOrderTerms, logTime, pendingOf, standingOf } from "./account.js";
 import { cents, money, moneyOfCents, parseAmount } from "./amounts.js";
 import { hasTypedCalls, rules } from "./calls.js";
+import { hoursFault } from "./contest.js";
 import { whole } from "./figures.js";
 import { haltNotice, isNextPrice } from "./prices.js";
 import { dollars, period } from "./profit.js";
 import { state } from "./state.js";
+import { heldSpelling, quoteOf } from "./stocks.js";
 
 /**
  * @typedef {import("./state.js").Ticket} Ticket
@@ -37,8 +39,10 @@ export const replacementFault = (ticket) =>
   !hasOrderTerms() && earlier(ticket)?.trigger ? `Cancel your open ${ticket.side.toLowerCase()} order for ${ticket.symbol} first.` : "";
 
 /** @param {Ticket} ticket */
-export const sellable = (ticket) =>
-  (state.account?.holdings.find(({ symbol }) => symbol === ticket.symbol)?.available ?? 0) + (earlier(ticket)?.shares ?? 0);
+export function sellable(ticket) {
+  const held = heldSpelling(ticket.symbol);
+  return (state.account?.holdings.find(({ symbol }) => symbol === held)?.available ?? 0) + (earlier(ticket)?.shares ?? 0);
+}
 
 /** @param {Ticket} ticket */
 export const isInShares = (ticket) => ticket.unit === "shares" && hasOrderTerms();
@@ -59,7 +63,7 @@ export function estimate(ticket) {
   const inShares = isInShares(ticket);
   const size = (inShares ? parseShares : parseAmount)(ticket.quantity.trim());
   const limit = parseAmount(isLimit ? ticket.limit : "");
-  const quote = state.quotes.get(ticket.symbol);
+  const quote = quoteOf(ticket.symbol);
   const price = cents((isLimit ? limit.amount : quote?.price) || "0");
   let shares = null;
   if (size.amount !== "" && inShares) shares = Number(size.amount);
@@ -75,7 +79,7 @@ export function estimate(ticket) {
   const tooLow = isFirm && price > 0 && price < minimum ? `The rules allow no buys below ${dollars(minimum)}.` : "";
   const ruleFault = haltNotice(ticket.symbol) || tooLow || (isComplete && replacementFault(ticket));
   return {
-    fault: symbolFault(ticket.symbol) || size.fault || limit.fault || ruleFault || lack,
+    fault: hoursFault() || symbolFault(ticket.symbol) || size.fault || limit.fault || ruleFault || lack,
     isComplete,
     size: { [inShares ? "shares" : "amount"]: size.amount },
     limit: limit.amount,
@@ -113,7 +117,7 @@ function shortage(ticket, shares, needed, price) {
 /** @param {Terms} ticket @param {number} limit cents */
 export function warnings(ticket, limit) {
   const found = [];
-  const quote = state.quotes.get(ticket.symbol);
+  const quote = quoteOf(ticket.symbol);
   const when = isNextPrice() ? "at the next price" : "at once";
   const isLimit = ticket.type === "limit";
   if (quote === undefined) {

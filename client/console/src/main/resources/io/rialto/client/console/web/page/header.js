@@ -7,6 +7,7 @@ import { logOut } from "./log-in.js";
 import { sourceName } from "./price-source.js";
 import { isAdministrator, state } from "./state.js";
 import { tabs } from "./tabs.js";
+import { droppedStocks } from "./warnings.js";
 
 const COLOURS = 6;
 const HALTS_NAMED_MAX = 3;
@@ -64,12 +65,20 @@ function outage() {
 
 /** @param {string} current */
 function halted(current) {
-  const symbols = (isAdministrator() ? halts() : []).filter(({ reason }) => reason === "move").map(({ symbol }) => symbol);
+  const moved = (isAdministrator() ? halts() : []).filter(({ reason }) => reason === "move");
+  return [
+    stockBanner("halted", "A price move has halted", moved, "Enter a split, or resume trading.", current),
+    stockBanner("dropped", "The price source has dropped", droppedStocks(), "Settle what was renamed or delisted.", current),
+  ];
+}
+
+/** @param {string} id @param {string} news @param {{ symbol: string }[]} stocks @param {string} advice @param {string} current */
+function stockBanner(id, news, stocks, advice, current) {
+  const symbols = stocks.map(({ symbol }) => symbol);
   if (symbols.length === 0) return "";
   const more = symbols.length > HALTS_NAMED_MAX ? ` and ${symbols.length - HALTS_NAMED_MAX} more` : "";
-  const advice = "Enter a split, or resume trading.";
-  return html`<p id="halted" class="alarm warning" role="alert">
-    A price move has halted ${symbols.slice(0, HALTS_NAMED_MAX).join(", ")}${more}.
+  return html`<p id=${id} class="alarm warning" role="alert">
+    ${news} ${symbols.slice(0, HALTS_NAMED_MAX).join(", ")}${more}.
     ${current === "rules" ? advice : html`<a href="#rules">${advice}</a>`}
   </p>`;
 }

@@ -1,6 +1,10 @@
 // Keeps the page connected: to its own console, and while that is gone to another one of the cluster.
 
 const AGAIN_MILLIS = 300;
+const POLL_MILLIS = 1_000;
+
+/** Between two attempts at a WebSocket while polling works. */
+const PROBE_MILLIS = 10_000;
 
 /** A console that says nothing for so long is gone, whatever its connection looks like: it speaks each second. */
 const SILENCE_MILLIS = 4_000;
@@ -14,6 +18,9 @@ export const HOME = new URL(".", location.href).href.slice(0, -1);
 let current = HOME;
 /** @type {string[]} */
 let others = [];
+
+/** Whether the latest news came by polling. */
+let isPolling = false;
 
 /** The console says no, in words for people: asking again is of no use. */
 export class Refused extends Error {}
@@ -64,21 +71,65 @@ export async function ask(call, question) {
   throw response.status < 500 ? new Refused(words) : new Error(words);
 }
 
+/** @param {string} address @returns {WebSocket | null} null if the browser forbids it */
+function connect(address) {
+  try {
+    return new WebSocket(address);
+  } catch {
+    return null;
+  }
+}
+
+/** Asks for what a feed's WebSocket would have sent. @type {typeof follow} */
+function poll(feed, parameters, heard, lost) {
+  let isOver = false;
+  /** A position counts only at the console that gave it. @type {{ console: string, next: object } | null} */
+  let last = null;
+  const read = async () => {
+    if (isOver) return;
+    const asked = current;
+    const next = last?.console === asked ? last.next : null;
+    const answer = await ask(feed, { ...parameters, ...next }).catch(() => null);
+    if (isOver) return;
+    setTimeout(read, POLL_MILLIS);
+    last = answer && { console: asked, next: answer.next };
+    isPolling = answer !== null;
+    if (answer === null) {
+      turnFrom(asked);
+      lost();
+      return;
+    }
+    for (const [i, news] of answer.messages.entries()) heard(news, next === null && i === 0);
+  };
+  void read();
+  return () => {
+    isOver = true;
+  };
+}
+
 /**
- * Hears what a console tells, for as long as the page wants, whichever console tells it.
+ * Hears what a console tells, for as long as the page wants, whichever console tells it. It polls from when a WebSocket has
+ * brought nothing until one does: some phones and proxies let only plain requests through.
  *
- * @param {string} path
+ * @param {string} feed the name of both its WebSocket and its call
+ * @param {Record<string, string>} parameters
  * @param {(news: any, isFirst: boolean) => void} heard isFirst: what was heard before does not count any more
  * @param {() => void} lost called each time when no console tells any more
  * @returns {() => void} ends it
  */
-export function follow(path, heard, lost) {
+export function follow(feed, parameters, heard, lost) {
+  const path = `/${feed}?${new URLSearchParams(parameters)}`.replace(/\?$/u, "");
+  let stopPolling = isPolling ? poll(feed, parameters, heard, lost) : null;
   /** @type {WebSocket | null} */
   let socket = null;
   let silence = 0;
   const open = () => {
     const asked = current;
-    const opened = new WebSocket(`${asked.replace(/^http/, "ws")}${path}`);
+    const opened = connect(`${asked.replace(/^http/, "ws")}${path}`);
+    if (opened === null) {
+      stopPolling ??= poll(feed, parameters, heard, lost);
+      return;
+    }
     socket = opened;
     let isFirst = true;
     const end = () => {
@@ -86,9 +137,13 @@ export function follow(path, heard, lost) {
       socket = null;
       clearTimeout(silence);
       opened.close();
-      turnFrom(asked);
-      lost();
-      silence = setTimeout(open, AGAIN_MILLIS);
+      if (isFirst) {
+        stopPolling ??= poll(feed, parameters, heard, lost);
+      } else {
+        turnFrom(asked);
+        lost();
+      }
+      silence = setTimeout(open, isPolling ? PROBE_MILLIS : AGAIN_MILLIS);
     };
     const listen = () => {
       clearTimeout(silence);
@@ -97,6 +152,9 @@ export function follow(path, heard, lost) {
     opened.addEventListener("message", ({ data }) => {
       if (socket !== opened) return;
       listen();
+      if (isFirst) isPolling = false;
+      stopPolling?.();
+      stopPolling = null;
       heard(JSON.parse(data), isFirst);
       isFirst = false;
     });
@@ -109,5 +167,6 @@ export function follow(path, heard, lost) {
     socket = null;
     clearTimeout(silence);
     last?.close();
+    stopPolling?.();
   };
 }

@@ -58,6 +58,23 @@ async function askInTurn(call, question) {
 }
 
 /**
+ * Shows the console that this browser has logged in to the account before, so that a classmate's guesses do not keep it out.
+ *
+ * @param {string} user
+ * @param {string} [issued] replaces the stored one
+ * @returns {string} empty if there is none, or the browser blocks storage
+ */
+function deviceToken(user, issued) {
+  const key = `device ${user.toLowerCase()}`;
+  try {
+    if (issued) localStorage.setItem(key, issued);
+    return localStorage.getItem(key) ?? "";
+  } catch {
+    return "";
+  }
+}
+
+/**
  * @param {string} call
  * @returns {(event: SubmitEvent) => Promise<void>}
  */
@@ -67,11 +84,12 @@ const entry = (call) => async (event) => {
   if (isWaiting || userFault(fields.user) !== "") return;
   isWaiting = true;
   try {
-    const { name, message } = await askInTurn(call, { ...fields, remember: fields.remember === "on" });
+    const { name, message, device } = await askInTurn(call, { ...fields, remember: fields.remember === "on", device: deviceToken(fields.user) });
     if (name !== "OK") {
       say("log-in", (name === "WRONG_PASSWORD" && fields.code ? "That code is wrong, used or expired." : REFUSALS.get(name)) ?? sentence(message));
       return;
     }
+    deviceToken(fields.user, device);
     // Connections show who they belong to when they are made.
     if (state.view === "password" || invitationInAddress() !== "") history.replaceState(null, "", "#trade");
     location.reload();

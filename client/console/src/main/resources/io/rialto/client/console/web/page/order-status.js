@@ -3,10 +3,12 @@ import { html } from "./lit-html.js";
 import { logTime } from "./account.js";
 import { money } from "./amounts.js";
 import { polled, rules } from "./calls.js";
+import { hasClosed } from "./contest.js";
 import { ask } from "./link.js";
 import { haltOf } from "./prices.js";
 import { DAY_MILLIS, OLD_PRICE_MILLIS, moment, period } from "./profit.js";
 import { state } from "./state.js";
+import { quoteOf } from "./stocks.js";
 
 /** @typedef {import("./portfolio.js").Order} Order */
 
@@ -31,7 +33,7 @@ function obstacle(symbol, order) {
   if (haltOf(symbol)) return "Trading is halted";
   const fault = refreshFault(symbol);
   if (fault) return `Not checked: ${fault}`;
-  const quote = state.quotes.get(symbol);
+  const quote = quoteOf(symbol);
   if (!quote) return "";
   const interval = order?.nextPrice ? Number(rules()?.priceIntervalMillis) : 60_000;
   if (logTime() - Math.max(quote.fetchedAt, Number(order?.createdMillis ?? 0)) > interval + OVERDUE_MILLIS) return "The next check is overdue";
@@ -49,12 +51,16 @@ export function pendingEnd({ cancelRequestedMillis, fillsUntilMillis }) {
 
 /** @param {string} symbol @param {Order} [order] absent for a trigger */
 export function orderStatus(symbol, order) {
-  const quote = state.quotes.get(symbol);
+  const quote = quoteOf(symbol);
   const trouble = obstacle(symbol, order);
   let text = trouble || "Open";
-  if (order && pendingEnd(order)) {
+  if (hasClosed()) {
+    text = order?.nextPrice ? "Ending: only a price from before the close can fill it" : "Ending: the contest is closed";
+  } else if (order && pendingEnd(order)) {
     const latest = Number(order.fillsUntilMillis) + Number(rules()?.sourceDelayMillis ?? 0);
-    text = `${pendingEnd(order)} pending, ends by ${moment(latest)}${trouble && `. ${trouble}`}`;
+    const isFirm = pendingEnd(order) === "Cancel" && Number(order.fillsUntilMillis) > Number(order.cancelRequestedMillis);
+    const firm = isFirm ? `. A market order is firm: a price up to ${moment(order.fillsUntilMillis)} still fills it` : "";
+    text = `${pendingEnd(order)} pending, ends by ${moment(latest)}${firm}${trouble && `. ${trouble}`}`;
   } else if (!trouble && order?.nextPrice && (quote?.time ?? 0) <= Number(order.createdMillis)) {
     text = "Waiting for the next price";
   }

@@ -2,6 +2,7 @@
 import { html } from "./lit-html.js";
 import { cents, money } from "./amounts.js";
 import { call, rules } from "./calls.js";
+import { hoursFault } from "./contest.js";
 import { reserveOf, warnings } from "./estimate.js";
 import { whole } from "./figures.js";
 import { isSending } from "./orders.js";
@@ -9,6 +10,7 @@ import { haltNotice, isNextPrice } from "./prices.js";
 import { dollars, moment, period } from "./profit.js";
 import { close, oldPriceWarning, panel, priceLine } from "./review.js";
 import { state } from "./state.js";
+import { hasFormat8, quoteOf } from "./stocks.js";
 
 /** @typedef {import("./state.js").OrderReview} OrderReview */
 
@@ -63,15 +65,16 @@ async function place(review) {
 function explanation({ type, side, limit }) {
   const price = isNextPrice() ? "the first price dated after you confirm" : "the first price";
   if (type !== "market") return `It fills at ${price} that is ${money(limit)} or ${(type === "limit") === (side === "BUY") ? "less" : "more"}.`;
+  const firm = hasFormat8() ? ` It is firm: a price from the next ${period(Number(rules()?.sourceDelayMillis))} fills it even if you cancel.` : "";
   return isNextPrice()
-    ? `It fills at ${price}, and waits up to ${period(Number(rules()?.marketOrderWaitMillis))} for one.`
+    ? `It fills at ${price}, and waits up to ${period(Number(rules()?.marketOrderWaitMillis))} for one.${firm}`
     : "It fills at once, at the price that is current when you confirm.";
 }
 
 /** @param {OrderReview} review */
 export function orderReview(review) {
   const { side, symbol, shares, type, limit, expiresMillis } = review;
-  const price = cents(limit || (state.quotes.get(symbol)?.price ?? "0"));
+  const price = cents(limit || (quoteOf(symbol)?.price ?? "0"));
   const total = BigInt(shares) * BigInt(price);
   const reserve = reserveOf(review, total);
   const lines = [priceLine(symbol)];
@@ -80,7 +83,7 @@ export function orderReview(review) {
   const cautions =
     review.isInDoubt && !isSending("ticket")
       ? ["This order was sent, and may have been placed. Confirm again to find out: it cannot be placed twice."]
-      : [haltNotice(symbol), oldPriceWarning(symbol), ...(type === "market" ? [] : warnings(review, price))].filter(Boolean);
+      : [hoursFault(), haltNotice(symbol), oldPriceWarning(symbol), ...(type === "market" ? [] : warnings(review, price))].filter(Boolean);
   const drop = () => {
     store(storageKey(), null);
     close(review, false);

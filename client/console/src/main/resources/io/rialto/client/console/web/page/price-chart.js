@@ -1,4 +1,4 @@
-// The chosen symbol's quotes over time.
+// The chosen symbol's quotes over time, and the plot that the value chart shares.
 import { html, svg } from "./lit-html.js";
 import { logTime } from "./account.js";
 import { cents, money } from "./amounts.js";
@@ -6,6 +6,7 @@ import { clock } from "./figures.js";
 import { haltTag, pricesOf, unusableReason } from "./prices.js";
 import { DAY_MILLIS, dollars, moment, percentOf, period, priceAge } from "./profit.js";
 import { state } from "./state.js";
+import { quoteOf } from "./stocks.js";
 
 const WIDTH = 300;
 const HEIGHT = 160;
@@ -15,13 +16,13 @@ const DIGIT_WIDTH = 7;
 
 export function priceChart() {
   const symbol = state.review?.symbol || state.ticket.symbol || (state.account?.holdings[0]?.symbol ?? "");
-  const last = state.quotes.get(symbol);
+  const last = quoteOf(symbol);
   const hint = symbol === "" ? "Choose a symbol to see its prices." : "No price yet. Get a quote, or review an order.";
   return html`<section class="panel price-chart" aria-labelledby="price-chart">
     <h2 id="price-chart">${symbol || "Chart"} ${haltTag(symbol)}</h2>
     ${last
       ? html`<p class="last">${money(last.price)} <small>${priceAge(logTime() - last.time)}${unusableReason(symbol) && ", fills no orders"}</small></p>
-          ${plot(pricesOf(symbol))}`
+          ${quotes(pricesOf(symbol))}`
       : html`<p class="empty">${hint}</p>`}
   </section>`;
 }
@@ -35,31 +36,50 @@ function priceTicks(low, high) {
   return Array.from({ length: last - first + 1 }, (_, i) => (first + i) * step);
 }
 
-/** Steps, because nothing is known between two quotes, or after the last. @param {[number, string][]} points oldest first */
-function plot(points) {
-  const prices = points.map(([, price]) => cents(price));
-  const [low, high] = [Math.min(...prices), Math.max(...prices)];
-  const ticks = priceTicks(low, high);
+/** Steps, because nothing is known between two quotes, or after the last. @param {[number, string][]} past oldest first */
+function quotes(past) {
+  /** @type {[number, number][]} */
+  const points = past.map(([time, price]) => [time, cents(price)]);
+  const [[start, first], [end, latest]] = [points[0], points[points.length - 1]];
+  const range = end === start ? "1 quote" : `${points.length} quotes, ${extremes(points)}`;
+  return html`<p class="range">${end === start ? "" : html`${percentOf(BigInt(latest - first), BigInt(first))} in ${period(end - start)}`}</p>
+    ${plot(points, range, { hasSteps: true })}`;
+}
+
+/** @param {[number, number][]} points */
+export function extremes(points) {
+  const amounts = points.map(([, amount]) => amount);
+  return `low ${dollars(Math.min(...amounts))}, high ${dollars(Math.max(...amounts))}`;
+}
+
+/**
+ * @param {[number, number][]} points time and cents, oldest first
+ * @param {string} caption
+ * @param {{ hasSteps?: boolean, width?: number, baseline?: number }} options without steps, each point is marked
+ */
+export function plot(points, caption, { hasSteps = false, width = WIDTH, baseline }) {
+  const amounts = [...points.map(([, amount]) => amount), baseline ?? points[0][1]];
+  const ticks = priceTicks(Math.min(...amounts), Math.max(...amounts));
   const ceiling = ticks[ticks.length - 1];
-  const right = WIDTH - DIGIT_WIDTH * (dollars(ceiling).length + 1);
-  const [start, end, latest] = [points[0][0], points[points.length - 1][0], prices[prices.length - 1]];
+  const right = width - DIGIT_WIDTH * (dollars(ceiling).length + 1);
+  const [start, end] = [points[0][0], points[points.length - 1][0]];
   const x = (/** @type {number} */ time) => (right * (end === start ? 0.5 : (time - start) / (end - start))).toFixed(1);
-  const y = (/** @type {number} */ price) => (BOTTOM - ((BOTTOM - TOP) * (price - ticks[0])) / (ceiling - ticks[0])).toFixed(1);
-  const steps = points.map(([time], i) => (i === 0 ? `M${x(time)} ${y(prices[i])}` : `H${x(time)}V${y(prices[i])}`)).join("");
+  const y = (/** @type {number} */ amount) => (BOTTOM - ((BOTTOM - TOP) * (amount - ticks[0])) / (ceiling - ticks[0])).toFixed(1);
+  const line = points.map(([time, amount], i) => (i > 0 && hasSteps ? `H${x(time)}V${y(amount)}` : `${i > 0 ? "L" : "M"}${x(time)} ${y(amount)}`)).join("");
+  const marked = hasSteps || points.length * DIGIT_WIDTH > right ? points.slice(-1) : points;
   const spansDays = logTime() - start > DAY_MILLIS / 2;
   const label = (/** @type {number} */ time, /** @type {string} */ anchor) =>
     svg`<text class="time" x=${x(time)} y=${HEIGHT - 4} text-anchor=${anchor}>${(spansDays ? moment : clock)(time)}</text>`;
-  const range = end === start ? "1 quote" : `${points.length} quotes, low ${dollars(low)}, high ${dollars(high)}`;
-  return html`<p class="range">${end === start ? "" : html`${percentOf(BigInt(latest - prices[0]), BigInt(prices[0]))} in ${period(end - start)}`}</p>
-    <svg viewBox="0 0 ${WIDTH} ${HEIGHT}" role="img" aria-label=${range}>
+  return html`<svg class="plot" viewBox="0 0 ${width} ${HEIGHT}" role="img" aria-label=${caption}>
       ${ticks.map(
         (tick) => svg`<path class="grid" d="M0 ${y(tick)}H${right}"></path>
-          <text class="price" x=${WIDTH} y=${y(tick)} dy="4" text-anchor="end">${dollars(tick)}</text>`,
+          <text class="price" x=${width} y=${y(tick)} dy="4" text-anchor="end">${dollars(tick)}</text>`,
       )}
-      <path class="area" d="${steps}V${BOTTOM}H${x(start)}Z"></path>
-      <path d=${steps}></path>
-      <path class="dot" d="M${x(end)} ${y(latest)}h0"></path>
+      <path class="area" d="${line}V${baseline === undefined ? BOTTOM : y(baseline)}H${x(start)}Z"></path>
+      ${baseline === undefined ? "" : svg`<path class="bound" d="M0 ${y(baseline)}H${right}"></path>`}
+      <path d=${line}></path>
+      ${marked.map(([time, amount]) => svg`<path class="dot" d="M${x(time)} ${y(amount)}h0"><title>${moment(time)}: ${dollars(amount)}</title></path>`)}
       ${end === start ? "" : [label(start, "start"), label(end, "end")]} ${spansDays && end > start ? "" : label((start + end) / 2, "middle")}
     </svg>
-    <p class="range">${range}</p>`;
+    <p class="range">${caption}</p>`;
 }

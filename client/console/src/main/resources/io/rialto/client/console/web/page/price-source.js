@@ -1,5 +1,7 @@
 // Where prices come from, and how much of the request budget is left.
 import { html } from "./lit-html.js";
+import { hasTypedCalls, rules } from "./calls.js";
+import { isContest } from "./contest.js";
 import { age, whole } from "./figures.js";
 import { state } from "./state.js";
 
@@ -47,6 +49,8 @@ export function priceSource(frame) {
   const { prices, service, verdict } = frame;
   const fault = problem(frame);
   const status = fault ? html`<span class="fault">${fault}</span>` : "OK";
+  // Without a login the rules are unknown, and may be a contest's.
+  const hasCost = !frame.hasRealPrices && !isContest() && (!hasTypedCalls() || rules() !== null);
   const cost = ((service.pricesFetched * REQUEST_CENTS) / 100).toFixed(2);
   return html`<section class="panel price-source" aria-labelledby="price-source">
     <h2 id="price-source">Prices</h2>
@@ -54,7 +58,7 @@ export function priceSource(frame) {
       <div><dt>Source</dt><dd>${source() || "unknown"}</dd></div>
       <div><dt>Status</dt><dd id="proxy">${verdict.level === "trouble" ? "unknown" : status}</dd></div>
       <div><dt>Prices fetched</dt><dd id="fetched">${whole(service.pricesFetched)}</dd></div>
-      ${!frame.hasRealPrices && service.pricesFetched > 0 ? html`<div><dt>Cost at ${REQUEST_CENTS} cents each</dt><dd>${cost}</dd></div>` : ""}
+      ${hasCost && service.pricesFetched > 0 ? html`<div><dt>Cost at ${REQUEST_CENTS} cents each</dt><dd>${cost}</dd></div>` : ""}
       ${budget("Budget left this minute", prices?.minuteLeft, prices?.perMinute)} ${budget("Budget left today", prices?.dayLeft, prices?.perDay)}
     </dl>
   </section>`;

@@ -5,6 +5,7 @@ import { halts, hasTypedCalls, polled, query, rules } from "./calls.js";
 import { Refused, ask } from "./link.js";
 import { send } from "./orders.js";
 import { state } from "./state.js";
+import { quoteKeys, quoteOf, stockOf } from "./stocks.js";
 
 const AGAIN_MILLIS = 30_000;
 const MINUTE_MILLIS = 60_000;
@@ -30,20 +31,25 @@ export async function fetchQuote(symbol, origin) {
  * @returns {string} QuoteReply.unusable_reason
  */
 export function unusableReason(symbol) {
-  const last = state.quotes.get(symbol);
+  const last = quoteOf(symbol);
   if (!last || !hasTypedCalls()) return "";
   const load = () =>
     query("GetQuote", { symbol }).catch((failure) => {
-      if (failure instanceof Refused && failure.cause === "NO_QUOTE" && state.quotes.get(symbol) === last) state.quotes.delete(symbol);
+      if (failure instanceof Refused && failure.cause === "NO_QUOTE" && quoteOf(symbol) === last) {
+        for (const key of quoteKeys(symbol)) state.quotes.delete(key);
+      }
       throw failure;
     });
   return polled(`quote ${symbol}`, AGAIN_MILLIS, load, `${last.fetchedAt} ${halts().length} ${state.account?.logIndex}`).value?.unusableReason ?? "";
 }
 
-/** The cluster decides whether a longer spelling, such as NYSE:KO, is the same stock. @param {string} symbol */
+/** Whether the source has answered, since the last price, that it has none. @param {string} symbol */
+export const isDropped = (symbol) => !["", "SYMBOL_HALTED", "NO_SOURCE_TIME", "SOURCE_TIME_AHEAD"].includes(unusableReason(symbol));
+
+/** @param {string} symbol */
 export function haltOf(symbol) {
-  const dotted = symbol.replace(/[.:/-]+/gu, ".");
-  return halts().find((halt) => halt.symbol === dotted || (`.${dotted}.`.includes(`.${halt.symbol}.`) && unusableReason(symbol) === "SYMBOL_HALTED"));
+  const stock = stockOf(symbol);
+  return halts().find((halt) => halt.symbol === stock);
 }
 
 /** @param {string} symbol */
@@ -70,7 +76,7 @@ export function haltNotice(symbol) {
 
 /** @param {string} symbol @returns {[number, string][]} time and price, oldest first */
 export function pricesOf(symbol) {
-  const last = state.quotes.get(symbol);
+  const last = quoteOf(symbol);
   if (!last) return [];
   const key = `prices ${state.life} ${symbol}`;
   if (seen.key !== key) seen = { key, prices: new Map() };

@@ -9,6 +9,7 @@ import { isSending, newRequestId, send } from "./orders.js";
 import { sourceName } from "./price-source.js";
 import { OLD_PRICE_MILLIS, period, priceAge } from "./profit.js";
 import { change, state } from "./state.js";
+import { quoteOf } from "./stocks.js";
 
 /**
  * @typedef {import("./state.js").Pending} Pending
@@ -71,7 +72,7 @@ async function placeLimit(review) {
 
 /** @param {string} symbol @returns {unknown[]} the last price, with its source and its age */
 export function priceLine(symbol) {
-  const quote = state.quotes.get(symbol);
+  const quote = quoteOf(symbol);
   return [
     html`Last price<small>${sourceName()}</small>`,
     quote ? html`${money(quote.price)}<small>${priceAge(logTime() - quote.time)}</small>` : "unknown",
@@ -80,7 +81,7 @@ export function priceLine(symbol) {
 
 /** @param {string} symbol @returns {string} empty unless the last price is old */
 export function oldPriceWarning(symbol) {
-  const millis = logTime() - (state.quotes.get(symbol)?.time ?? logTime());
+  const millis = logTime() - (quoteOf(symbol)?.time ?? logTime());
   return millis < OLD_PRICE_MILLIS ? "" : `This price is ${period(millis)} old. The market may be closed.`;
 }
 

@@ -8,6 +8,7 @@ import { isSending, newRequestId } from "./orders.js";
 import { MONEY, actor, settings } from "./settings.js";
 import { submitted } from "./state.js";
 import { table } from "./table.js";
+import { droppedStocks } from "./warnings.js";
 
 /**
  * @typedef {import("./calls.js").Halt} Halt
@@ -104,12 +105,12 @@ function form(name, verb, step, ...fields) {
   return html`<form name=${name} class="form-row" @submit=${once(run, isOff)}>${fields}${submit(verb, "", isOff)}</form>`;
 }
 
-/** @param {string} symbol */
-function prepareSplit(symbol) {
-  const element = /** @type {HTMLFormElement} */ (document.forms.namedItem("split"));
+/** @param {string} name of a form @param {string} symbol @param {string} next the field to fill in */
+function prepare(name, symbol, next) {
+  const element = /** @type {HTMLFormElement} */ (document.forms.namedItem(name));
   element.reset();
   element.symbol.value = symbol;
-  element.ratio.focus();
+  element[next].focus();
 }
 
 /** @param {Halt} halted */
@@ -120,9 +121,21 @@ function haltRow(halted) {
     symbol,
     reason === "move" ? `${MONEY.write(fromPriceCents)} → ${MONEY.write(toPriceCents)}` : (REASONS.get(reason) ?? reason),
     when(Number(sinceMillis)),
-    html`${reason === "delisted" ? "" : action("Split", () => prepareSplit(symbol), { isOff, label: `Split ${symbol}` })}
+    html`${reason === "delisted" ? "" : action("Split", () => prepare("split", symbol, "ratio"), { isOff, label: `Split ${symbol}` })}
     ${action("Resume", () => resume(halted), { isOff, label: `Resume ${symbol}` })}`,
   ];
+}
+
+function dropped() {
+  const stocks = droppedStocks();
+  const row = (/** @type {import("./warnings.js").PriceWarning} */ { symbol, priceCents = "0", priceTimeMillis }) => [
+    symbol,
+    MONEY.write(priceCents),
+    when(Number(priceTimeMillis)),
+    action("Settle", () => prepare("settle", symbol, "price"), { label: `Settle ${symbol}` }),
+  ];
+  if (stocks.length === 0) return "";
+  return panel("halts dropped", "Dropped by the price source", table(["Symbol", "Last price", "As of", "#Actions"], stocks, ({ symbol }) => symbol, row, ""));
 }
 
 /** @param {Action} begun */
@@ -144,6 +157,7 @@ export function rulesTab() {
           html`${table(["Symbol", "Reason", "Since", "#Actions"], halts(), ({ symbol }) => symbol, haltRow, "No symbol is halted.")}
           ${form("halt", "Halt", halt, field("Symbol to halt", "symbol"))}`,
         )}
+        ${dropped()}
         ${panel(
           "new-action",
           "Split, settle or reset",

@@ -1,15 +1,18 @@
 // The form for the cluster's rules.
 import { html } from "./lit-html.js";
-import { ORIGIN, field, panel, select, tell } from "./admin.js";
+import { ORIGIN, field, panel, select, tell, when } from "./admin.js";
 import { cents, moneyOfCents, parseAmount } from "./amounts.js";
 import { call, rules } from "./calls.js";
+import { hasClosed } from "./contest.js";
 import { confirmed } from "./dialog.js";
 import { once, submit } from "./gesture.js";
 import { state, submitted } from "./state.js";
+import { hasFormat8 } from "./stocks.js";
 
 /**
  * @typedef {import("./calls.js").Rules} Rules
- * @typedef {{ write: (value: string) => string, read: (typed: string) => string, choices?: string[] }} Format `read` throws for bad input
+ * @typedef {{ write: (value: string) => string, read: (typed: string) => string, choices?: string[], type?: string,
+ *   isRequired?: boolean }} Format `read` throws for bad input
  */
 
 /** @type {Record<string, number>} */
@@ -48,6 +51,20 @@ const PERCENT = {
   },
 };
 
+/** In the browser's time zone; empty for none. @type {Format} */
+const MOMENT = {
+  type: "datetime-local",
+  isRequired: false,
+  write: (value) => (Number(value) > 0 ? when(Number(value)).replace(" ", "T") : ""),
+  read(typed) {
+    if (typed !== "" && !(Date.parse(typed) > 0)) throw new Error("Enter a date and a time.");
+    return typed === "" ? "0" : String(Date.parse(typed));
+  },
+};
+
+/** The cluster checks it, and answers with an example. @type {Format} */
+const TIME_OF_DAY = { isRequired: false, write: String, read: (typed) => typed || "off" };
+
 /** @param {string[]} choices @returns {Format} */
 const oneOf = (...choices) => ({ write: String, read: String, choices });
 
@@ -65,6 +82,20 @@ const SETTINGS = [
   ["clientIdRetentionMillis", "Client id retention", DURATION, "How long ended orders are kept"],
 ];
 
+const ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
+
+/** @type {typeof SETTINGS} */
+const HOURS = [
+  ["opensMillis", "Opens", MOMENT, `${ZONE} time; empty for no start`],
+  ["closesMillis", "Closes", MOMENT, `${ZONE} time; empty for no end`],
+  ["dailyClosing", "Daily closing", TIME_OF_DAY, "Such as 22:00Z or 17:00-05:00, or off"],
+];
+
+const offered = () => (hasFormat8() ? [...HOURS, ...SETTINGS] : SETTINGS);
+
+/** @param {string} written a field's value */
+const shown = (written) => written.replace("T", " ") || "none";
+
 /** The name under which the audit log has a call for the whole cluster. */
 export const actor = () => state.who?.user || "admin";
 
@@ -74,12 +105,13 @@ async function save(event, current) {
   /** @type {Record<string, string>} */
   const request = {};
   const lines = [];
-  for (const [name, label, { read, write }] of SETTINGS) {
+  for (const [name, label, { read, write }] of offered()) {
     try {
       const [before, after] = [String(current[name]), read(typed[name])];
-      if (after === before) continue;
+      // A time is shown without its seconds, which must survive a change of another rule.
+      if (after === before || typed[name] === write(before)) continue;
       request[name] = after;
-      lines.push(html`<div><dt>${label}</dt><dd>${write(before)} → <strong>${write(after)}</strong></dd></div>`);
+      lines.push(html`<div><dt>${label}</dt><dd>${shown(write(before))} → <strong>${shown(write(after))}</strong></dd></div>`);
     } catch (failure) {
       tell(`${label}: ${/** @type {Error} */ (failure).message}`);
       return;
@@ -87,6 +119,7 @@ async function save(event, current) {
   }
   tell(lines.length === 0 ? "No rule has changed." : "");
   const body = html`<dl class="facts">${lines}</dl>
+    ${request.closesMillis && hasClosed() ? html`<p class="caution">This reopens the contest, and withdraws its final ranking.</p>` : ""}
     ${request.fills === "next-price" ? html`<p class="caution">Open orders and armed triggers will be canceled.</p>` : ""}`;
   if (lines.length > 0 && (await confirmed("Change the rules?", body, "Change rules"))) {
     await call("SetRules", actor(), request, ORIGIN, () => "The rules are saved.");
@@ -97,9 +130,9 @@ async function save(event, current) {
 export function settings(fault) {
   const current = rules();
   if (current === null) return panel("settings", "Rules", html`<p class="empty">${fault || "Loading…"}</p>`);
-  const fields = SETTINGS.map(([name, label, { write, choices }, hint]) => {
+  const fields = offered().map(([name, label, { write, choices, type, isRequired }, hint]) => {
     const value = write(String(current[name]));
-    return html`<div>${choices ? select(label, name, choices, value) : field(label, name, { value })}<p class="note">${hint}</p></div>`;
+    return html`<div>${choices ? select(label, name, choices, value) : field(label, name, { value, type, isRequired })}<p class="note">${hint}</p></div>`;
   });
   const onSubmit = once((/** @type {SubmitEvent} */ event) => save(event, current));
   return panel(

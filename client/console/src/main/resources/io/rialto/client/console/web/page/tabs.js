@@ -1,8 +1,9 @@
 // Which tabs a visitor is offered, and what an address shows.
 import { html } from "./lit-html.js";
 import { mayBreak, operations } from "./break.js";
-import { hasTypedCalls } from "./calls.js";
+import { awaitsRules, hasTypedCalls } from "./calls.js";
 import { cluster } from "./cluster.js";
+import { isContest } from "./contest.js";
 import { changePassword, invitationInAddress, isAnonymous, join, logIn } from "./log-in.js";
 import { ranking, seesRanking } from "./ranking.js";
 import { rulesTab } from "./rules.js";
@@ -32,7 +33,9 @@ export function currentView() {
   if (isAnonymous()) return { view: "trade", show: logIn };
   if (who?.isClosed && view === "password") return { view, show: changePassword };
   if (who?.role === "trader") return { view: "trade", show: trade };
+  if (isAdministrator() && isContest()) return { view: "ranking", show: ranking };
+  const isUndecided = who === null || (who.isClosed && isAdministrator() && awaitsRules());
   // While no node can identify the visitor, the cluster page says why.
-  if (who === null && state.frames.at(-1)?.verdict.level !== "trouble") return { view: "", show: () => html`<p class="empty">Connecting…</p>` };
+  if (isUndecided && state.frames.at(-1)?.verdict.level !== "trouble") return { view: "", show: () => html`<p class="empty">Connecting…</p>` };
   return { view: "cluster", show: cluster };
 }

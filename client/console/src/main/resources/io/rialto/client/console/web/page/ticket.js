@@ -10,10 +10,11 @@ import { once, submit } from "./gesture.js";
 import { allOpenOrders, cancelButton } from "./open-orders.js";
 import { forget, isSending, outcome, send } from "./orders.js";
 import { orderReview, unsettledOrder } from "./place-order.js";
-import { fetchQuote, isNextPrice } from "./prices.js";
+import { fetchQuote, isDropped, isNextPrice } from "./prices.js";
 import { DAY_MILLIS } from "./profit.js";
 import { reviewPanel, showReview } from "./review.js";
 import { change, state } from "./state.js";
+import { heldSpelling, quoteOf } from "./stocks.js";
 
 /** @typedef {import("./state.js").Ticket} Ticket */
 
@@ -79,7 +80,7 @@ function priceFields({ type, side, expiry }) {
 
 /** The orders that reserve the shares which a sell lacks. @param {Ticket} ticket */
 function holders({ symbol }) {
-  const orders = allOpenOrders().filter((order) => order.reserves && order.side === "SELL" && order.symbol === symbol);
+  const orders = allOpenOrders().filter((order) => order.reserves && order.side === "SELL" && order.symbol === heldSpelling(symbol));
   return html`<ul class="holders">
     ${repeat(orders.slice(0, HOLDERS_MAX), ({ key }) => key, (order) => html`<li>Reserved by your ${order.name}. ${cancelButton(order)}</li>`)}
   </ul>`;
@@ -113,6 +114,7 @@ function form(order) {
       </div>
     </dl>
     <div aria-live="polite">
+      ${isDropped(order.symbol) ? html`<p class="caution">The price source has dropped ${order.symbol}. It may be renamed or delisted.</p>` : ""}
       ${fault === "" ? warnings.map((text) => html`<p class="caution">${text}</p>`) : html`<p class="fault">${fault}</p>`}
       ${fault !== "" && order.side === "SELL" && (shares ?? 1) > sellable(order) ? holders(order) : ""}
     </div>
@@ -132,7 +134,7 @@ async function review() {
   }
   const answer = await fetchQuote(symbol, "ticket");
   const mayPriceLater = answer?.kind === "retry" || answer?.detail === "STALE_PRICE";
-  const canWait = isNextPrice() ? state.quotes.has(symbol) : type !== "market";
+  const canWait = !isDropped(symbol) && (isNextPrice() ? quoteOf(symbol) !== undefined : type !== "market");
   if (person !== state.person || !(answer?.kind === "done" || (mayPriceLater && canWait))) return;
   forget("ticket");
   const { fault, shares, size, limit, total } = estimate(order);

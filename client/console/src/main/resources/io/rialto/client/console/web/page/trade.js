@@ -15,6 +15,7 @@ import { positions, totals } from "./positions.js";
 import { priceChart } from "./price-chart.js";
 import { change, say, state, submitted, typing } from "./state.js";
 import { ticket } from "./ticket.js";
+import { valueChart } from "./value-chart.js";
 import { watchlist } from "./watchlist.js";
 
 export function trade() {
@@ -78,7 +79,7 @@ function screen() {
     </section>
     <div class="columns">
       <div class="ordering">${mayTrade() ? ticket() : ""} ${latestFills()}</div>
-      <div class="middle">${positions()} ${openOrders()} ${activity()} ${mayTrade() ? allCommands() : ""}</div>
+      <div class="middle">${positions()} ${openOrders()} ${valueChart()} ${activity()} ${mayTrade() ? allCommands() : ""}</div>
       <div class="market">${priceChart()} ${watchlist()}</div>
     </div>
     ${news()} ${sections()}

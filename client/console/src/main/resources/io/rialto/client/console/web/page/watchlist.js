@@ -10,6 +10,7 @@ import { placedOrders, portfolio } from "./portfolio.js";
 import { fetchQuote, haltTag } from "./prices.js";
 import { priceAge } from "./profit.js";
 import { change, say, state, submitted } from "./state.js";
+import { quoteOf } from "./stocks.js";
 
 const TICKERS = ["AAPL", "MSFT", "NVDA", "AMZN", "KO"];
 const SHORT_TICKERS = ["IBM", "KO", "JPM", "DIS", "XOM"];
@@ -74,7 +75,7 @@ async function lookUp(event) {
 function row(symbol, isRemovable) {
   // A split makes the last price void.
   const isVoid = portfolio().value?.positions.some((held) => held.symbol === symbol && held.priceCents === undefined);
-  const last = isVoid ? undefined : state.quotes.get(symbol);
+  const last = isVoid ? undefined : quoteOf(symbol);
   const remove = () => choose(chosen().filter((other) => other !== symbol));
   return html`<li>
     <span>${symbolButton(symbol)} ${haltTag(symbol)}</span>

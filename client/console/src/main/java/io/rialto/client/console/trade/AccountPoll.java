@@ -1,0 +1,73 @@
+package io.rialto.client.console.trade;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rialto.client.console.access.Visitors;
+import io.rialto.client.console.web.PageCalls;
+import io.rialto.client.sdk.RejectedException;
+import io.rialto.client.sdk.RialtoClient;
+import io.rialto.proto.trading.WatchReply;
+import io.rialto.proto.trading.WatchRequest;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * An {@link AccountFeed} for a page without a WebSocket: the {@code messages} that it has missed,
+ * and what it sends {@code next}. A node answers a new watch at once, so nothing is kept between
+ * polls.
+ */
+public record AccountPoll(Visitors visitors) implements PageCalls.Call {
+
+  @Override
+  public CompletableFuture<PageCalls.Answer> answer(PageCalls.Question question) {
+    WatchRequest from =
+        WatchRequest.newBuilder()
+            .addUsers(question.text("user"))
+            .setAfterLogIndex(Math.max(0, question.body().path("after").asLong()))
+            .setClusterLife(Long.parseUnsignedLong(question.body().path("life").asText("0")))
+            .build();
+    CompletableFuture<PageCalls.Answer> answer = new CompletableFuture<>();
+    // In an outage, polls would occupy all shared threads. The route policy bounds these.
+    visitors.stay(
+        question.token(),
+        client -> {
+          try {
+            answer.complete(PageCalls.Answer.of(read(client, from)));
+          } catch (IOException | RuntimeException failure) {
+            answer.completeExceptionally(failure);
+          }
+        });
+    return answer;
+  }
+
+  private static ObjectNode read(RialtoClient client, WatchRequest from) throws IOException {
+    ObjectNode answer = JsonNodeFactory.instance.objectNode();
+    ArrayNode messages = answer.putArray("messages");
+    try {
+      client.watch(from, reply -> add(reply, messages, answer));
+      throw new IOException("this console is stopping");
+    } catch (CaughtUpException expected) {
+      return answer;
+    } catch (RejectedException refused) {
+      messages.addObject().put("refused", refused.getMessage());
+      return answer;
+    }
+  }
+
+  private static void add(WatchReply reply, ArrayNode messages, ObjectNode answer) {
+    messages.add(AccountFeed.json(reply));
+    if (!reply.getGoesOn()) {
+      answer
+          .putObject("next")
+          .put("after", reply.getLogIndex())
+          .put("life", Long.toUnsignedString(reply.getClusterLife()));
+      throw new CaughtUpException();
+    }
+  }
+
+  /** Ends a watch, which has no end of its own. */
+  private static final class CaughtUpException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+}
