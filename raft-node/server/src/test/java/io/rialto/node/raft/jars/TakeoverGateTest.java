@@ -51,6 +51,7 @@ class TakeoverGateTest {
   @TempDir Path directory;
 
   private final Map<String, TakeoverGate> gates = new HashMap<>();
+  private final Map<String, String> reasons = new HashMap<>();
   private final TestClock clock = new TestClock();
 
   @BeforeEach
@@ -78,6 +79,9 @@ class TakeoverGateTest {
     restartAll(jar(Mailbox.class, 0));
 
     assertThat(List.of(jarAt("n1"), jarAt("n2"), jarAt("n3"), jarAt("n1"))).containsOnly(WAITS);
+    assertThat(reasons.values())
+        .hasSize(3)
+        .allSatisfy(reason -> assertThat(reason).contains("API level 2 needs storage format 8"));
   }
 
   @Test
@@ -182,7 +186,13 @@ class TakeoverGateTest {
             LogClock.UNBROKEN);
     TakeoverGate gate = gates.get(id);
     Optional<Entry> admitted =
-        gate.admit(new Entry(HALTING, 1, "n1", 0, List.of(), List.of()), before, () -> false);
+        gate.admit(
+            new Entry(HALTING, 1, "n1", 0, List.of(), List.of()),
+            before,
+            () -> {
+              reasons.put(id, gate.waits());
+              return false;
+            });
     return admitted
         .map(Plugged.of(FIRST).with(gate.takeovers())::amended)
         .map(entry -> entry.code() == null ? FIRST.digest() : entry.code().digest())
