@@ -496,8 +496,8 @@ paths:
       operationId: callMethod
       summary: Makes a typed call of trading or of a custom state machine, in Protocol Buffers JSON.
       description: |
-        A gateway's own `/openapi.yaml` also lists each of its methods, with its schemas. For a custom state machine the body may
-        have 262,144 bytes. A rejection by its rules has status 409, and its reason, if it gives one, is the `detail`.
+        A gateway's own `/openapi.yaml` also lists each of its methods, with its schemas. For a jar of API level 2 the body may
+        have 262,144 bytes. A rejection by a jar's rules has status 409, and its reason, if it gives one, is the `detail`.
       parameters:
         - {name: method, in: path, required: true, description: As the .proto file names it., schema: {type: string}}
         - {name: user, in: query, description: Required for a command; not allowed for a query., schema: {type: string}}

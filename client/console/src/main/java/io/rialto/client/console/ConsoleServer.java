@@ -170,7 +170,7 @@ public final class ConsoleServer implements AutoCloseable {
             new RequestCredentials(access, cookie, reports, api),
             sockets,
             refusals,
-            machine.filter(MachineVerbs::isCustom).isPresent()));
+            machine.filter(MachineVerbs::isCustom)));
     gracefulStop = new GracefulStop(context);
     server.setHandler(new ThreadChoice(new OriginGuard(options, refusals, gracefulStop)));
     start();

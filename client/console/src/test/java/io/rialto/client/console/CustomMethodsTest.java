@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.ServiceDescriptor;
+import com.google.protobuf.Message;
 import io.grpc.Context;
 import io.rialto.client.browser.ApiSpecification;
 import io.rialto.client.console.ops.ConsoleLimits;
@@ -13,6 +15,10 @@ import io.rialto.client.console.ops.ConsoleOptions;
 import io.rialto.client.scripted.ScriptedLog;
 import io.rialto.client.scripted.ScriptedNode;
 import io.rialto.client.sdk.ClientOptions;
+import io.rialto.machine.RowReader;
+import io.rialto.machine.RowWriter;
+import io.rialto.machine.Service;
+import io.rialto.machine.ServiceV2;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.proto.testcalls.TestCallsProto;
 import io.rialto.proto.trading.QueryReply;
@@ -63,17 +69,38 @@ class CustomMethodsTest {
   private String served;
   private ApiSpecification specification;
 
+  private static class Level1 implements Service {
+    @Override
+    public ServiceDescriptor contract() {
+      return TestCallsProto.getDescriptor().findServiceByName("TestCalls");
+    }
+
+    @Override
+    public Message execute(Message command, io.rialto.machine.Context context, RowWriter rows) {
+      throw new AssertionError("a gateway runs no rule");
+    }
+
+    @Override
+    public Message query(Message query, io.rialto.machine.Context context, RowReader rows) {
+      throw new AssertionError("a gateway runs no rule");
+    }
+  }
+
+  private static final class Level2 extends Level1 implements ServiceV2 {}
+
   @BeforeEach
   void start() throws Exception {
     node = new ScriptedNode(new ScriptedLog());
     node.refusal = Reply::getDefaultInstance;
+    startGateway(new Level2());
+  }
+
+  private void startGateway(Service service) throws Exception {
     gateway =
         new ConsoleServer(
             ClientOptions.of(List.of(node.endpoint())),
             ConsoleOptions.onLoopback(0, Path.of("target", "machine-keys")),
-            Optional.of(
-                Contract.of(
-                    "custom", TestCallsProto.getDescriptor().findServiceByName("TestCalls"))));
+            Optional.of(new Contract(service)));
     served = HTTP.send(to("openapi.yaml").build(), BodyHandlers.ofString()).body();
     specification = new ApiSpecification(served);
   }
@@ -232,6 +259,23 @@ class CustomMethodsTest {
     }
     for (BodyPublisher body : sizedAndChunked(largest + " ")) {
       assertThat(call("ReadCash", body).statusCode()).isEqualTo(413);
+    }
+  }
+
+  @Test
+  void aJarOfLevel1KeepsTheReleasedLimit() throws Exception {
+    gateway.close();
+    startGateway(new Level1());
+    node.queries = query -> completedFuture(CHANGED);
+    String largest = "{}" + " ".repeat(16_382);
+
+    for (String method : List.of(COMMAND, "ReadCash", WAIT)) {
+      for (BodyPublisher body : sizedAndChunked(largest)) {
+        assertThat(call(method, body).statusCode()).isEqualTo(200);
+      }
+      for (BodyPublisher body : sizedAndChunked(largest + " ")) {
+        assertThat(call(method, body).statusCode()).isEqualTo(413);
+      }
     }
   }
 

@@ -10,6 +10,7 @@ import com.google.protobuf.GeneratorNames;
 import com.google.protobuf.Message;
 import io.rialto.machine.Messages;
 import io.rialto.machine.Service;
+import io.rialto.machine.ServiceV2;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,6 +67,7 @@ public final class Contract {
   }
 
   private final String name;
+  private final boolean takesLargeRequests;
   private final Map<String, Method> byType = new LinkedHashMap<>();
 
   /**
@@ -73,6 +75,7 @@ public final class Contract {
    */
   public Contract(Service service) {
     name = service.contract().getName().toLowerCase(Locale.ROOT);
+    takesLargeRequests = service instanceof ServiceV2;
     if (name.equals("trading") || service.version() < 1) {
       throw new IllegalArgumentException(
           "a state machine needs another name than trading, and a version of 1 or more");
@@ -85,6 +88,7 @@ public final class Contract {
 
   private Contract(String name) {
     this.name = name;
+    takesLargeRequests = false;
   }
 
   /** That of a .proto service alone, whose generated classes are on this class's class path. */
@@ -129,6 +133,11 @@ public final class Contract {
   /** The machine's. */
   public String name() {
     return name;
+  }
+
+  /** Whether requests may have the size of API level 2. */
+  public boolean takesLargeRequests() {
+    return takesLargeRequests;
   }
 
   /** In the order of the .proto file. */

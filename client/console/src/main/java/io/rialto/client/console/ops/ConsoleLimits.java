@@ -51,7 +51,7 @@ public final class ConsoleLimits {
   /** A larger request is refused. */
   public static final int CALL_BYTES_MAX = 16_384;
 
-  /** The same for a custom state machine's method: four times its largest request, for JSON. */
+  /** The same for a custom method of API level 2: four times its largest request, for JSON. */
   public static final int API_METHOD_BYTES_MAX = 262_144;
 
   /** How long a custom state machine's query may wait for a change. */

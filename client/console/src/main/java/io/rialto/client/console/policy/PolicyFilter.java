@@ -8,6 +8,7 @@ import io.rialto.client.console.web.PlainText;
 import io.rialto.client.console.web.Query;
 import io.rialto.client.console.web.RemoteAddress;
 import io.rialto.client.console.web.Router;
+import io.rialto.machine.plugin.Contract;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -36,22 +37,22 @@ public final class PolicyFilter extends Handler.Abstract {
   private final Credentials credentials;
   private final ServerWebSocketContainer sockets;
   private final Refusals refusals;
-  private final boolean hasCustomMachine;
+  private final Optional<Contract> custom;
   private final ConcurrencyLimiter limiter = new ConcurrencyLimiter();
 
   public PolicyFilter(
       Router router, Credentials credentials, ServerWebSocketContainer sockets, Refusals refusals) {
-    this(router, credentials, sockets, refusals, false);
+    this(router, credentials, sockets, refusals, Optional.empty());
   }
 
-  /** The methods of a custom state machine may wait, and may have large bodies. */
+  /** The methods of a custom state machine may wait, and at API level 2 have large bodies. */
   public PolicyFilter(
       Router router,
       Credentials credentials,
       ServerWebSocketContainer sockets,
       Refusals refusals,
-      boolean hasCustomMachine) {
-    this.hasCustomMachine = hasCustomMachine;
+      Optional<Contract> custom) {
+    this.custom = custom;
     this.router = router;
     this.credentials = credentials;
     this.sockets = sockets;
@@ -71,12 +72,14 @@ public final class PolicyFilter extends Handler.Abstract {
       refusals.add(Reason.NO_ROUTE);
       return Router.notFound(response, callback);
     }
-    if (!hasCustomMachine || !Route.matches(Route.METHODS, path)) {
+    if (custom.isEmpty() || !Route.matches(Route.METHODS, path)) {
       return admit(route, route, request, response, callback);
     }
-    return Query.text(request, "wait").isEmpty()
-        ? admit(route, Route.API_LARGE, request, response, callback)
-        : admit(Route.API_WAIT, Route.API_LARGE_WAIT, request, response, callback);
+    boolean waits = !Query.text(request, "wait").isEmpty();
+    Route small = waits ? Route.API_WAIT : route;
+    Route large = waits ? Route.API_LARGE_WAIT : Route.API_LARGE;
+    return admit(
+        small, custom.get().takesLargeRequests() ? large : small, request, response, callback);
   }
 
   /**
