@@ -40,7 +40,13 @@ public final class CommandShape {
 
   /** The same for a cluster with these rules for symbols. */
   public static Optional<String> check(Command command, SymbolRules symbols) {
-    return Optional.ofNullable(firstFault(command, symbols));
+    return check(command, symbols, ShapeLimits.CALL_BYTES_MAX);
+  }
+
+  /** The same for a state machine whose requests may have so many bytes. */
+  public static Optional<String> check(Command command, SymbolRules symbols, int callBytesMax) {
+    return Optional.ofNullable(
+        command.hasCall() ? callFault(command, callBytesMax) : firstFault(command, symbols));
   }
 
   /** The command with its symbol in upper case, as everything behind the check sees it. */
@@ -59,9 +65,6 @@ public final class CommandShape {
   }
 
   private static String firstFault(Command command, SymbolRules symbols) {
-    if (command.hasCall()) {
-      return callFault(command);
-    }
     Fields fields = fieldsOf(command.getKind());
     if (fields == null) {
       return "the command's kind is missing or unknown (number " + command.getKindValue() + ")";
@@ -82,7 +85,7 @@ public final class CommandShape {
     return fault == null ? numberFault(command.getNumber()) : fault;
   }
 
-  private static String callFault(Command command) {
+  private static String callFault(Command command, int bytesMax) {
     if (command.getKindValue() != 0
         || command.getAmountCents() != 0
         || OrderTerms.areIn(command)
@@ -91,7 +94,7 @@ public final class CommandShape {
       return "a call to a custom state machine takes no kind, symbol, amount or file name";
     }
     return checkUser(command.getUser())
-        .or(() -> MachineCalls.check(command.getCall()))
+        .or(() -> MachineCalls.check(command.getCall(), bytesMax))
         .orElseGet(() -> numberFault(command.getNumber()));
   }
 

@@ -69,11 +69,16 @@ public final class MachineCalls {
 
   /** What is wrong with a call for any machine, in words for the sender; empty if nothing. */
   public static Optional<String> check(MachineCall call) {
+    return check(call, ShapeLimits.CALL_BYTES_MAX);
+  }
+
+  /** The same for a state machine whose requests may have so many bytes. */
+  public static Optional<String> check(MachineCall call, int bytesMax) {
     if (!TYPE.matcher(call.getType()).matches()) {
       return Optional.of("type " + Shown.of(call.getType()) + " is no name of a message");
     }
-    if (call.getBody().size() > ShapeLimits.LARGE_CALL_BYTES_MAX) {
-      return checkSize(call, ShapeLimits.LARGE_CALL_BYTES_MAX);
+    if (call.getBody().size() > bytesMax) {
+      return checkSize(call, bytesMax);
     }
     boolean isWhole =
         call.getSignature().isEmpty()
@@ -88,7 +93,7 @@ public final class MachineCalls {
         : Optional.of("the call has fields that are not known");
   }
 
-  /** The same for the limit of one state machine. */
+  /** The same for its size alone. */
   public static Optional<String> checkSize(MachineCall call, int bytesMax) {
     return call.getBody().size() > bytesMax
         ? Optional.of(

@@ -2,8 +2,10 @@ package io.rialto.proto.shape;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
+import io.rialto.proto.trading.MachineCall;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -68,6 +70,22 @@ class CommandShapeTest {
   void aWellFormedCommandPasses(CommandKind kind) {
     assertThat(CommandShape.check(wellFormed(kind).build())).isEmpty();
     assertThat(CommandShape.check(wellFormed(kind).setNumber(999_999_999_999L).build())).isEmpty();
+  }
+
+  @Test
+  void aCallHasTwoKilobytesUnlessTheCallerAllowsMore() {
+    MachineCall call =
+        MachineCall.newBuilder()
+            .setType("a.B")
+            .setBody(ByteString.copyFrom(new byte[2_049]))
+            .build();
+    Command command = Command.newBuilder().setUser("alice").setCall(call).build();
+
+    assertThat(MachineCalls.check(call))
+        .hasValue("a request of 2049 bytes is over the limit of 2048")
+        .isEqualTo(CommandShape.check(command))
+        .isEqualTo(CommandShape.check(command, SymbolRules.EXCHANGE));
+    assertThat(CommandShape.check(command, SymbolRules.EXCHANGE, 2_049)).isEmpty();
   }
 
   @Test

@@ -5,9 +5,7 @@ import io.grpc.MethodDescriptor;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.WhoAmIReply;
 import io.rialto.proto.access.WhoAmIRequest;
-import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.shape.MachineCalls;
-import io.rialto.proto.shape.SymbolRules;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.DumpLogChunk;
@@ -99,7 +97,7 @@ public final class GatewayClient implements AutoCloseable {
   }
 
   private CompletableFuture<CommandResult> send(String token, String requestId, Command command) {
-    Optional<String> fault = CommandShape.check(command, SymbolRules.EXCHANGE);
+    Optional<String> fault = Readings.whyNotSent(command);
     if (fault.isPresent()) {
       return invalid(fault.get());
     }

@@ -1,11 +1,15 @@
 package io.rialto.client.sdk;
 
+import io.rialto.proto.shape.CommandShape;
+import io.rialto.proto.shape.ShapeLimits;
+import io.rialto.proto.shape.SymbolRules;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResolveReply;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummaryReply;
+import java.util.Optional;
 
 /** How the replies of single calls are read, and what is made of calls that no reply settled. */
 final class Readings {
@@ -28,6 +32,14 @@ final class Readings {
         reply.getLeader().getEndpoint());
   }
 
+  /** What no cluster takes. Only a node knows whether its jar takes large requests. */
+  static Optional<String> whyNotSent(Command command) {
+    return CommandShape.check(
+        command,
+        SymbolRules.EXCHANGE,
+        isCustom(command) ? ShapeLimits.LARGE_CALL_BYTES_MAX : ShapeLimits.CALL_BYTES_MAX);
+  }
+
   static CommandResult notSent(CommandResult.Kind kind, ResultCode code, String message) {
     Reply reply = Reply.newBuilder().setCode(code).setMessage(message).build();
     return new CommandResult(kind, reply, 0, 0, 0);
@@ -35,7 +47,8 @@ final class Readings {
 
   /**
    * Whether the sender was turned away before anybody looked for an earlier attempt's result. That
-   * attempt may have met another log-in, or a leader who knows other signers, or another jar.
+   * attempt may have met another log-in. It may also have met other signers or another jar, for
+   * which a node of 0.2.0 does not look, and a reply does not name its node's release.
    */
   static boolean hidesEarlierAttempts(Command command, Reply reply) {
     return isAboutTheCaller(reply)

@@ -1,9 +1,7 @@
 package io.rialto.client.sdk;
 
 import com.google.protobuf.Message;
-import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.shape.MachineCalls;
-import io.rialto.proto.shape.SymbolRules;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.ExecuteRequest;
@@ -46,7 +44,7 @@ final class SessionlessCalls {
   }
 
   private CompletableFuture<CommandResult> send(String id, Command command, long deadlineNanos) {
-    Optional<String> fault = CommandShape.check(command, SymbolRules.EXCHANGE);
+    Optional<String> fault = Readings.whyNotSent(command);
     if (fault.isPresent()) {
       return CompletableFuture.completedFuture(
           Readings.notSent(CommandResult.Kind.REJECTED, ResultCode.INVALID_ARGUMENT, fault.get()));

@@ -1,8 +1,6 @@
 package io.rialto.client.sdk;
 
-import io.rialto.proto.shape.CommandShape;
 import io.rialto.proto.shape.ShapeLimits;
-import io.rialto.proto.shape.SymbolRules;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.ResultCode;
 import java.util.Optional;
@@ -53,7 +51,7 @@ final class Submissions {
   }
 
   private PendingCommand accept(Command command) {
-    Optional<String> fault = CommandShape.check(command, SymbolRules.EXCHANGE);
+    Optional<String> fault = Readings.whyNotSent(command);
     if (fault.isPresent()) {
       return refused(
           command, CommandResult.Kind.REJECTED, ResultCode.INVALID_ARGUMENT, fault.get());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rialto.client.scripted.ScriptedLog;
 import io.rialto.client.scripted.ScriptedNode;
 import io.rialto.client.sdk.CommandResult.Kind;
+import io.rialto.proto.calls.MakeTransferRequest;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
@@ -85,6 +86,15 @@ class RefusedRetriesTest {
 
     assertThat(client.request("retried", custom).join().kind()).isEqualTo(Kind.UNKNOWN);
     assertThat(client.request("fresh", custom).join().kind()).isEqualTo(Kind.REJECTED);
+  }
+
+  @Test
+  void anOversizedCallOfTradingIsRejectedUnsent() {
+    Command large =
+        Commands.call("alice", MakeTransferRequest.newBuilder().setMemo("x".repeat(3_000)).build());
+
+    assertThat(client.request("large", large).join().kind()).isEqualTo(Kind.REJECTED);
+    assertThat(node.requests).isEmpty();
   }
 
   @Test

@@ -108,14 +108,18 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
     List<Waiting> accepted = new ArrayList<>(batch.getCommandsCount());
     List<Runnable> refusals = new ArrayList<>();
     for (SessionCommand command : batch.getCommandsList()) {
-      Refusal fault = batchFault == null ? fault(command) : batchFault;
+      Refusal malformed = batchFault == null ? Operations.fault(command) : batchFault;
       ReplyTo replyTo = new StreamReply(command.getSession(), command.getSequence());
       Consumer<Refusal> refuse = refusal -> refusals.add(() -> replyTo.refused(refusal));
-      if (fault != null) {
-        refuse.accept(fault);
+      if (malformed != null) {
+        refuse.accept(malformed);
         continue;
       }
-      Waiting admitted = gate.admit(identity, command, replyTo, arrivedNanos, refuse);
+      Refusal fault = adapter.fault(command.getCommand());
+      Waiting admitted =
+          fault == null
+              ? gate.admit(identity, command, replyTo, arrivedNanos, refuse)
+              : gate.turnAway(identity, command, fault, replyTo, refuse);
       if (admitted != null) {
         accepted.add(admitted);
       }
@@ -127,11 +131,6 @@ final class CommandStream implements StreamObserver<CommandBatch>, Responder.Out
       responder.deliver(refusals);
     }
     askForMore();
-  }
-
-  private Refusal fault(SessionCommand command) {
-    Refusal shape = Operations.fault(command);
-    return shape == null ? adapter.fault(command.getCommand()) : shape;
   }
 
   private static Refusal fault(CommandBatch batch) {

@@ -86,7 +86,7 @@ public final class Ingress implements AutoCloseable {
     access = new AccessControl(peers, sequencer, options, port.callThreads());
 
     queryThreads = new QueryThreads(options.clock()::nanos);
-    CommandGate gate = new CommandGate(machine, leaders, port.refusals(), options.clock());
+    CommandGate gate = new CommandGate(machine, adapter, leaders, port.refusals(), options.clock());
     ArchiveReporter reporter =
         new ArchiveReporter(machine, sequencer, leaders, peers.connections());
     archive =

@@ -156,20 +156,21 @@ final class TradingService extends TradingGrpc.TradingImplBase {
 
   @Override
   public void execute(ExecuteRequest request, StreamObserver<Reply> out) {
-    Refusal fault = Operations.fault(request);
-    if (fault == null) {
-      fault = adapter.fault(request.getCommand());
-    }
-    String warning =
-        fault == null ? adapter.warning(request.getCommand(), Authentication.identity()) : "";
+    Identity identity = Authentication.identity();
+    Refusal malformed = Operations.fault(request);
+    Refusal fault = malformed == null ? adapter.fault(request.getCommand()) : malformed;
+    String warning = fault == null ? adapter.warning(request.getCommand(), identity) : "";
     ReplyTo replyTo =
         new UnaryReply<>(
             out, result -> withWarning(adapter.reply(result), warning), Replies::reply);
-    if (fault != null) {
-      replyTo.refused(fault);
+    if (malformed != null) {
+      replyTo.refused(malformed);
       return;
     }
-    Waiting admitted = gate.admit(Authentication.identity(), request, replyTo);
+    Waiting admitted =
+        fault == null
+            ? gate.admit(identity, request, replyTo)
+            : gate.turnAway(identity, request, fault, replyTo);
     if (admitted != null) {
       sequencer.accept(List.of(admitted));
     }

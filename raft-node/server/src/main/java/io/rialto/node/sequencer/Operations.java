@@ -8,6 +8,7 @@ import io.rialto.proto.log.OpenSession;
 import io.rialto.proto.log.RequestCommand;
 import io.rialto.proto.log.Resolve;
 import io.rialto.proto.shape.CommandShape;
+import io.rialto.proto.shape.ShapeLimits;
 import io.rialto.proto.shape.SymbolRules;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.EndSessionRequest;
@@ -99,7 +100,9 @@ public final class Operations {
 
   /** Whether the cluster takes a long symbol is for the {@link SymbolGate} to say. */
   private static Refusal fault(Command command) {
-    return CommandShape.check(command, SymbolRules.EXCHANGE).map(Refusal::invalid).orElse(null);
+    return CommandShape.check(command, SymbolRules.EXCHANGE, ShapeLimits.LARGE_CALL_BYTES_MAX)
+        .map(Refusal::invalid)
+        .orElse(null);
   }
 
   /**
@@ -143,6 +146,15 @@ public final class Operations {
   /** Asks for the reply to a request that is known to have one. */
   public static Waiting replyLookup(Caller caller, ExecuteRequest sent, ReplyTo replyTo) {
     return requestCommand(caller, sent, replyTo).asLookup();
+  }
+
+  /**
+   * A request that stays out of the log. It is refused with its fault only when the applied state
+   * shows what has become of its earlier attempts, and otherwise as a retry or unknown.
+   */
+  public static Waiting invalidRequest(
+      Caller caller, ExecuteRequest sent, Refusal fault, ReplyTo replyTo) {
+    return requestCommand(caller, sent, replyTo).withFault(fault);
   }
 
   public static Waiting openSession(Caller caller, ReplyTo replyTo) {

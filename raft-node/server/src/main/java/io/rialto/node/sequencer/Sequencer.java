@@ -330,7 +330,8 @@ public final class Sequencer implements AutoCloseable {
   }
 
   private void admit(Waiting operation) {
-    Supplier<Refusal> blocked = settings.refusalOf(operation);
+    Supplier<Refusal> blocked =
+        operation.fault() == null ? settings.refusalOf(operation) : () -> faultOf(operation);
     if (blocked == null) {
       assembly.add(operation);
       return;
@@ -343,6 +344,13 @@ public final class Sequencer implements AutoCloseable {
               failure instanceof RefusedException refused ? refused.refusal() : blocked.get();
           answers.sendBack(List.of(operation), refusal, refusal);
         });
+  }
+
+  private Refusal faultOf(Waiting operation) {
+    long logTime = assembly.logTimeAt(stamps.millis());
+    return operation.isUntimely(logTime)
+        ? Refusal.untimely(operation.sentMillis(), logTime)
+        : operation.fault();
   }
 
   private boolean takesCommands() {

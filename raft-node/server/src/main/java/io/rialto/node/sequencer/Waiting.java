@@ -17,6 +17,7 @@ import io.rialto.proto.trading.Command;
  * @param attempt null for an operation that is not protected against being sent twice
  * @param arrivedNanos when it was received ({@link System#nanoTime})
  * @param sentMillis when its client says it sent it; 0 if it does not
+ * @param fault if not null, it never gets into the log, and is refused with this after a barrier
  */
 public record Waiting(
     LoggedOperation operation,
@@ -27,7 +28,8 @@ public record Waiting(
     Attempt attempt,
     ReplyTo replyTo,
     long arrivedNanos,
-    long sentMillis) {
+    long sentMillis,
+    Refusal fault) {
 
   /** An operation received at a time ({@link System#nanoTime}). */
   static Waiting of(
@@ -44,18 +46,51 @@ public record Waiting(
         attempt,
         replyTo,
         arrivedNanos,
-        0);
+        0,
+        null);
   }
 
   Waiting sentAt(long millis) {
     return new Waiting(
-        operation, command, laneName, isLookup, bytes, attempt, replyTo, arrivedNanos, millis);
+        operation,
+        command,
+        laneName,
+        isLookup,
+        bytes,
+        attempt,
+        replyTo,
+        arrivedNanos,
+        millis,
+        fault);
+  }
+
+  Waiting withFault(Refusal found) {
+    return new Waiting(
+        operation,
+        command,
+        laneName,
+        isLookup,
+        bytes,
+        attempt,
+        replyTo,
+        arrivedNanos,
+        sentMillis,
+        found);
   }
 
   /** The same in its caller's lane: it only asks for a recorded reply. */
   Waiting asLookup() {
     return new Waiting(
-        operation, command, caller(), true, bytes, attempt, replyTo, arrivedNanos, sentMillis);
+        operation,
+        command,
+        caller(),
+        true,
+        bytes,
+        attempt,
+        replyTo,
+        arrivedNanos,
+        sentMillis,
+        fault);
   }
 
   /** The user who sent it; empty without a login. */

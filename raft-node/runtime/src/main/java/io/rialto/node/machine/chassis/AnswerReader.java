@@ -2,6 +2,7 @@ package io.rialto.node.machine.chassis;
 
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
+import java.util.Optional;
 
 /**
  * Reads out of a consistent view of the rows whether a command has its answer already, so that
@@ -49,6 +50,15 @@ public final class AnswerReader {
           return !recorded[0];
         });
     return recorded[0];
+  }
+
+  /** The recorded reply, if the request id was used for this very command. */
+  public static Optional<Reply> replyTo(
+      StateReader reader, String requestId, MachineCommand command, Body.Form bodies) {
+    return Optional.ofNullable(reader.get(Table.REQUESTS, Keys.request(requestId)))
+        .map(row -> RecordedReply.decode(row, bodies))
+        .filter(recorded -> recorded.answers(command, new CommandDigest.Maker()))
+        .map(RecordedReply::reply);
   }
 
   /** Whether the request id was used before; never for an empty one. */

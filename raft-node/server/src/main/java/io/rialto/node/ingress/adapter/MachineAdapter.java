@@ -4,6 +4,7 @@ import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.ingress.reads.AuditXml;
 import io.rialto.node.ingress.watch.WatchReplies;
 import io.rialto.node.machine.chassis.AuditBlock;
+import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.raft.StateView;
@@ -45,6 +46,11 @@ public interface MachineAdapter {
 
   /** Why a command of a sound shape is kept out of the log; null if it is not. */
   Refusal fault(Command command);
+
+  /** An invalid command as earlier code may have applied it; empty if it was never valid. */
+  default Optional<MachineCommand> formerlyValid(Command command) {
+    return Optional.empty();
+  }
 
   /** What the sender of a well-formed command is told if it is done; usually empty. */
   default String warning(Command command, Identity sender) {

@@ -12,6 +12,8 @@ import io.rialto.node.machine.chassis.AuditBlock;
 import io.rialto.node.machine.chassis.AuditReader;
 import io.rialto.node.machine.chassis.Body;
 import io.rialto.node.machine.chassis.Code;
+import io.rialto.node.machine.chassis.Feature;
+import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Result;
@@ -19,9 +21,11 @@ import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.plugged.PluggedAudit;
+import io.rialto.node.plugged.PluggedCommand;
 import io.rialto.node.plugged.PluggedReply;
 import io.rialto.node.plugged.PluggedRows;
 import io.rialto.node.plugged.Rules;
+import io.rialto.node.raft.NotOpenException;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.sequencer.Refusal;
@@ -29,6 +33,7 @@ import io.rialto.node.sequencer.Replies;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Symbols;
 import io.rialto.proto.shape.MachineCalls;
+import io.rialto.proto.shape.ShapeLimits;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.DumpLogRequest;
 import io.rialto.proto.trading.MachineCall;
@@ -54,6 +59,7 @@ public final class PluggedAdapter implements MachineAdapter {
   private static final Logger LOG = LoggerFactory.getLogger(PluggedAdapter.class);
 
   private final Plugged plugged;
+  private final ReplicatedMachine machine;
   private final Map<String, List<PublicKey>> signersByType = new ConcurrentHashMap<>();
 
   /** The rows have this one at least. */
@@ -61,6 +67,7 @@ public final class PluggedAdapter implements MachineAdapter {
 
   public PluggedAdapter(Plugged plugged, ReplicatedMachine machine) {
     this.plugged = plugged;
+    this.machine = machine;
     for (Contract.Method method : plugged.contract().methods()) {
       Descriptor type = method.request().getDescriptorForType();
       signersByType.put(type.getFullName(), List.copyOf(plugged.service().signers(type)));
@@ -96,6 +103,23 @@ public final class PluggedAdapter implements MachineAdapter {
         ? Refusal.overloaded(
             call.getType() + " needs state machine version " + since + ": ./rialto cluster upgrade")
         : signatureFault(call);
+  }
+
+  @Override
+  public Optional<MachineCommand> formerlyValid(Command command) {
+    MachineCall call = command.getCall();
+    boolean fitsSomeJar = call.getBody().size() <= ShapeLimits.CALL_BYTES_MAX || mayHaveLevel2();
+    return command.hasCall() && fitsSomeJar
+        ? Optional.of(new PluggedCommand(command.getUser(), command.getNumber(), call))
+        : Optional.empty();
+  }
+
+  private boolean mayHaveLevel2() {
+    try {
+      return !machine.leadership().leading() || machine.standing().has(Feature.API_LEVEL_2);
+    } catch (NotOpenException installing) {
+      return true;
+    }
   }
 
   private static boolean isKnownTo(Rules rules, MachineCall call) {

@@ -1,8 +1,10 @@
 package io.rialto.node.ingress.policy;
 
+import io.rialto.node.ingress.adapter.MachineAdapter;
 import io.rialto.node.ingress.auth.Identity;
 import io.rialto.node.machine.chassis.AnswerReader;
 import io.rialto.node.machine.chassis.Body;
+import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.chassis.Result;
 import io.rialto.node.ops.NodeClock;
@@ -17,7 +19,9 @@ import io.rialto.node.sequencer.ReplyTo;
 import io.rialto.node.sequencer.Waiting;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.ExecuteRequest;
+import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SessionCommand;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -27,18 +31,25 @@ import java.util.function.Predicate;
  *
  * <p>A user who had more rights may be repeating a command that was applied then. "Denied" would be
  * a wrong answer to that, as would "overloaded" to any repetition, so where a reply may be recorded
- * the log is asked for it. Thread-safe.
+ * the log is asked for it. Likewise, a command that the jar in force finds invalid may have been
+ * applied by an earlier jar. Thread-safe.
  */
 public final class CommandGate {
   private final ReplicatedMachine machine;
+  private final MachineAdapter adapter;
   private final Leaders leaders;
   private final Refusals refusals;
   private final CommandRates rates;
 
   public CommandGate(
-      ReplicatedMachine machine, Leaders leaders, Refusals refusals, NodeClock clock) {
+      ReplicatedMachine machine,
+      MachineAdapter adapter,
+      Leaders leaders,
+      Refusals refusals,
+      NodeClock clock) {
     this.rates = new CommandRates(machine, clock);
     this.machine = machine;
+    this.adapter = adapter;
     this.leaders = leaders;
     this.refusals = refusals;
   }
@@ -91,6 +102,56 @@ public final class CommandGate {
     }
     replyTo.refused(refusal);
     return null;
+  }
+
+  /**
+   * In place of {@code admit}, for a command in which the adapter has found a fault. It is never
+   * executed.
+   *
+   * @return what looks for its recorded reply; null if it was refused
+   */
+  public Waiting turnAway(
+      Identity identity,
+      SessionCommand sent,
+      Refusal fault,
+      ReplyTo replyTo,
+      Consumer<Refusal> refuse) {
+    Refusal refusal =
+        formerlyValid(sent.getCommand(), fault).isEmpty() ? fault : unlessWriter(identity);
+    if (refusal == null) {
+      return Operations.replyLookup(identity.caller(), sent, new Lookup(identity, fault, replyTo));
+    }
+    refuse.accept(refusal);
+    return null;
+  }
+
+  /** The same for a command outside any session; {@code replyTo} is told of a refusal. */
+  public Waiting turnAway(Identity identity, ExecuteRequest sent, Refusal fault, ReplyTo replyTo) {
+    Optional<MachineCommand> command = formerlyValid(sent.getCommand(), fault);
+    Refusal refusal =
+        command.isEmpty() || sent.getRequestId().isEmpty() ? fault : unlessWriter(identity);
+    if (refusal == null) {
+      Caller caller = identity.caller();
+      return Operations.invalidRequest(
+          caller,
+          sent,
+          fault,
+          new StoredReply(
+              machine, caller.request(sent.getRequestId()), command.orElseThrow(), replyTo));
+    }
+    replyTo.refused(refusal);
+    return null;
+  }
+
+  private Optional<MachineCommand> formerlyValid(Command command, Refusal fault) {
+    return fault.code() == ResultCode.INVALID_ARGUMENT
+        ? adapter.formerlyValid(command)
+        : Optional.empty();
+  }
+
+  private Refusal unlessWriter(Identity identity) {
+    Refusal denial = identity.mayWrite();
+    return denial == null ? null : unlessAnswered(identity, denial, view -> false);
   }
 
   private Refusal denial(Identity identity, Command command) {

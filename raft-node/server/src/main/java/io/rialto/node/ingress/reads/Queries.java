@@ -22,6 +22,7 @@ import io.rialto.node.sequencer.Refusal;
 import io.rialto.node.sequencer.RefusedException;
 import io.rialto.node.sequencer.Replies;
 import io.rialto.proto.shape.MachineCalls;
+import io.rialto.proto.shape.ShapeLimits;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.MachineCall;
 import io.rialto.proto.trading.QueryReply;
@@ -76,7 +77,10 @@ final class Queries {
     return CompletableFuture.completedFuture(null)
         .thenCompose(
             now -> {
-              Reads.require(MachineCalls.check(call).map(Refusal::invalid).orElse(null));
+              Reads.require(
+                  MachineCalls.check(call, ShapeLimits.LARGE_CALL_BYTES_MAX)
+                      .map(Refusal::invalid)
+                      .orElse(null));
               Reads.require(
                   fits ? null : Refusal.overloaded("too many large queries wait on this node"));
               return adapter.whenDue(call, query.identity);
