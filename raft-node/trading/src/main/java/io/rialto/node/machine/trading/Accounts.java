@@ -65,6 +65,15 @@ final class Accounts {
 
   /** The user's account, or null if the user does not exist. */
   Account find(String user) {
+    Account account = peek(user);
+    if (account != null) {
+      touch(account);
+    }
+    return account;
+  }
+
+  /** The same, not to be changed. The observer is not told, so only some replicas may call it. */
+  Account peek(String user) {
     Account account = accounts.get(user);
     if (account == null) {
       account = load(rowsOf(user));
@@ -73,7 +82,6 @@ final class Accounts {
       }
       accounts.put(user, account);
     }
-    touch(account);
     return account;
   }
 

@@ -173,7 +173,7 @@ public final class TradingMachine implements Machine {
 
   @Override
   public Summary show(String user) {
-    return AccountReader.summary(settlement.anticipated(accounts.get(user), trail.moment()));
+    return AccountReader.summary(settlement.anticipated(accounts.peek(user), trail.moment()));
   }
 
   @Override
