@@ -126,7 +126,7 @@ class WaitForRowsTest {
           @Override
           public Message query(Message query, Context context, RowReader rows) {
             return new CompletableFuture<Message>()
-                .completeOnTimeout(Notes.getDefaultInstance(), 1_500, TimeUnit.MILLISECONDS)
+                .completeOnTimeout(Notes.getDefaultInstance(), 2_200, TimeUnit.MILLISECONDS)
                 .join();
           }
         };
