@@ -143,6 +143,7 @@ class HttpSourceTest extends HttpProxyTrial {
                 .setMinuteLeft(0)
                 .setPerDay(800)
                 .setDayLeft(792)
+                .setScheduleLeft(581)
                 .build());
     assertThat(proxy.status().getCostCents()).isZero();
 

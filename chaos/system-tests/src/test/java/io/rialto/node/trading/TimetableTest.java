@@ -21,12 +21,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The leader's schedule against the proxy's budget, on a fake clock. */
+@Tag("suite-clients")
 class TimetableTest {
   private static final long SECOND = 1_000;
   private static final long MINUTE = 60 * SECOND;

@@ -183,9 +183,10 @@ class PageTest {
   void theHeaderNamesThePriceSourceAndWarnsOfUncheckedOrders() {
     NodeStatus.Builder status = leading("n1");
     PriceHealth.Builder health = status.getQuotesBuilder().getHealthBuilder();
-    health.setSourceName("simulated");
+    health.setSourceName("simulated").setValuationsWaiting(true);
     node.status = status.build();
     assertThat(page.locator("#source")).hasText("Simulated prices");
+    assertThat(page.locator("#valuations")).containsText("waiting for the price budget");
 
     health.setSourceName("finnhub").setUncheckedSymbols(1).setUncheckedReason("KEY_REJECTED");
     health.getHttpSourceBuilder().setKeyRejected(true);

@@ -255,15 +255,21 @@ class QuoteInputTest {
     node.ingress.adapter().switchToExchangeSymbols(node.ingress.sequencer()).join();
     done(quote("BRK-B"));
     done(quote("BRK.B"));
+    assertThat(node.proxy.requests()).hasSize(1);
     millis.addAndGet(61_000);
     done(quote("NYSE:BRK.B"));
+    assertThat(node.proxy.requests()).hasSize(2);
     fillAtNextPrice();
     done(buy("BRK/B", 1_00));
+    List<String> lookups = fetched(QuotePurpose.QUOTE_PURPOSE_UNSPECIFIED);
+
     failWith(PriceProblems.KEY_REJECTED);
     passUntil(() -> !missing("alice").isEmpty());
     done(quote("BRK.B"));
     assertThat(missing("alice")).extracting(MissingPrice::getSymbol).containsExactly("BRK/B");
-    assertThat(fetched(QuotePurpose.QUOTE_PURPOSE_UNSPECIFIED)).containsExactly("BRK-B", "BRK-B");
+    assertThat(fetched(QuotePurpose.QUOTE_PURPOSE_UNSPECIFIED))
+        .isEqualTo(lookups)
+        .containsOnly("BRK-B");
     assertThat(fetched(QuotePurpose.SCHEDULE)).containsOnly("BRK-B");
   }
 
@@ -297,7 +303,7 @@ class QuoteInputTest {
                 .setFills(isNextPrice ? "next-price" : "latest-price")
                 .setPriceIntervalMillis(1_000)
                 .setSourceDelayMillis(1_000)
-                .setClosesMillis(millis.get() + 1_000)
+                .setClosesMillis(-1)
                 .build()));
     QueryRequest last =
         QueryRequest.newBuilder()

@@ -53,12 +53,7 @@ record PriceView(PriceHealth health) {
                     health.getUncheckedSymbols() > 0
                         ? "Some symbols with open orders get no price."
                         : "",
-                    HELP))
-        .or(
-            () ->
-                warning(
-                    PriceProblems.valuations(health.getValuationsWaiting()),
-                    "Held symbols take turns. See docs/operating/prices.md#budgets"));
+                    HELP));
   }
 
   private static Optional<Verdict> warning(String text, String help) {

@@ -122,7 +122,8 @@ class FramesTest {
     assertThat(frame.get().get("prices").toString())
         .contains("twelvedata", "\"dayLeft\":4", "\"perMinute\":null");
     health.setValuationsWaiting(true);
-    assertThat(frame.get().at("/verdict/text").asText()).startsWith("Valuations are waiting");
+    assertThat(frame.get().at("/prices/valuationsWaiting").asBoolean()).isTrue();
+    assertThat(frame.get().at("/verdict/level").asText()).isEqualTo("good");
     health.setHaltedByMove(2);
     assertThat(frame.get().at("/verdict/text").asText()).endsWith("halted 2 symbols.");
     health.setHaltedByMove(0).setUncheckedReason("BUDGET");

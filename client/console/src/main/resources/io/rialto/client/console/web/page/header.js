@@ -26,7 +26,7 @@ export function header(current) {
       <p id="source">${frames.length === 0 ? "" : sourceName()}</p>
       ${connection()} ${who?.isClosed && who.user !== "" ? userMenu(who.user) : ""}
     </div>
-    ${outage()} ${halted(current)}
+    ${outage()} ${halted(current)} ${valuations()}
     ${about.isOpenToAll ? html`<p class="alarm" role="alert">Authentication is disabled: every visitor is an administrator.</p>` : ""}
   `;
 }
@@ -48,6 +48,12 @@ function userMenu(user) {
     <summary>${user}</summary>
     <div class="panel"><a href="#password" @click=${close}>Change password</a> <button @click=${logOut}>Log out</button></div>
   </details>`;
+}
+
+/** Tells an administrator that held symbols wait for the price budget. */
+function valuations() {
+  if (!isAdministrator() || !state.frames.at(-1)?.prices?.valuationsWaiting) return "";
+  return html`<p id="valuations" class="alarm warning" role="status">Valuations are waiting for the price budget, so some prices are old.</p>`;
 }
 
 function priceOutage() {
