@@ -89,8 +89,10 @@ class FinalRankingIT {
   void thirtyTradersOnTheFreePlanEndWithTheRightRankingForGood() throws Exception {
     organize(30, 60, 3);
     buy();
-    RankingPage last = closeWithALeaderKill(Duration.ofMinutes(1));
+    survivesARestartAndARestore(closeWithALeaderKill(Duration.ofMinutes(1)));
+  }
 
+  private void survivesARestartAndARestore(RankingPage last) throws Exception {
     down();
     up();
     assertThat(finalRanking().orElseThrow()).isEqualTo(last);
@@ -234,6 +236,7 @@ class FinalRankingIT {
     assertThat(floodedRequests()).isPositive();
 
     endFlood();
+    assertThat(rows(teacher.trading().ranking().join().orElseThrow())).isEqualTo(rows(last));
     tradeAt(trader -> 112);
     patiently()
         .until(() -> !rows(teacher.trading().ranking().join().orElseThrow()).equals(rows(last)));
