@@ -87,6 +87,9 @@ abstract class CallVerb implements Callable<Integer> {
       complain(
           "this needs storage format 8, which the cluster does not have; docs/start/contest.md"
               + " says how to select it");
+    } else if (reply.getCode() == ResultCode.INVALID_ARGUMENT
+        && reply.getMessage().contains("has fields or values that")) {
+      complain("the cluster's nodes are too old for this; see docs/operating/upgrade.md");
     } else {
       explain(result.kind(), ReplyText.why(reply));
     }

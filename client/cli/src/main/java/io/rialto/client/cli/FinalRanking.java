@@ -91,7 +91,11 @@ final class FinalRanking {
       long leftNanos = waitNanosMax - (System.nanoTime() - begunNanos);
       if (leftNanos <= 0) {
         return new CallResult<>(
-            result.reply().toBuilder().setCode(ResultCode.UNAVAILABLE).build(), Optional.empty());
+            result.reply().toBuilder()
+                .setCode(ResultCode.UNAVAILABLE)
+                .setMessage("there was no final ranking by the deadline")
+                .build(),
+            Optional.empty());
       }
       LockSupport.parkNanos(Math.min(leftNanos, TimeUnit.MILLISECONDS.toNanos(pauseMillis)));
       pauseMillis = Math.min(2 * pauseMillis, POLL_MILLIS_MAX);

@@ -116,7 +116,7 @@ record ValueText(long nowMillis) {
     if (unnamed > 0) {
       parts.add("and " + unnamed + " more");
     }
-    return Optional.of("held stocks without a current price: " + String.join(", ", parts));
+    return Optional.of("held stocks whose price is in doubt: " + String.join(", ", parts));
   }
 
   /** Why some accounts have no rank; empty if all have one. */
