@@ -226,16 +226,15 @@ public final class TradingMachine implements Machine {
   List<ArmedSymbol> armedSymbols() {
     Map<String, ArmedSymbol> stocks = new TreeMap<>();
     for (ArmedTrigger first : triggers.firsts()) {
-      stocks.putIfAbsent(
-          quotes.keyOf(first.symbol()),
-          new ArmedSymbol(quotes.spellingOf(first.symbol()), first.user(), first.number()));
+      String spelling = quotes.spellingOf(first.symbol());
+      stocks.putIfAbsent(spelling, new ArmedSymbol(spelling, first.user(), first.number()));
     }
     return List.copyOf(stocks.values());
   }
 
   /**
-   * A symbol that wants fresh quotes. From storage format 8 on, it stands for all spellings of its
-   * stock, and is the one that the source has priced.
+   * A symbol that wants fresh quotes. From storage format 8 on, the spelling that the source has
+   * priced stands for all others.
    *
    * @param user of the first trigger in firing order
    * @param number of the SET_*_TRIGGER that armed it

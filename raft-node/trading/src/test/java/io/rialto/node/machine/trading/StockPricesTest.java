@@ -112,6 +112,16 @@ class StockPricesTest {
   }
 
   @Test
+  void everyArmedSpellingIsFetchedUntilOneHasAPrice() {
+    group.upgraded().limit("buy", 1, "KO", 1);
+    floor.add("bob", 1_00);
+    group.call("bob", group.order("buy", 1, "AMEX:KO").setType("limit").setPriceCents(1));
+    assertThat(Trading.armedSymbols(floor.machine()))
+        .extracting(TradingMachine.ArmedSymbol::symbol)
+        .containsExactly("AMEX:KO", "KO");
+  }
+
+  @Test
   void anAccountKeepsItsSpelling() {
     group.upgraded();
     group.limit("buy", 6, "BRK-B", 100_00);
