@@ -43,7 +43,7 @@ class ClosedClusterIT {
     assertThat(cli.ok("login", "ALICE", "--code", code, "--password-file", password))
         .contains("alice is logged in");
 
-    cli.ok("add", "alice", "100", "--as", "alice");
+    cli.ok("add", "alice", "100", "--as", "Alice");
     LinkedCheckout.Ended foreign = cli.run("summary", "bob", "--as", "alice");
     assertThat(foreign.exitCode()).isEqualTo(1);
     assertThat(foreign.words()).contains("PERMISSION_DENIED").doesNotContain("50.00");

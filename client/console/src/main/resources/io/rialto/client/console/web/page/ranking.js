@@ -110,7 +110,7 @@ function standings(page) {
       : ""}
     <p class="note">
       Return is profit divided by deposits. Amounts are in USD, as of ${(closing ? moment : clock)(Number(timeMillis))} (log index ${whole(Number(logIndex))}).
-      ${hasChange(page) ? `Change is in profit and places since the closing of ${moment(page.previousClosingMillis)}.` : ""}
+      ${hasChange(page) ? html`<span class="of-change">Change is in profit and places since the closing of ${moment(page.previousClosingMillis)}.</span>` : ""}
       ${accounts.some(({ rank }) => rank === "0") ? "An account has no rank while it has no known deposits, or a position without a price." : ""}
     </p>`;
 }

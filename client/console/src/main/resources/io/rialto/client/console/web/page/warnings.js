@@ -48,12 +48,13 @@ function group(reason, stocks) {
 }
 
 /** @param {import("./ranking.js").RankingPage} page */
-export function priceWarnings({ warnings = [], warningsTotal }) {
+export function priceWarnings({ warnings = [], warningsTotal, closing }) {
   if (warnings.length === 0) return "";
   const total = Number(warningsTotal);
+  const lack = closing ? "had no market price at the close" : `${total === 1 ? "has" : "have"} no current price`;
   const reasons = [...new Set(warnings.map(({ reason }) => reason))];
   return html`<div id="warnings" class="caution">
-    <strong>${whole(total)} held ${total === 1 ? "stock has" : "stocks have"} no current market price.</strong>
+    <strong>${whole(total)} held ${total === 1 ? "stock" : "stocks"} ${lack}.</strong>
     ${reasons.map((reason) => group(reason, warnings.filter((warning) => warning.reason === reason)))}
     ${total > warnings.length ? html`<p>The first ${whole(warnings.length)} are named.</p>` : ""}
   </div>`;
