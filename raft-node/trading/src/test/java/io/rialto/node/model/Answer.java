@@ -61,10 +61,10 @@ record Answer(
     return new Answer(Outcome.OK, symbol, 0, shares, amountCents, 0, 0, "", 0, 0);
   }
 
-  static Answer quote(NaiveQuotes.Held quote) {
+  static Answer quote(String symbol, NaiveQuotes.Held quote) {
     return new Answer(
         Outcome.OK,
-        quote.symbol(),
+        symbol,
         quote.priceCents(),
         0,
         0,

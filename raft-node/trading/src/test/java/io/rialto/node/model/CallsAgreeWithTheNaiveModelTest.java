@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Typed commands among the 16 others, with retries and a replica that restarts all the time. */
 class CallsAgreeWithTheNaiveModelTest {
-  private static final int SEEDS = Integer.getInteger("calls.seeds", 8);
+  private static final int SEEDS = Integer.getInteger("calls.seeds", 12);
   private static final int ENTRIES = 300;
 
   @Test
@@ -35,18 +35,20 @@ class CallsAgreeWithTheNaiveModelTest {
     Set<String> met = new TreeSet<>();
     for (int seed = 0; seed < SEEDS; seed++) {
       try {
-        run(new Random(seed), seed % 4 == 1, met);
+        run(new Random(seed), seed % 4 == 1, seed % 12 < 8 ? 7 : Chassis.DEVELOPMENT_FORM, met);
       } catch (AssertionError | RuntimeException e) {
         throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
       }
     }
 
     for (String type : TestCallRules.TRADING.calls().commands()) {
+      // Only ContestsAgreeWithTheNaiveModelTest has closings that need a price.
+      String usual = type.endsWith(".SetClosingPriceRequest") ? " RULE_FAILED" : " OK";
       assertThat(met)
           .as("what the samples in NaiveCalls have reached")
           .contains(
-              type + " OK",
-              type + " OK again",
+              type + usual,
+              type + usual + " again",
               type + " PERMISSION_DENIED",
               type + " SEQUENCE_REUSED");
     }
@@ -65,17 +67,16 @@ class CallsAgreeWithTheNaiveModelTest {
             "more is due");
   }
 
-  private static void run(Random random, boolean withGreatAmounts, Set<String> met) {
+  private static void run(Random random, boolean withGreatAmounts, int format, Set<String> met) {
     SideBySide both =
         new SideBySide(
             new Trading(new MachineLimits(5, 24, 10_000, 2, 0, 1), TestCallRules.TRADING.calls()));
     RandomCalls calls =
         new RandomCalls(random, new RandomCommands(random, withGreatAmounts, true), both::orders);
+    calls.format = format;
     List<MachineCommand> sent = new ArrayList<>();
     ClusterLife life = new ClusterLife(1, ClusterLife.FIRST_SESSION_MIN, false);
-    both.apply(
-        new Entry(
-            1, 1, life, Chassis.NEWEST_FORM, null, null, "n1", calls.now, List.of(), List.of()));
+    both.apply(new Entry(1, 1, life, format, null, null, "n1", calls.now, List.of(), List.of()));
     for (int index = 2; index <= ENTRIES; index++) {
       calls.now += 1 + random.nextInt(calls.of(10, 10_000, 10_000));
       List<Operation.RequestCommand> operations =

@@ -157,6 +157,11 @@ final class NaiveAccount {
     }
   }
 
+  /** Its pending orders and amounts. */
+  int claimCount() {
+    return pendingBuys.size() + pendingSells.size() + standingBuys.size() + standingSells.size();
+  }
+
   List<String> heldSymbols() {
     return holdings().stream().map(HoldingLine::symbol).toList();
   }

@@ -5,10 +5,8 @@ import static io.rialto.proto.shape.SymbolSpelling.canonical;
 import io.rialto.proto.calls.Action;
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /** A reset, split or settlement, carried out one step at a time. */
 final class NaiveAction {
@@ -81,36 +79,11 @@ final class NaiveAction {
   }
 
   private boolean cancelOne(NaiveAccount account, NaiveAudit audit) {
-    Optional<StandingOrder> open = first(account.openOrders);
-    open.ifPresent(
-        order ->
-            NaiveOrders.revoke(account, order, begun.getType().toUpperCase(Locale.ROOT), audit));
     boolean found =
-        open.isPresent()
-            || cancelOfSide(account, account.pendingBuys, account.standingBuys.values(), audit)
-            || cancelOfSide(account, account.pendingSells, account.standingSells.values(), audit);
+        new NaiveCancellation(this::concerns, begun.getType().toUpperCase(Locale.ROOT), number)
+            .endOne(account, audit);
     progress.setOrders(progress.getOrders() + (found ? 1 : 0));
     return found;
-  }
-
-  private boolean cancelOfSide(
-      NaiveAccount account,
-      List<PendingOrder> pending,
-      Collection<StandingOrder> amounts,
-      NaiveAudit audit) {
-    Optional<PendingOrder> newest =
-        pending.stream().filter(order -> concerns(order.symbol())).reduce((older, newer) -> newer);
-    if (newest.isPresent()) {
-      NaiveSettlement.end(account, newest.get(), audit);
-      return true;
-    }
-    Optional<StandingOrder> amount = first(amounts);
-    amount.ifPresent(order -> NaiveFiring.cancel(account, order, number, audit));
-    return amount.isPresent();
-  }
-
-  private Optional<StandingOrder> first(Collection<StandingOrder> orders) {
-    return orders.stream().filter(order -> concerns(order.symbol())).findFirst();
   }
 
   /**

@@ -25,6 +25,9 @@ final class NaiveAudit {
   /** Stands for every message: its words are not the trading rules', only that there is one. */
   static final String SOME_MESSAGE = "(some message)";
 
+  /** The symbols that were bought, until a closing takes note of them. */
+  final List<String> bought = new ArrayList<>();
+
   private final long now;
   private final String server;
   private final List<AuditEvent> events = new ArrayList<>();
@@ -69,10 +72,9 @@ final class NaiveAudit {
             command.amountCents()));
   }
 
-  void call(long number, CommandKind auditedAs, Call call) {
+  void call(long number, CommandKind auditedAs, String user, Call call) {
     events.add(
-        new AuditEvent.TypedCall(
-            now, server, number, auditedAs, call.user(), call.type(), call.body()));
+        new AuditEvent.TypedCall(now, server, number, auditedAs, user, call.type(), call.body()));
   }
 
   void order(long number, Order order) {

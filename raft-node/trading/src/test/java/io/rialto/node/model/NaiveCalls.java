@@ -5,10 +5,12 @@ import com.google.protobuf.Message;
 import io.rialto.machine.Messages;
 import io.rialto.node.machine.chassis.Body;
 import io.rialto.node.machine.chassis.Outcome;
+import io.rialto.node.machine.chassis.Role;
 import io.rialto.node.machine.trading.Call;
 import io.rialto.node.machine.trading.CallReply;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
+import io.rialto.node.machine.trading.Detail;
 import io.rialto.node.machine.trading.Figures;
 import io.rialto.proto.calls.CancelOrderRequest;
 import io.rialto.proto.calls.HaltSymbolRequest;
@@ -17,6 +19,7 @@ import io.rialto.proto.calls.Permission;
 import io.rialto.proto.calls.PlaceOrderRequest;
 import io.rialto.proto.calls.ResetAccountRequest;
 import io.rialto.proto.calls.ResumeSymbolRequest;
+import io.rialto.proto.calls.SetClosingPriceRequest;
 import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.calls.SettleSymbolRequest;
 import io.rialto.proto.calls.SplitSymbolRequest;
@@ -26,6 +29,7 @@ import io.rialto.proto.testcalls.RewardRequest;
 import io.rialto.proto.testcalls.TopUpRequest;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -33,6 +37,7 @@ import java.util.function.Function;
 record NaiveCalls(
     NaiveRules rules,
     NaiveReceipts receipts,
+    NaiveUsers users,
     NaiveAudit audit,
     String user,
     long number,
@@ -68,7 +73,7 @@ record NaiveCalls(
           administrators(
               SetRulesRequest.getDefaultInstance(),
               RandomCalls::rules,
-              (call, request) -> call.rules.group.set(request)),
+              (call, request) -> call.rules.group.set(request, call.now)),
           administrators(
               ResetAccountRequest.getDefaultInstance(),
               random -> ResetAccountRequest.newBuilder().setClientId(random.clientId()).build(),
@@ -89,6 +94,10 @@ record NaiveCalls(
               ResumeSymbolRequest.getDefaultInstance(),
               random -> ResumeSymbolRequest.newBuilder().setSymbol(random.stock()).build(),
               (call, request) -> call.rules.halts.resume(call, request.getSymbol())),
+          administrators(
+              SetClosingPriceRequest.getDefaultInstance(),
+              RandomCalls::closingPrice,
+              (call, request) -> call.rules.closings.decide(request)),
           new Model<>(
               TopUpRequest.getDefaultInstance(),
               Permission.OWNER,
@@ -101,6 +110,16 @@ record NaiveCalls(
               request -> CommandKind.ADD,
               random -> RewardRequest.getDefaultInstance(),
               (model, request) -> model.credit(1)));
+
+  /** The calls that concern no account. */
+  private static final List<Class<?>> OF_CLUSTER =
+      List.of(
+          SetRulesRequest.class,
+          HaltSymbolRequest.class,
+          ResumeSymbolRequest.class,
+          SplitSymbolRequest.class,
+          SettleSymbolRequest.class,
+          SetClosingPriceRequest.class);
 
   NaiveAccount account() {
     return rules.accounts.get(user);
@@ -150,6 +169,15 @@ record NaiveCalls(
     return receipts.keep(user, request, verdict, transfer);
   }
 
+  private Optional<Verdict> barredTransfer(String caller) {
+    if (!rules.group.mayTransfer(caller)) {
+      return Optional.of(Verdict.rejected(Outcome.PERMISSION_DENIED));
+    }
+    return rules.group.isClosedTo(caller, now)
+        ? Optional.of(Verdict.rejected(NaiveGroup.CLOSED))
+        : Optional.empty();
+  }
+
   private Verdict topUp(TopUpRequest request) {
     long cash = account() == null ? 0 : account().cashCents();
     return cash >= request.getTargetCents()
@@ -179,23 +207,33 @@ record NaiveCalls(
   private <Q extends Message> Verdict execute(Model<Q> model, Call call, String caller) {
     Q request = model.parse(call);
     CommandKind kind = model.auditedAs().apply(request);
-    audit.call(number, kind, call);
+    boolean isAdministratorsName =
+        users.user(user) != null && users.user(user).role() == Role.ADMINISTRATOR;
+    String audited =
+        rules.isFormatEight
+                && OF_CLUSTER.contains(request.getClass())
+                && caller.isEmpty()
+                && !isAdministratorsName
+            ? "cluster " + user
+            : user;
+    audit.call(number, kind, audited, call);
     boolean isPermitted =
         caller.isEmpty() || (model.permission() == Permission.OWNER && caller.equals(call.user()));
     Verdict verdict =
         isPermitted
             ? receipts
                 .earlier(user, request)
-                .orElseGet(
+                .or(
                     () ->
-                        request instanceof MakeTransferRequest && !rules.group.mayTransfer(caller)
-                            ? Verdict.rejected(Outcome.PERMISSION_DENIED)
-                            : model.rule().apply(this, request))
+                        request instanceof MakeTransferRequest
+                            ? barredTransfer(caller)
+                            : Optional.empty())
+                .orElseGet(() -> model.rule().apply(this, request))
             : Verdict.rejected(Outcome.PERMISSION_DENIED);
     if (verdict.body() instanceof CallReply reply && reply.isRepeat()) {
       audit.events().remove(audit.events().size() - 1);
     } else if (verdict.outcome() != Outcome.OK) {
-      audit.rejection(number, new Command(kind, call.user(), "", 0, "", 0));
+      audit.rejection(number, new Command(kind, audited, "", 0, "", 0));
     }
     return verdict;
   }
@@ -245,6 +283,12 @@ record NaiveCalls(
 
     static Verdict rejected(Outcome outcome) {
       return new Verdict(outcome, Body.NONE);
+    }
+
+    static Verdict unpriced(Detail refusal) {
+      return new Verdict(
+          Outcome.NO_VALID_QUOTE,
+          refusal == Detail.NONE ? Body.NONE : new CallReply(ByteString.EMPTY, refusal.name()));
     }
 
     static Verdict lacking(Outcome outcome, long needed, long available) {

@@ -51,6 +51,7 @@ final class NaiveFiring {
     account.standingBuys.remove(order.symbol());
     account.movements.add(-paid);
     account.buyShares(order.symbol(), shares, paid);
+    audit.bought.add(order.symbol());
     long number = order.arming().number();
     audit.system(number, SET_BUY_TRIGGER, order.user(), order.symbol(), paid);
     audit.cash(number, order.user(), true, order.amountCents() - paid);

@@ -4,6 +4,7 @@ import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.model.NaiveCalls.Verdict;
 import io.rialto.proto.calls.Rules;
+import io.rialto.proto.calls.RulesOrBuilder;
 import io.rialto.proto.calls.SetRulesRequest;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +14,8 @@ import java.util.List;
  * nothing.
  */
 final class NaiveGroup {
+  static final String CLOSED = "CONTEST_CLOSED";
+
   Rules settings =
       Rules.newBuilder()
           .setClientIdRetentionMillis(Duration.ofDays(30).toMillis())
@@ -38,13 +41,42 @@ final class NaiveGroup {
     return caller.isEmpty() || !settings.getDeposits().equals("administrators");
   }
 
-  Verdict set(SetRulesRequest request) {
+  static boolean isAfterClose(RulesOrBuilder rules, long millis) {
+    return rules.getClosesMillis() > 0 && millis > rules.getClosesMillis();
+  }
+
+  /** Why nobody trades at this time. */
+  static String outsideHours(Rules rules, long millis) {
+    if (millis < rules.getOpensMillis()) {
+      return "CONTEST_NOT_OPEN";
+    }
+    return isAfterClose(rules, millis) ? CLOSED : "";
+  }
+
+  /** For deposits and withdrawals. */
+  boolean isClosedTo(String caller, long now) {
+    return !caller.isEmpty() && isAfterClose(settings, now);
+  }
+
+  Verdict set(SetRulesRequest request, long now) {
     Rules.Builder next = settings.toBuilder();
     request
         .getAllFields()
         .forEach(
             (field, value) ->
                 next.setField(Rules.getDescriptor().findFieldByName(field.getName()), value));
+    if (request.getClosesMillis() == -1) {
+      next.setClosesMillis(isAfterClose(settings, now) ? settings.getClosesMillis() : now);
+    }
+    if (next.getDailyClosing().isEmpty() && next.getOpensMillis() + next.getClosesMillis() > 0) {
+      next.setDailyClosing("22:00Z");
+    }
+    if (next.getClosesMillis() != settings.getClosesMillis() && isAfterClose(next, now)) {
+      return Verdict.rejected("CLOSE_IN_THE_PAST");
+    }
+    if (isAfterClose(next, next.getOpensMillis())) {
+      return Verdict.rejected("CLOSE_BEFORE_OPEN");
+    }
     if (next.getSourceDelayMillis() < next.getPriceIntervalMillis()) {
       return Verdict.rejected("DELAY_BELOW_INTERVAL");
     }
@@ -102,6 +134,10 @@ final class NaiveGroup {
   }
 
   private String forbidsTrade(String user, String symbol, long price) {
+    String outside = outsideHours(settings, rules.now());
+    if (!outside.isEmpty()) {
+      return outside;
+    }
     return isNextPrice() ? "USE_ORDERS" : forbids(user, symbol, price);
   }
 }

@@ -11,12 +11,13 @@ import io.rialto.proto.calls.Rules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The sections "Halts" and "Source times" of docs/concepts/group-rules.md. */
 final class NaiveHalts {
   /** A quote under the rules of its moment. Its price time is 0 if it fills no next-price order. */
-  record Screened(boolean trades, long priceTime, Rules rules) {}
+  record Screened(boolean trades, long priceTime, Rules rules, boolean isOutdated) {}
 
   record Price(long cents, long millis) {
     static final Price NONE = new Price(0, 0);
@@ -84,10 +85,7 @@ final class NaiveHalts {
     boolean counts = rules.quotes().counts(symbol, quote.priceTime());
     long from = stock.previous.cents;
     long to = quote.priceCents();
-    boolean moves =
-        percent > 0
-            && from > 0
-            && (100 * to >= (100 + percent) * from || 100 * to <= (100 - percent) * from);
+    boolean moves = isMove(from, to);
     if (counts && of(symbol).getReason().equals("move")) {
       begun(symbol, audit).setToPriceCents(to);
     } else if (counts && moves && !of(symbol).getReason().equals("delisted")) {
@@ -104,7 +102,28 @@ final class NaiveHalts {
     if (trades) {
       stock.previous = Price.of(quote);
     }
-    return new Screened(trades, stock.priceTime(), rules.group.settings);
+    if (!trades && rules.isFormatEight) {
+      stocks.put(canonical(symbol), stock);
+    }
+    return new Screened(trades, stock.priceTime(), rules.group.settings, false);
+  }
+
+  /** It fills nothing if it would halt the symbol. */
+  Screened screenOutdated(Held quote) {
+    String symbol = quote.symbol();
+    boolean trades =
+        rules.quotes().counts(symbol, quote.priceTime())
+            && !isHalted(symbol)
+            && !isMove(stock(symbol).previous.cents, quote.priceCents());
+    return new Screened(
+        trades, quote.hasTimeOfDay() ? quote.priceTime() : 0, rules.group.settings, true);
+  }
+
+  private boolean isMove(long from, long to) {
+    int percent = rules.group.settings.getHaltOnMovePercent();
+    return percent > 0
+        && from > 0
+        && (100 * to >= (100 + percent) * from || 100 * to <= (100 - percent) * from);
   }
 
   /** The last one outside a halt. */
@@ -115,7 +134,11 @@ final class NaiveHalts {
   }
 
   /** What a position is worth per share. */
-  Price valuation(String symbol) {
+  Optional<Price> price(String symbol) {
+    return Optional.of(valuation(symbol)).filter(price -> price.cents > 0);
+  }
+
+  private Price valuation(String symbol) {
     Price latest = Price.of(rules.quotes().latest(symbol));
     Price kept = stock(symbol).previous;
     boolean isKept = kept.cents > 0 && rules.quotes().counts(symbol, kept.millis);
@@ -149,6 +172,7 @@ final class NaiveHalts {
       shared(symbol).previous = new Price(halt.getToPriceCents(), stock(symbol).priceTime());
     }
     halts.remove(halt.getSymbol());
+    rules.closings.price(symbol).ifPresent(NaiveClosingPrice::resume);
     call.audit().halt(call.number(), halt, true);
     return Verdict.done(HaltReply.newBuilder().setHalt(halt).build());
   }
@@ -156,6 +180,7 @@ final class NaiveHalts {
   /** The first price after the action is compared with {@code expected}, unless that is 0. */
   void begin(NaiveCalls call, Action action, long expected) {
     String symbol = action.getSymbol();
+    rules.closings.actionBegins(action);
     shared(symbol).previous = new Price(expected, 0);
     rules.quotes().cuts.put(canonical(symbol), call.now());
     String ofSplit = of(symbol).getReason().equals("administrator") ? "administrator" : "split";

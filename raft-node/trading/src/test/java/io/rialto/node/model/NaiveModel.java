@@ -1,6 +1,7 @@
 package io.rialto.node.model;
 
 import io.rialto.node.machine.chassis.Entry;
+import io.rialto.node.machine.chassis.Fact;
 import io.rialto.node.machine.chassis.LogClock;
 import io.rialto.node.machine.chassis.MachineCommand;
 import io.rialto.node.machine.chassis.Operation;
@@ -22,6 +23,7 @@ import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.machine.trading.Figures;
 import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.MissingQuote;
 import io.rialto.node.machine.trading.Quote;
 import io.rialto.node.machine.trading.Summary;
 import io.rialto.node.machine.trading.Summary.TransactionLine;
@@ -30,7 +32,9 @@ import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.Portfolio;
+import io.rialto.proto.calls.PriceWarning;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,9 +46,6 @@ import java.util.function.IntToLongFunction;
  * the rules' to the letter, so every rejection carries {@link NaiveAudit#SOME_MESSAGE}.
  */
 final class NaiveModel {
-
-  /** Trading rules, "Audit log": the machine's own running number starts here. */
-  private static final long FIRST_OWN_NUMBER = 1_000_000_000_000L;
 
   /** What one entry should give. */
   record Expected(
@@ -61,7 +62,6 @@ final class NaiveModel {
   private final NaiveUsers users = new NaiveUsers(name -> rules.accounts.containsKey(name));
   private boolean started;
   private long now;
-  private long nextOwnNumber = FIRST_OWN_NUMBER;
 
   /** Own numbers of this entry's operations, by position. */
   private final Map<Integer, Long> reservedNumbers = new HashMap<>();
@@ -90,6 +90,7 @@ final class NaiveModel {
     if (isRewound()) {
       now = entry.stampMillis();
       rules.quotes().rewind(now);
+      rules.closings.rewind(now);
     }
     audit = new NaiveAudit(now, entry.server());
     // "At most 1,000 a time": first expiries, then earlier rounds, then quote by quote, then the
@@ -102,11 +103,24 @@ final class NaiveModel {
       rules.beginFormatSix();
     }
     rules.isFormatSeven |= entry.rowForm() >= 7;
+    if (entry.rowForm() >= 8 && !rules.isFormatEight) {
+      rules.isFormatEight = true;
+      rules.quotes().mergeSpellings();
+    }
     sessions.pass(now);
     rules.pass(now, audit);
     settlement.pass(now, audit);
     List<AcceptedQuote> accepted = new ArrayList<>();
     reservedNumbers.clear();
+    rules.quotes().missing.clear();
+    for (Fact fact : entry.facts()) {
+      if (fact instanceof MissingQuote answer && rules.quotes().refuse(answer)) {
+        rules
+            .closings
+            .price(answer.symbol())
+            .ifPresent(price -> price.lack(answer.reason().name(), now));
+      }
+    }
     for (Quote quote : Quote.in(entry)) {
       take(quote, accepted);
     }
@@ -114,8 +128,13 @@ final class NaiveModel {
     for (Operation operation : entry.operations()) {
       results.add(operate(operation, results.size() + 1));
     }
+    rules.closings.endEntry(entry.index(), !settlement.moreIsDue());
     return new Expected(
-        now, results, accepted, settlement.moreIsDue() || receipts.isDue(), audit.events());
+        now,
+        results,
+        accepted,
+        settlement.moreIsDue() || receipts.isDue() || rules.closings.isDue(),
+        audit.events());
   }
 
   /** Not while a BUY or SELL is pending. */
@@ -129,8 +148,19 @@ final class NaiveModel {
   /** Everyone's, by name. */
   List<Portfolio> portfolios() {
     return rules.accounts.values().stream()
-        .map(account -> NaivePortfolio.of(settlement.settled(account), rules.halts))
+        .map(
+            account ->
+                NaivePortfolio.of(settlement.settled(account), rules.halts, rules.halts::price))
         .toList();
+  }
+
+  NaiveClosings closings() {
+    return rules.closings;
+  }
+
+  /** Of the current ranking. */
+  List<PriceWarning> warnings(List<Portfolio> portfolios) {
+    return NaiveWarnings.ofLatestPrices(portfolios, rules);
   }
 
   List<Halt> halts() {
@@ -180,11 +210,14 @@ final class NaiveModel {
     return rules
         .standing()
         .filter(order -> order.arming() != null)
-        .map(StandingOrder::symbol)
+        .map(order -> rules.quotes().key(order.symbol()))
         .distinct()
         .sorted()
-        .map(symbol -> rules.armed(symbol).get(0))
-        .map(first -> new ArmedSymbol(first.symbol(), first.user(), first.arming().number()))
+        .map(stock -> rules.armed(Collections.min(rules.armedSpellings(stock))).get(0))
+        .map(
+            first ->
+                new ArmedSymbol(
+                    rules.quotes().spelling(first.symbol()), first.user(), first.arming().number()))
         .toList();
   }
 
@@ -194,18 +227,41 @@ final class NaiveModel {
     if (held == null) {
       return;
     }
-    settlement.finish(held.symbol());
-    accepted.add(new AcceptedQuote(held.symbol(), held.priceCents(), held.timeMillis()));
-    long number = quote.number();
-    if (quote.forOperation() == 0) {
-      audit.quote(quote, held.timeMillis(), quote.number(), quote.user());
-    } else {
-      MachineCommand needing = command(entry.operations().get(quote.forOperation() - 1));
-      number = numberOf(needing, quote.forOperation());
-      audit.quote(quote, held.timeMillis(), number, needing.user());
+    String symbol = held.symbol();
+    accepted.add(
+        new AcceptedQuote(rules.quotes().key(symbol), held.priceCents(), held.timeMillis()));
+    boolean isOutdated = !held.equals(rules.quotes().fetchedLast(symbol));
+    if (!isOutdated
+        || rules
+            .standing()
+            .anyMatch(order -> order.isNextPrice() && rules.isSameStock(order.symbol(), symbol))) {
+      List<String> spellings = rules.isFormatEight ? rules.armedSpellings(symbol) : List.of(symbol);
+      spellings.forEach(settlement::finish);
+      long number = record(quote, held.timeMillis());
+      NaiveHalts.Screened screened =
+          isOutdated
+              ? rules.halts.screenOutdated(held)
+              : rules.halts.screen(held, previous, number, audit);
+      spellings.forEach(spelling -> settlement.begin(spelling, held.priceCents(), screened));
     }
-    settlement.begin(
-        held.symbol(), held.priceCents(), rules.halts.screen(held, previous, number, audit));
+    if (quote.user().equals("@schedule")) {
+      rules.closings.price(symbol).ifPresent(price -> price.see(held, isOutdated));
+    }
+  }
+
+  /** Returns the number under which the quote is audited. */
+  private long record(Quote quote, long timeMillis) {
+    if (quote.forOperation() == 0) {
+      long number = quote.number() == 0 ? rules.nextOwnNumber++ : quote.number();
+      boolean isOwn =
+          rules.isFormatEight && List.of("@schedule", "@valuation").contains(quote.user());
+      audit.quote(quote, timeMillis, number, (isOwn ? "cluster " : "") + quote.user());
+      return number;
+    }
+    MachineCommand needing = command(entry.operations().get(quote.forOperation() - 1));
+    long number = numberOf(needing, quote.forOperation());
+    audit.quote(quote, timeMillis, number, needing.user());
+    return number;
   }
 
   private static MachineCommand command(Operation operation) {
@@ -290,7 +346,7 @@ final class NaiveModel {
       if (!before.contains(user)
           && !rules.accounts.containsKey(user)
           && rules.group.settings.getStartingCashCents() > 0) {
-        rules.deposit(user, 0, nextOwnNumber++);
+        rules.deposit(user, 0, rules.nextOwnNumber++);
       }
     }
     return outcome;
@@ -340,7 +396,7 @@ final class NaiveModel {
   private long numberOf(MachineCommand command, int position) {
     return command.number() > 0
         ? command.number()
-        : reservedNumbers.computeIfAbsent(position, key -> nextOwnNumber++);
+        : reservedNumbers.computeIfAbsent(position, key -> rules.nextOwnNumber++);
   }
 
   private Reply execute(MachineCommand any, String caller, int position) {
@@ -350,6 +406,7 @@ final class NaiveModel {
           new NaiveCalls(
                   rules,
                   receipts,
+                  users,
                   audit,
                   call.user(),
                   number,
@@ -367,7 +424,7 @@ final class NaiveModel {
           verdict.body(),
           0);
     }
-    Command command = (Command) any;
+    Command command = respelled((Command) any);
     audit.command(number, command);
     Answer answer = rules.decide(command, caller, number, new Place(entry.index(), position));
     if (answer.outcome() != Outcome.OK) {
@@ -386,6 +443,18 @@ final class NaiveModel {
               answer.outcome()));
     }
     return reply(answer, number);
+  }
+
+  private Command respelled(Command typed) {
+    return typed.kind() == CommandKind.QUOTE
+        ? typed
+        : new Command(
+            typed.kind(),
+            typed.user(),
+            rules.spelling(typed.user(), typed.symbol()),
+            typed.amountCents(),
+            typed.filename(),
+            typed.number());
   }
 
   private Reply reply(Answer answer, long number) {

@@ -2,6 +2,7 @@ package io.rialto.node.model;
 
 import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.trading.CommandKind;
+import io.rialto.node.machine.trading.Detail;
 import io.rialto.node.model.NaiveCalls.Verdict;
 import io.rialto.proto.calls.CancelOrderRequest;
 import io.rialto.proto.calls.Order;
@@ -45,7 +46,7 @@ final class NaiveOrders {
             .setId(call.id())
             .setClientId(request.getClientId())
             .setUser(call.user())
-            .setSymbol(request.getSymbol())
+            .setSymbol(call.rules().spelling(call.user(), request.getSymbol()))
             .setSide(request.getSide())
             .setShares(request.getShares())
             .setType(request.getType())
@@ -54,7 +55,10 @@ final class NaiveOrders {
             .setCreatedMillis(call.now())
             .setStatus("open");
     if (call.rules().group.isNextPrice()) {
-      order.setNextPrice(true).setFillsUntilMillis(request.getExpiresMillis());
+      order.setNextPrice(true);
+      if (request.getExpiresMillis() > 0) {
+        endBy(order, firm(call, order.build(), request.getExpiresMillis()));
+      }
       if (request.getType().equals("market")) {
         endBy(order, call.now() + call.rules().group.settings.getMarketOrderWaitMillis());
       }
@@ -69,6 +73,14 @@ final class NaiveOrders {
       call.audit().order(call.number(), order.build());
     }
     return call.receipts().keep(call.user(), request, verdict, order.build());
+  }
+
+  /** "A new market order is firm": when a cancel or an expiry at this time takes effect. */
+  private static long firm(NaiveCalls call, Order order, long millis) {
+    return call.rules().isFormatEight && order.getType().equals("market")
+        ? Math.max(
+            millis, order.getCreatedMillis() + call.rules().group.settings.getSourceDelayMillis())
+        : millis;
   }
 
   private static Order.Builder endBy(Order.Builder order, long millis) {
@@ -92,12 +104,16 @@ final class NaiveOrders {
     if (isExpired(order.build(), call.now())) {
       return Verdict.rejected("ALREADY_EXPIRED");
     }
-    String forbidden = call.rules().group.forbids(call.user(), order.getSymbol(), 0);
+    String outside = NaiveGroup.outsideHours(settings, call.now());
+    String forbidden =
+        outside.isEmpty() ? call.rules().group.forbids(call.user(), order.getSymbol(), 0) : outside;
     if (!forbidden.isEmpty()) {
       return Verdict.rejected(forbidden);
     }
-    if ((isMarket || waits) && quote == null) {
-      return Verdict.rejected(Outcome.NO_VALID_QUOTE);
+    Detail refusal = call.rules().quotes().refusal(order.getSymbol());
+    if (((isMarket || waits) && quote == null)
+        || (waits && refusal != Detail.NONE && refusal != Detail.STALE_PRICE)) {
+      return Verdict.unpriced(refusal);
     }
     long basis = isMarket ? quote.priceCents() : order.getPriceCents();
     BigInteger worth = worth(order.build(), basis);
@@ -120,7 +136,7 @@ final class NaiveOrders {
     }
     if (waits
         && Stream.concat(Stream.of(open), account.openOrders.stream())
-                .map(StandingOrder::symbol)
+                .map(each -> call.rules().quotes().key(each.symbol()))
                 .distinct()
                 .count()
             > 25) {
@@ -139,7 +155,7 @@ final class NaiveOrders {
             open,
             quote.priceCents(),
             call.now(),
-            new NaiveHalts.Screened(true, 0, settings),
+            new NaiveHalts.Screened(true, 0, settings, false),
             call.audit());
       }
     }
@@ -212,7 +228,9 @@ final class NaiveOrders {
       return Verdict.DONE.with(reply(order), true);
     }
     Order ending =
-        endBy(order.toBuilder(), call.now()).setCancelRequestedMillis(call.now()).build();
+        endBy(order.toBuilder(), firm(call, order, call.now()))
+            .setCancelRequestedMillis(call.now())
+            .build();
     boolean hadEnded = ending.getFillsUntilMillis() == order.getFillsUntilMillis();
     long delay = call.rules().group.settings.getSourceDelayMillis();
     call.account()
@@ -237,12 +255,17 @@ final class NaiveOrders {
         audit);
   }
 
-  /** The cluster cancels it. */
+  /** The cluster cancels it. At the close it expires, unless its trader has canceled it. */
   static void revoke(NaiveAccount account, StandingOrder open, String reason, NaiveAudit audit) {
+    boolean isClose = reason.equals(NaiveGroup.CLOSED);
+    if (isClose && open.placed().getCancelRequestedMillis() > 0) {
+      lapse(account, open, audit);
+      return;
+    }
     close(
         account,
         open,
-        open.placed().toBuilder().setStatus("canceled").setReason(reason),
+        open.placed().toBuilder().setStatus(isClose ? "expired" : "canceled").setReason(reason),
         audit.now(),
         audit);
     audit.cash(open.arming().number(), open.user(), true, open.amountCents());
@@ -290,6 +313,7 @@ final class NaiveOrders {
     account.movements.add(buys ? -cents : cents);
     if (buys) {
       account.buyShares(open.symbol(), order.getShares(), cents);
+      audit.bought.add(open.symbol());
     } else {
       account.sellShares(open.symbol(), order.getShares(), cents);
     }

@@ -10,6 +10,10 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 
 /**
@@ -19,9 +23,12 @@ import java.util.function.LongConsumer;
 final class NaivePortfolio {
   private NaivePortfolio() {}
 
-  static Portfolio of(NaiveAccount account, NaiveHalts halts) {
+  static Portfolio of(
+      NaiveAccount account, NaiveHalts halts, Function<String, Optional<NaiveHalts.Price>> prices) {
     List<Position> positions =
-        account.summary().holdings().stream().map(line -> position(line, halts)).toList();
+        account.summary().holdings().stream()
+            .map(line -> position(line, halts, prices.apply(line.symbol()).orElse(null)))
+            .toList();
     Portfolio.Builder portfolio =
         Portfolio.newBuilder()
             .setUser(account.user())
@@ -71,8 +78,38 @@ final class NaivePortfolio {
     return portfolio.build();
   }
 
+  /** With each account's change since an earlier closing. */
+  static List<RankedAccount> ranking(List<Portfolio> byName, List<Portfolio> earlier) {
+    Map<String, RankedAccount> before = new TreeMap<>();
+    ranks(earlier).forEach(each -> before.put(each.getPortfolio().getUser(), each));
+    return ranks(byName).stream()
+        .map(
+            each ->
+                changed(
+                    each,
+                    before.getOrDefault(
+                        each.getPortfolio().getUser(), RankedAccount.getDefaultInstance())))
+        .toList();
+  }
+
+  private static RankedAccount changed(RankedAccount account, RankedAccount before) {
+    RankedAccount.Builder changed = account.toBuilder().setPreviousRank(before.getRank());
+    Portfolio now = account.getPortfolio();
+    Portfolio then = before.getPortfolio();
+    if (now.hasReturnPpm() && then.hasReturnPpm()) {
+      show(
+          BigInteger.valueOf(now.getProfitCents())
+              .subtract(BigInteger.valueOf(then.getProfitCents())),
+          changed::setProfitChangeCents);
+      show(
+          BigInteger.valueOf(now.getReturnPpm()).subtract(BigInteger.valueOf(then.getReturnPpm())),
+          changed::setReturnChangePpm);
+    }
+    return changed.build();
+  }
+
   /** An account's rank is one more than the number of better ones. */
-  static List<RankedAccount> ranking(List<Portfolio> byName) {
+  private static List<RankedAccount> ranks(List<Portfolio> byName) {
     List<BigDecimal> returns =
         byName.stream().filter(Portfolio::hasReturnPpm).map(NaivePortfolio::exactReturn).toList();
     List<RankedAccount> ranking = new ArrayList<>();
@@ -98,14 +135,13 @@ final class NaivePortfolio {
         .divide(BigDecimal.valueOf(portfolio.getGrossDepositsCents()), 40, RoundingMode.DOWN);
   }
 
-  private static Position position(HoldingLine line, NaiveHalts halts) {
+  private static Position position(HoldingLine line, NaiveHalts halts, NaiveHalts.Price price) {
     Position.Builder position =
         Position.newBuilder()
             .setSymbol(line.symbol())
             .setShares(line.shares() + line.reserved())
             .setHalted(halts.isHalted(line.symbol()));
-    NaiveHalts.Price price = halts.valuation(line.symbol());
-    if (price.cents() > 0) {
+    if (price != null) {
       position.setPriceCents(price.cents()).setPriceTimeMillis(price.millis());
       show(
           BigInteger.valueOf(price.cents()).multiply(BigInteger.valueOf(position.getShares())),

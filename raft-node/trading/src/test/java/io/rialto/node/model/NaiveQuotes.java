@@ -1,8 +1,13 @@
 package io.rialto.node.model;
 
+import io.rialto.node.machine.trading.Detail;
+import io.rialto.node.machine.trading.MissingQuote;
 import io.rialto.node.machine.trading.Quote;
 import io.rialto.proto.shape.SymbolSpelling;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -18,6 +23,15 @@ final class NaiveQuotes {
       return sourceMillis == 0 ? timeMillis : Math.min(timeMillis, sourceMillis);
     }
 
+    boolean isAhead() {
+      return sourceMillis > timeMillis + 5_000;
+    }
+
+    /** The time before which it makes other prices outdated. */
+    long knownTime() {
+      return sourceMillis == 0 || isAhead() ? 0 : priceTime();
+    }
+
     boolean hasTimeOfDay() {
       return sourceMillis % Duration.ofDays(1).toMillis() != 0;
     }
@@ -28,13 +42,83 @@ final class NaiveQuotes {
 
   private final Map<String, Held> held = new TreeMap<>();
 
+  /** By stock, from storage format 8 on: the times of its prices, and the source's answer since. */
+  private final Map<String, List<Long>> knownTimes = new TreeMap<>();
+
+  private final Map<String, Detail> refusals = new TreeMap<>();
+
+  /** The source's answers in this entry, by spelling. */
+  final Map<String, Detail> missing = new TreeMap<>();
+
+  private boolean isByStock;
+
+  /** Each stock keeps the quote that was fetched last. */
+  void mergeSpellings() {
+    isByStock = true;
+    List<Held> all = new ArrayList<>(held.values());
+    all.sort(Comparator.comparing(Held::symbol, NaiveRules.SPELLING_ORDER));
+    held.clear();
+    all.forEach(
+        quote ->
+            held.merge(
+                key(quote.symbol),
+                quote,
+                (one, other) -> other.timeMillis > one.timeMillis ? other : one));
+    held.values().forEach(this::beginAgainWith);
+  }
+
+  private void beginAgainWith(Held quote) {
+    held.put(key(quote.symbol), quote);
+    knownTimes.put(key(quote.symbol), new ArrayList<>(List.of(quote.knownTime())));
+    refusals.remove(key(quote.symbol));
+  }
+
+  String key(String symbol) {
+    return isByStock ? SymbolSpelling.canonical(symbol) : symbol;
+  }
+
+  /** The one that the source has priced last. */
+  String spelling(String symbol) {
+    return held.containsKey(key(symbol)) ? held.get(key(symbol)).symbol : symbol;
+  }
+
+  /** Returns whether the answer is about the stock, and not just about a spelling. */
+  boolean refuse(MissingQuote answer) {
+    String symbol = answer.symbol();
+    missing.put(symbol, answer.reason());
+    boolean isOfStock = spelling(symbol).equals(symbol);
+    if (isByStock && isOfStock && held.containsKey(key(symbol))) {
+      refusals.put(key(symbol), answer.reason());
+    }
+    return isOfStock;
+  }
+
+  Detail refusal(String symbol) {
+    return refusals.getOrDefault(key(symbol), missing.getOrDefault(symbol, Detail.NONE));
+  }
+
+  boolean isDropped(String symbol) {
+    return refusals.getOrDefault(key(symbol), Detail.STALE_PRICE) != Detail.STALE_PRICE;
+  }
+
+  /** Of any age, and also from before a split; else null. */
+  Held fetchedLast(String symbol) {
+    return held.get(key(symbol));
+  }
+
+  private boolean isOutdated(Held quote) {
+    long end = quote.sourceMillis + (quote.hasTimeOfDay() ? 0 : Duration.ofDays(1).toMillis() - 1);
+    return quote.sourceMillis > 0
+        && knownTimes.get(key(quote.symbol)).stream().anyMatch(known -> end < known);
+  }
+
   /**
    * Takes a quote of an entry, or null if it is ignored: not newer than the one held, or over 60 s
    * old. Its time is the proxy's, or the log time if that is earlier.
    */
   Held take(Quote quote, long now) {
     long time = Math.min(quote.timeMillis(), now);
-    Held before = held.get(quote.symbol());
+    Held before = fetchedLast(quote.symbol());
     if (now - time > LIFE_MILLIS || (before != null && time <= before.timeMillis())) {
       return null;
     }
@@ -45,7 +129,18 @@ final class NaiveQuotes {
             time,
             quote.cryptokey(),
             quote.quoteServerTimeMillis());
-    held.put(quote.symbol(), taken);
+    String stock = key(quote.symbol());
+    if (!isByStock || before == null) {
+      beginAgainWith(taken);
+    } else if (isOutdated(taken)) {
+      refusals.put(stock, Detail.STALE_PRICE);
+    } else {
+      held.put(stock, taken);
+      refusals.remove(stock);
+      if (taken.sourceMillis != before.sourceMillis) {
+        knownTimes.get(stock).add(taken.knownTime());
+      }
+    }
     return taken;
   }
 
@@ -55,7 +150,7 @@ final class NaiveQuotes {
 
   /** Of any age, but not from before a split; else null. */
   Held latest(String symbol) {
-    Held quote = held.get(symbol);
+    Held quote = fetchedLast(symbol);
     return quote != null && counts(symbol, quote.priceTime()) ? quote : null;
   }
 
@@ -66,16 +161,17 @@ final class NaiveQuotes {
 
   /** Quotes from the undone future have just expired, and its splits have just happened. */
   void rewind(long now) {
-    held.replaceAll(
-        (symbol, quote) ->
-            quote.timeMillis <= now
-                ? quote
-                : new Held(
-                    symbol,
-                    quote.priceCents,
-                    now - LIFE_MILLIS - 1,
-                    quote.cryptokey,
-                    quote.sourceMillis));
+    for (Held quote : List.copyOf(held.values())) {
+      if (quote.timeMillis > now) {
+        beginAgainWith(
+            new Held(
+                quote.symbol,
+                quote.priceCents,
+                now - LIFE_MILLIS - 1,
+                quote.cryptokey,
+                quote.sourceMillis));
+      }
+    }
     cuts.replaceAll((stock, millis) -> Math.min(millis, now));
   }
 

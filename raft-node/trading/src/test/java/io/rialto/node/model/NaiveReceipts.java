@@ -72,7 +72,7 @@ final class NaiveReceipts {
         .findAny()
         .map(
             kept ->
-                kept.request.equals(request)
+                terms(kept.request).equals(terms(request))
                         && (kept.user.equals(user) || !(request instanceof ResetAccountRequest))
                     ? answer(kept, true)
                     : new Verdict(
@@ -114,6 +114,12 @@ final class NaiveReceipts {
     return account != null && kept.made instanceof Order order
         ? account.endedOrders.getOrDefault(order.getId(), order)
         : kept.made;
+  }
+
+  private Message terms(Message request) {
+    return request instanceof PlaceOrderRequest order
+        ? order.toBuilder().setSymbol(rules.quotes().key(order.getSymbol())).build()
+        : request;
   }
 
   private static String clientId(Message request) {

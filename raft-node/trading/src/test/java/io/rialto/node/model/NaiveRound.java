@@ -15,7 +15,8 @@ final class NaiveRound {
     FILL,
     TOO_LATE,
     RULES_CHANGED,
-    TIME_REWOUND
+    TIME_REWOUND,
+    CONTEST_CLOSED
   }
 
   final String symbol;
@@ -50,10 +51,18 @@ final class NaiveRound {
       if (placed.getCreatedMillis() > millis) {
         return Turn.TIME_REWOUND;
       }
-      if (placed.getFillsUntilMillis() > 0 && quote.priceTime() > placed.getFillsUntilMillis()) {
+      long priceTime = quote.priceTime() < quote.rules().getOpensMillis() ? 0 : quote.priceTime();
+      if (placed.getFillsUntilMillis() > 0 && priceTime > placed.getFillsUntilMillis()) {
         return Turn.TOO_LATE;
       }
-      mayFill = quote.priceTime() > placed.getCreatedMillis();
+      if (NaiveGroup.isAfterClose(quote.rules(), priceTime)
+          || NaiveGroup.isAfterClose(
+              quote.rules(), millis - quote.rules().getSourceDelayMillis())) {
+        return Turn.CONTEST_CLOSED;
+      }
+      mayFill = priceTime > placed.getCreatedMillis();
+    } else if (quote.isOutdated() || !NaiveGroup.outsideHours(quote.rules(), millis).isEmpty()) {
+      return Turn.NONE;
     } else if (quote.rules().getFills().equals("next-price")) {
       return Turn.RULES_CHANGED;
     } else {

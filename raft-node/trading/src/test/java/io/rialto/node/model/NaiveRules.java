@@ -8,9 +8,11 @@ import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.model.StandingOrder.Arming;
+import io.rialto.proto.shape.SymbolSpelling;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,16 +24,29 @@ import java.util.stream.Stream;
  * funds or shares, the cap.
  */
 final class NaiveRules {
+  /** Of one stock: the canonical spelling, then the others by the alphabet. */
+  static final Comparator<String> SPELLING_ORDER =
+      Comparator.comparing(symbol -> symbol.equals(SymbolSpelling.canonical(symbol)) ? "" : symbol);
 
   final Map<String, NaiveAccount> accounts = new TreeMap<>();
   private final NaiveQuotes quotes = new NaiveQuotes();
   final NaiveGroup group = new NaiveGroup(this);
   final NaiveHalts halts = new NaiveHalts(this);
   final NaiveActions actions = new NaiveActions(this);
+  final NaiveClosings closings = new NaiveClosings(this);
   boolean isFormatSeven;
+  boolean isFormatEight;
+
+  /** Trading rules, "Audit log": the state machine's own running number. */
+  long nextOwnNumber = 1_000_000_000_000L;
+
   private long now;
   private boolean isFormatSix;
   private NaiveAudit audit;
+
+  long now() {
+    return now;
+  }
 
   NaiveQuotes quotes() {
     return quotes;
@@ -57,6 +72,36 @@ final class NaiveRules {
         .toList();
   }
 
+  /** Those whose orders a quote of this symbol concerns. */
+  List<String> armedSpellings(String symbol) {
+    return standing()
+        .filter(order -> order.arming() != null && isSameStock(order.symbol(), symbol))
+        .map(StandingOrder::symbol)
+        .distinct()
+        .sorted(SPELLING_ORDER)
+        .toList();
+  }
+
+  boolean isSameStock(String one, String other) {
+    return quotes.key(one).equals(quotes.key(other));
+  }
+
+  /** "An account keeps the spelling under which it has shares or orders." */
+  String spelling(String user, String typed) {
+    NaiveAccount account = accounts.get(user);
+    if (account == null || !isFormatEight) {
+      return typed;
+    }
+    List<String> used = new ArrayList<>(account.heldSymbols());
+    used.addAll(account.standingBuys.keySet());
+    used.addAll(account.standingSells.keySet());
+    account.summary().pendingBuys().forEach(order -> used.add(order.symbol()));
+    account.openOrders.forEach(order -> used.add(order.symbol()));
+    return used.contains(typed)
+        ? typed
+        : used.stream().filter(each -> isSameStock(each, typed)).findFirst().orElse(typed);
+  }
+
   Stream<StandingOrder> standing() {
     return accounts.values().stream()
         .flatMap(
@@ -79,6 +124,9 @@ final class NaiveRules {
     boolean adds = command.kind() == CommandKind.ADD;
     if (adds && !group.mayTransfer(caller)) {
       return Answer.rejected(Outcome.PERMISSION_DENIED);
+    }
+    if (adds && group.isClosedTo(caller, now)) {
+      return Answer.forbidden(NaiveGroup.CLOSED);
     }
     if (account == null && !adds && !wholeLog) {
       return Answer.rejected(Outcome.UNKNOWN_USER);
@@ -134,7 +182,9 @@ final class NaiveRules {
   private Answer quote(Command command) {
     NaiveQuotes.Held quote =
         group.isNextPrice() ? quotes.latest(command.symbol()) : quotes.valid(command.symbol(), now);
-    return quote == null ? Answer.rejected(Outcome.NO_VALID_QUOTE) : Answer.quote(quote);
+    return quote == null || quotes.isDropped(command.symbol())
+        ? Answer.rejected(Outcome.NO_VALID_QUOTE)
+        : Answer.quote(command.symbol(), quote);
   }
 
   private Answer buy(NaiveAccount account, Command command, long number, Place place) {
@@ -197,6 +247,7 @@ final class NaiveRules {
     account.pendingBuys.remove(order);
     account.movements.add(-order.worthCents());
     account.buyShares(order.symbol(), order.shares(), order.worthCents());
+    audit.bought.add(order.symbol());
     audit.cash(number, order.user(), false, order.worthCents());
     return Answer.closed(order);
   }

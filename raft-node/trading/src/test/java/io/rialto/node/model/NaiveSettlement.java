@@ -75,6 +75,7 @@ final class NaiveSettlement {
       left--;
     }
     left = rules.actions.goOn(left, audit);
+    left = rules.closings.goOn(left, audit);
   }
 
   private Stream<StandingOrder> expired() {
@@ -225,6 +226,9 @@ final class NaiveSettlement {
     } else if (order.lastMillis() < round.millis || turn == NaiveRound.Turn.TOO_LATE) {
       NaiveOrders.lapse(account, order, events);
     } else if (turn == NaiveRound.Turn.FILL) {
+      if (round.quote.isOutdated()) {
+        met.add("fill at an outdated price");
+      }
       NaiveOrders.execute(account, order, round.price, round.millis, round.quote, events);
     } else {
       NaiveOrders.revoke(account, order, turn.name(), events);

@@ -1,7 +1,9 @@
 package io.rialto.node.model;
 
 import io.rialto.node.machine.trading.Call;
+import io.rialto.node.machine.trading.TestCallRules;
 import io.rialto.proto.calls.Order;
+import io.rialto.proto.calls.SetClosingPriceRequest;
 import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.calls.SettleSymbolRequest;
 import io.rialto.proto.calls.SplitSymbolRequest;
@@ -13,6 +15,9 @@ import java.util.function.Function;
 final class RandomCalls {
   final RandomCommands commands;
   long now = 1_790_000_000_000L;
+
+  /** Only calls that this storage format has are drawn. */
+  int format = 7;
 
   private final Random random;
   private final Function<String, List<Order>> ordersOf;
@@ -27,9 +32,14 @@ final class RandomCalls {
   /** Most of them place or cancel an order. */
   Call next(String forUser, long number) {
     user = forUser;
-    int any = random.nextInt(NaiveCalls.ALL.size());
+    List<NaiveCalls.Model<?>> known =
+        NaiveCalls.ALL.stream()
+            .filter(
+                each -> TestCallRules.TRADING.calls().command(each.type()).feature().isIn(format))
+            .toList();
+    int any = random.nextInt(known.size());
     NaiveCalls.Model<?> model =
-        NaiveCalls.ALL.get(of(0, 0, 0, 1, random.nextInt(3), commands.hasSpellings ? 0 : any, any));
+        known.get(of(0, 0, 0, 1, random.nextInt(3), commands.hasSpellings ? 0 : any, any));
     return new Call(user, number, model.type(), model.sample().apply(this).toByteString());
   }
 
@@ -76,6 +86,13 @@ final class RandomCalls {
         .setClientId(clientId())
         .setSymbol(stock())
         .setPriceCents(of(0L, commands.price(), commands.price()))
+        .build();
+  }
+
+  SetClosingPriceRequest closingPrice() {
+    return SetClosingPriceRequest.newBuilder()
+        .setSymbol(stock())
+        .setPriceCents(of(0L, commands.price()))
         .build();
   }
 

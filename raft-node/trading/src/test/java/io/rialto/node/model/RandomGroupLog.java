@@ -38,7 +38,7 @@ public final class RandomGroupLog {
 
   private final Random random;
   private final SideBySide both;
-  private final RandomCalls calls;
+  final RandomCalls calls;
   private final int upgradeIndex;
   private final List<MachineCommand> sent = new ArrayList<>();
   private final Map<String, Quote> quoted = new HashMap<>();
@@ -47,7 +47,7 @@ public final class RandomGroupLog {
   private final List<Long> times = new ArrayList<>();
 
   private List<Operation> previous = List.of();
-  private boolean hasTestCalls = true;
+  boolean hasTestCalls = true;
   private boolean moreIsDue;
   private int index;
 
@@ -228,7 +228,7 @@ public final class RandomGroupLog {
         symbol, price, "bob", index, 0, fetched, source, "key", "p1", "k1", new byte[1]);
   }
 
-  private static Operation call(String user, Message request) {
+  static Operation call(String user, Message request) {
     return new RequestCommand(
         "",
         "",

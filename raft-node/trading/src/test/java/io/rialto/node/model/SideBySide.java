@@ -20,6 +20,7 @@ import io.rialto.node.machine.trading.AuditEvent;
 import io.rialto.node.machine.trading.CallReply;
 import io.rialto.node.machine.trading.Figures;
 import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.PriceReader;
 import io.rialto.node.machine.trading.Queries;
 import io.rialto.node.machine.trading.Summary;
 import io.rialto.node.machine.trading.Trading;
@@ -41,6 +42,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -93,6 +95,7 @@ public final class SideBySide {
   /** Applies the entry everywhere and compares what it gave. Summaries are compared apart. */
   public EntryResult apply(Entry entry) {
     EntryResult actual = machine.apply(entry, true);
+    model.closings().deleted = number -> ClosingsSideBySide.deleted(actual.changes(), number);
     NaiveModel.Expected expected =
         model.apply(entry, position -> actual.results().get(position - 1).reply().session());
     rows.write(actual.changes());
@@ -109,6 +112,7 @@ public final class SideBySide {
     check("whether more is due", expected.moreIsDue(), actual.moreIsDue());
     checkEvents(entry.index(), expected.events());
     check("armed symbols", model.armedSymbols(), Trading.armedSymbols(machine));
+    check("fetches for a closing", model.closings().fetches(), PriceReader.closingFetches(machine));
     checkSecond(actual, again);
     if (Feature.EVENT_FEED.isIn(actual.rowForm())) {
       checkFeed(actual);
@@ -151,6 +155,15 @@ public final class SideBySide {
     return lastEvents;
   }
 
+  ClosingsSideBySide closings() {
+    return new ClosingsSideBySide(model.closings(), new Queries(rows));
+  }
+
+  /** What the last entry and the reads after it have met, by name. */
+  Set<String> met() {
+    return model.met();
+  }
+
   Rules rules() {
     return new Queries(rows).ask(GetRulesRequest.getDefaultInstance(), Rules.parser());
   }
@@ -187,12 +200,13 @@ public final class SideBySide {
               GetPortfolioRequest.newBuilder().setUser(each.getUser()).build(), Portfolio.parser());
       check("portfolio", each, actual.toBuilder().clearPriceSource().build());
     }
+    RankingPage ranking = queries.ask(GetRankingRequest.getDefaultInstance(), RankingPage.parser());
     check(
         "ranking",
-        NaivePortfolio.ranking(expected),
-        queries
-            .ask(GetRankingRequest.getDefaultInstance(), RankingPage.parser())
-            .getAccountsList());
+        NaivePortfolio.ranking(expected, model.closings().valuesBefore(Long.MAX_VALUE)),
+        ranking.getAccountsList());
+    check("warnings", model.warnings(expected), ranking.getWarningsList());
+    ranking.getWarningsList().forEach(warning -> model.met().add("warning " + warning.getReason()));
     return expected;
   }
 
@@ -345,9 +359,30 @@ public final class SideBySide {
     check("whether more is due after starting anew", actual.moreIsDue(), again.moreIsDue());
     if (!Arrays.equals(actual.hash(), again.hash())) {
       throw new AssertionError(
-          "a machine that started anew has another hash; rows differ first in "
-              + rows.differenceTo(secondRows));
+          "a machine that started anew has another hash; only one of the two has written "
+              + writtenByOne(actual, again));
     }
+  }
+
+  private static Set<String> writtenByOne(EntryResult one, EntryResult other) {
+    Set<String> written = new TreeSet<>();
+    for (EntryResult result : List.of(one, other)) {
+      result
+          .changes()
+          .forEach(
+              (table, key, value) -> {
+                String row =
+                    table
+                        + " "
+                        + HexFormat.of().formatHex(key)
+                        + " "
+                        + (value == null ? "deleted" : HexFormat.of().formatHex(value));
+                if (!written.remove(row)) {
+                  written.add(row);
+                }
+              });
+    }
+    return written;
   }
 
   /** Compares every user's account and own log, and that there are no more of them. */
@@ -409,7 +444,7 @@ public final class SideBySide {
     check("first table that differs after starting anew", null, rows.differenceTo(secondRows));
   }
 
-  private static void check(String what, Object expected, Object actual) {
+  static void check(String what, Object expected, Object actual) {
     if (!Objects.equals(expected, actual)) {
       throw new AssertionError(
           what + "\n  by the model:   " + expected + "\n  by the machine: " + actual);

@@ -1,0 +1,154 @@
+package io.rialto.node.model;
+
+import io.rialto.node.model.NaiveHalts.Price;
+import io.rialto.proto.calls.ClosingPrice;
+import java.util.Optional;
+
+/**
+ * One stock of one closing: "Which price counts" and "A stock that cannot be priced" of
+ * docs/concepts/closings.md.
+ */
+final class NaiveClosingPrice {
+  private final NaiveRules rules;
+  private final NaiveClosing closing;
+  private final String stock;
+  private String status = "waiting";
+  private String problem = "";
+
+  /** The best so far, or null, and the reason of the halt under which it came. */
+  private Price best;
+
+  private String halt = "";
+  private boolean isChosen;
+  private boolean isMarketClosed;
+
+  NaiveClosingPrice(NaiveRules rules, NaiveClosing closing, String stock) {
+    this.rules = rules;
+    this.closing = closing;
+    this.stock = stock;
+  }
+
+  boolean isWaiting() {
+    return status.equals("waiting");
+  }
+
+  Optional<Price> price() {
+    return Optional.ofNullable(best);
+  }
+
+  ClosingPrice shown() {
+    ClosingPrice.Builder shown =
+        ClosingPrice.newBuilder().setSymbol(stock).setStatus(status).setProblem(problem);
+    price()
+        .ifPresent(price -> shown.setPriceCents(price.cents()).setPriceTimeMillis(price.millis()));
+    return shown.build();
+  }
+
+  /** The first time at which a fetch counts. */
+  long fetchFrom() {
+    if (isChosen) {
+      return Long.MAX_VALUE;
+    }
+    return isMarketClosed ? closing.delayEnd() + 1 : closing.windowStart;
+  }
+
+  /** A scheduled quote. */
+  void see(NaiveQuotes.Held quote, boolean isOutdated) {
+    long fetched = quote.timeMillis();
+    if (isOutdated || !rules.quotes().counts(stock, quote.priceTime())) {
+      lack(isOutdated ? "STALE_PRICE" : "SPLIT", fetched);
+      return;
+    }
+    boolean isAfterDelay = fetched > closing.delayEnd();
+    if (fetched < fetchFrom() || (quote.isAhead() && !isAfterDelay)) {
+      return;
+    }
+    boolean isDatedAfter = quote.priceTime() > closing.time;
+    if (!isDatedAfter || !isFromWindow()) {
+      best = Price.of(quote);
+      halt = rules.halts.of(stock).getReason().replace("split", "");
+      problem = halt.isEmpty() ? "" : "SYMBOL_HALTED";
+    }
+    isMarketClosed |= fetched - quote.priceTime() > rules.group.settings.getSourceDelayMillis();
+    if (isDatedAfter || isAfterDelay) {
+      choose();
+    }
+  }
+
+  /** A fetch has brought no price that counts. */
+  void lack(String why, long fetched) {
+    if (fetched < fetchFrom()) {
+      return;
+    }
+    if (!isFromWindow()) {
+      problem = why;
+    }
+    if (fetched > closing.delayEnd()) {
+      makeDo();
+    }
+  }
+
+  /** No better price is to be expected. */
+  void makeDo() {
+    if (isFromWindow()) {
+      choose();
+    } else if (!closing.isFinal) {
+      takeLatest();
+    }
+  }
+
+  void resume() {
+    if (isWaiting() && !halt.isEmpty()) {
+      halt = "";
+      problem = "";
+      if (isChosen) {
+        choose();
+      }
+    }
+  }
+
+  /** Only a price that has halted the stock by its move is that of a new share. */
+  void split() {
+    if (isWaiting() && halt.equals("move") && rules.now() > closing.time) {
+      isChosen = true;
+      resume();
+      return;
+    }
+    status = "waiting";
+    problem = "SPLIT";
+    best = null;
+    halt = "";
+    isChosen = false;
+    isMarketClosed = false;
+  }
+
+  /** Returns false if the closing has the price, or may still get it in time. */
+  boolean decide(long cents) {
+    if (status.equals("fetched") || (problem.isEmpty() && rules.now() <= closing.delayEnd())) {
+      return false;
+    }
+    best = new Price(cents, closing.time);
+    status = "decided";
+    isChosen = true;
+    return true;
+  }
+
+  private boolean isFromWindow() {
+    return best != null && best.millis() >= closing.windowStart;
+  }
+
+  private void choose() {
+    isChosen = true;
+    if (halt.isEmpty()) {
+      status = "fetched";
+    } else if (!closing.isFinal) {
+      takeLatest();
+    }
+  }
+
+  private void takeLatest() {
+    best = rules.halts.price(stock).orElse(null);
+    status = "latest";
+    isChosen = true;
+  }
+}
