@@ -30,13 +30,16 @@ import io.rialto.node.machine.trading.DeclaredCall;
 import io.rialto.node.machine.trading.Detail;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.MissingQuote;
+import io.rialto.node.machine.trading.PriceReader;
 import io.rialto.node.machine.trading.QueryContext;
 import io.rialto.node.machine.trading.Quote;
+import io.rialto.node.machine.trading.SymbolSetting;
 import io.rialto.node.trading.HostedTrading;
 import io.rialto.node.trading.TradingReplies;
 import io.rialto.node.trading.TradingXml;
 import io.rialto.proto.calls.EventPage;
 import io.rialto.proto.calls.ListEventsRequest;
+import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
@@ -61,6 +64,7 @@ import java.util.stream.Stream;
 /** A seeded log on the real state machine, in memory, recorded as a chaos run would record it. */
 final class SeededRun implements QueryContext, QueryContext.AuditSource {
   private static final int ENTRIES = 250;
+  private static final int FETCH_MILLIS_MAX = 500;
   private static final List<Integer> PAUSES_MILLIS =
       List.of(0, 0, 0, 1, 1, 1, 1, 999, 1_000, 10_000, 30_000);
   private static final String NODE = "n1";
@@ -79,6 +83,10 @@ final class SeededRun implements QueryContext, QueryContext.AuditSource {
   private final Chassis machine;
   private long nowMillis = 1_790_000_000_000L;
   private long index;
+
+  /** Null before storage format 8. */
+  private RandomContest contest;
+
   private long lastNumber;
   private boolean isFirstCommand = true;
 
@@ -87,6 +95,13 @@ final class SeededRun implements QueryContext, QueryContext.AuditSource {
   }
 
   SeededRun(long seed, int settledPerEntryMax, boolean isGroup) {
+    this(seed, settledPerEntryMax, isGroup, ENTRIES);
+  }
+
+  /**
+   * After the entry of this index, the cluster is upgraded to storage format 8 and has contests.
+   */
+  SeededRun(long seed, int settledPerEntryMax, boolean isGroup, int upgradeIndex) {
     this.isGroup = isGroup;
     this.settledPerEntryMax = settledPerEntryMax;
     random = new Random(seed);
@@ -97,12 +112,18 @@ final class SeededRun implements QueryContext, QueryContext.AuditSource {
     decoder = trading.newDecoder();
     machine = new Chassis(state, trading);
     ClusterLife life = new ClusterLife(1, ClusterLife.FIRST_SESSION_MIN, false);
-    apply(new Entry(1, 1, life, Chassis.NEWEST_FORM, null, NODE, nowMillis, List.of(), List.of()));
+    apply(new Entry(1, 1, life, 7, null, NODE, nowMillis, List.of(), List.of()));
     records.add(new HistoryRecord.RunBegan(0, 1, nowMillis, seed, List.of(), false, 1));
     while (index < ENTRIES) {
+      if (index == upgradeIndex) {
+        upgrade();
+      }
       readFeed(random.nextBoolean() ? "" : trades.any(RandomTrades.USERS));
       trade();
       readAccount(trades.any(RandomTrades.USERS));
+      if (contest != null) {
+        contest.read(this::ask);
+      }
     }
     records.add(new HistoryRecord.AuditTaken(records.size(), NODE, "audit.xml", index));
     records.add(new HistoryRecord.RunEnded(records.size(), ""));
@@ -126,15 +147,45 @@ final class SeededRun implements QueryContext, QueryContext.AuditSource {
     return result;
   }
 
+  private void upgrade() {
+    recordStatus();
+    apply(
+        new Entry(
+            index + 1,
+            1,
+            null,
+            8,
+            null,
+            NODE,
+            ++nowMillis,
+            List.of(new SymbolSetting.SwitchToExchange()),
+            List.of()));
+    recordStatus();
+    contest = new RandomContest(random, trades);
+    // The audit log cannot tell whether a quote that was fetched before the upgrade came after it.
+    nowMillis += FETCH_MILLIS_MAX;
+  }
+
+  private void recordStatus() {
+    NodeStatus status =
+        NodeStatus.newBuilder().setRowForm(machine.rowForm()).setLogTimeMillis(nowMillis).build();
+    records.add(new HistoryRecord.NodeSeen(records.size(), NODE, status, 0, false));
+  }
+
   private void trade() {
     nowMillis += trades.any(PAUSES_MILLIS);
     List<Fact> facts = new ArrayList<>();
     (isGroup ? List.of("A", "B", "B.US") : RandomTrades.SYMBOLS)
         .stream()
             .filter(any -> random.nextInt(isGroup ? 4 : 8) == 0)
-            .map(this::quote)
+            .map(symbol -> quote(symbol, "ann"))
             .forEach(facts::add);
-    if (random.nextBoolean()) {
+    for (PriceReader.ClosingFetch fetch : PriceReader.closingFetches(machine)) {
+      if (random.nextBoolean()) {
+        facts.add(quote(fetch.symbol(), "@schedule"));
+      }
+    }
+    if (random.nextBoolean() && (contest == null || random.nextInt(5) == 0)) {
       facts.add(new MissingQuote("B", Detail.FOREIGN_CURRENCY));
     }
     List<Command> commands =
@@ -145,8 +196,9 @@ final class SeededRun implements QueryContext, QueryContext.AuditSource {
     int first = records.size();
     for (Command command : commands) {
       invoke(new Call.Request("", command));
+      String caller = contest != null && random.nextInt(5) == 0 ? command.getUser() : "";
       operations.add(
-          new Operation.RequestCommand("", "", decoder.command(command, Integer.MAX_VALUE)));
+          new Operation.RequestCommand("", caller, decoder.command(command, Integer.MAX_VALUE)));
     }
     if (isGroup && index % 5 == 0) {
       operations.add(
@@ -167,18 +219,23 @@ final class SeededRun implements QueryContext, QueryContext.AuditSource {
       isFirstCommand = false;
       return administration.rules();
     }
+    if (contest != null && contest.isDue()) {
+      return contest.next(nowMillis);
+    }
     return isGroup && random.nextInt(6) == 0 ? administration.next() : trades.next(nowMillis);
   }
 
-  private Quote quote(String symbol) {
+  private Quote quote(String symbol, String user) {
+    long fetchedMillis =
+        nowMillis - (contest == null ? 0 : trades.any(List.of(0, 0, 1, FETCH_MILLIS_MAX)));
     return new Quote(
         symbol,
         trades.any(RandomTrades.PRICES),
-        "ann",
+        user,
         ++lastNumber,
         0,
-        nowMillis,
-        isGroup ? administration.sourceTime(nowMillis) : nowMillis,
+        fetchedMillis,
+        isGroup ? administration.sourceTime(fetchedMillis) : fetchedMillis,
         "key",
         "proxy",
         "k",
@@ -201,28 +258,34 @@ final class SeededRun implements QueryContext, QueryContext.AuditSource {
   }
 
   private void readFeed(String user) {
-    MachineCall call =
-        MachineCalls.of(
+    ByteString body =
+        ask(
             ListEventsRequest.newBuilder()
                 .setUser(user)
                 .setAfter(cursors.getOrDefault(user, ""))
                 .setLimit(1 + random.nextInt(9))
                 .build());
-    ByteString body = query(CallRules.STANDARD.query(call.getType()), call);
     cursors.put(user, TypedCalls.parse(EventPage.parser(), body).getCursor());
+  }
+
+  /** Empty if the query is rejected. */
+  private ByteString ask(Message request) {
+    MachineCall call = MachineCalls.of(request);
+    CallReply reply = query(CallRules.STANDARD.query(call.getType()), call);
     answer(
         invoke(new Call.Query(call, Consistency.STRICT)),
         new Answer.OfQuery(
             QueryReply.newBuilder()
-                .setCode(ResultCode.OK)
+                .setCode(reply.reason().isEmpty() ? ResultCode.OK : ResultCode.RULE_FAILED)
                 .setLogIndex(index)
                 .setLogTimeMillis(nowMillis)
-                .setBody(body)
+                .setBody(reply.bytes())
                 .build()));
+    return reply.bytes();
   }
 
-  private <Q extends Message> ByteString query(DeclaredCall<Q> declared, MachineCall call) {
-    return ((CallReply) declared.answer(declared.parse(call.getBody()), this).body()).bytes();
+  private <Q extends Message> CallReply query(DeclaredCall<Q> declared, MachineCall call) {
+    return (CallReply) declared.answer(declared.parse(call.getBody()), this).body();
   }
 
   /** A record's place serves as its time and as its operation's id. */

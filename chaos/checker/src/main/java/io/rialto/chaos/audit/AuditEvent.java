@@ -10,6 +10,8 @@ import java.util.List;
  * in milliseconds; absent texts are empty and absent funds zero.
  */
 public sealed interface AuditEvent {
+  /** From storage format 8 on, it stands before the name under which the cluster acts. */
+  String CLUSTER_PREFIX = "cluster ";
 
   long timestampMillis();
 
@@ -19,6 +21,11 @@ public sealed interface AuditEvent {
   long number();
 
   String user();
+
+  /** The name as the caller or the leader gave it. */
+  default String askedAs() {
+    return user().startsWith(CLUSTER_PREFIX) ? user().substring(CLUSTER_PREFIX.length()) : user();
+  }
 
   /** A command as it was sent, also a rejected one. */
   record UserCommand(

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * Replays a whole audit log, event by event, from its beginning: decides anew what every command
@@ -27,11 +28,14 @@ public final class AuditReplay {
   /** An entry settles no more; what is settled for a user's command does not count. */
   public static final int SETTLED_PER_ENTRY_MAX = 1_000;
 
+  private static final Pattern DROPPED =
+      Pattern.compile("NO_VALID_QUOTE.*(?:the price source|in US dollars|below one cent)");
+
   private final Findings findings;
   private final Consumer<ReplayedCommand> visitor;
   private final ExpectedEvents expected;
   private final ReplayedEffects effects;
-  private final ReplayedQuotes quotes = new ReplayedQuotes();
+  private final ReplayedQuotes quotes;
   private final QuoteCheck quoteCheck;
   private final SettlementWatch settlement;
 
@@ -44,6 +48,8 @@ public final class AuditReplay {
 
   private long logTimeMillis;
   private long quotesSeen;
+  private long formatEightMillis = Long.MAX_VALUE;
+  private long nextEventMillis;
 
   /**
    * @param simulatedQuotes whether prices come from the simulated source, whose keys are checked
@@ -65,11 +71,14 @@ public final class AuditReplay {
     this.quoteCheck = new QuoteCheck(findings, simulatedQuotes);
     this.expected = new ExpectedEvents(findings);
     this.effects = new ReplayedEffects(expected);
+    this.quotes = new ReplayedQuotes(effects.settings);
     this.clientIds = new ClientIds(findings);
     this.settlement = new SettlementWatch(findings, effects, settledPerEntryMax);
     ReplayedHalts halts = new ReplayedHalts(expected, effects, quotes);
     ReplayedActions actions = new ReplayedActions(findings, expected, effects, halts, settlement);
-    this.group = new ReplayedGroup(effects.settings, halts, actions, clientIds);
+    this.group =
+        new ReplayedGroup(
+            effects.settings, halts, actions, clientIds, new ReplayedClosings(effects, settlement));
     this.calls = new ReplayedCalls(findings, expected, effects, quotes, group);
   }
 
@@ -82,6 +91,20 @@ public final class AuditReplay {
     return clientIds;
   }
 
+  public ReplayedClosings closings() {
+    return group.closings();
+  }
+
+  /** Storage format 8 begins at this log time, or before it with an event of the cluster's own. */
+  public void formatEightFrom(long millis) {
+    formatEightMillis = millis;
+  }
+
+  /** The log time of the next event but a quote. No quote before it is of a later entry. */
+  public void nextEventAt(long millis) {
+    nextEventMillis = millis;
+  }
+
   /** Takes the next event. */
   public void accept(AuditEvent event) {
     if (event instanceof AuditEvent.ErrorEvent error) {
@@ -89,6 +112,13 @@ public final class AuditReplay {
       return;
     }
     catchUp();
+    if (!effects.settings.isFormatEight
+        && (event.timestampMillis() >= formatEightMillis
+            || event.user().startsWith(AuditEvent.CLUSTER_PREFIX))) {
+      effects.settings.isFormatEight = true;
+      group.halts().mergeSpellings();
+    }
+    closings().before(event);
     if (event instanceof AuditEvent.QuoteServer quote) {
       take(quote);
       return;
@@ -212,6 +242,14 @@ public final class AuditReplay {
       visit(ReplayedCommand.done(command, null, null));
       return;
     }
+    if (command.command() != CommandKind.QUOTE
+        && !command.symbol().isEmpty()
+        && !effects.spelling(command.user(), command.symbol()).equals(command.symbol())) {
+      findings.add(
+          Discrepancy.Kind.RULE,
+          command.number(),
+          describe(command) + " gives the account a second spelling, " + command.symbol());
+    }
     Figures figures = effects.perform(command, priceCents);
     ReplayedAccount account = effects.account(command.user());
     watchOrder(command, account);
@@ -273,6 +311,7 @@ public final class AuditReplay {
     long priceCents = validity == Validity.OVER ? 0 : quotes.priceCents(command.symbol());
     String restriction =
         error.errorMessage().startsWith(ResultCode.RULE_FAILED.name())
+                && !hasUnloggedCause(command, error.errorMessage())
             ? group.restriction(command, effects.account(command.user()), priceCents)
             : "";
     ReplayedCommand replayed =
@@ -304,6 +343,7 @@ public final class AuditReplay {
     boolean agrees =
         is(broken, rule)
             || (broken.isEmpty() && isFull(command, rule))
+            || hasUnloggedCause(command, rejected.errorMessage().orElse(""))
             || (validity == Validity.EITHER && is(broken(command, false), rule));
     if (!agrees) {
       findings.add(
@@ -315,6 +355,15 @@ public final class AuditReplay {
               + "\", but "
               + broken.map(code -> "breaks " + code).orElse("breaks no rule"));
     }
+  }
+
+  /** The log shows neither who deposits after the close, nor when the source drops a stock. */
+  private boolean hasUnloggedCause(AuditEvent.UserCommand command, String errorMessage) {
+    return switch (command.command()) {
+      case ADD -> group.isClosedToCaller(command, errorMessage);
+      case QUOTE -> effects.settings.isFormatEight && DROPPED.matcher(errorMessage).lookingAt();
+      default -> false;
+    };
   }
 
   /** The audit log does not show the symbol setting, so the limit may hold and need not. */
@@ -338,8 +387,26 @@ public final class AuditReplay {
   private void take(AuditEvent.QuoteServer quote) {
     quotesSeen++;
     quoteCheck.check(quote, quotes, logTimeMillis);
-    quotes.put(quote, logTimeMillis);
-    settlement.quote(quote.symbol(), quote.priceCents(), group.halts().take(quote));
+    ReplayedHalts.Screened screened = group.halts().take(quote, logTimeMillis);
+    // After a full entry, the orders that it was audited for may have ended right before it.
+    if (screened.isOutdated()
+        && !settlement.hasBeenFull()
+        && !effects.hasNextPriceOrders(quote.symbol())) {
+      quoteCheck.report(quote, "is audited although it is outdated");
+    }
+    long earliestMillis = Math.max(logTimeMillis, quote.timestampMillis());
+    long latestMillis =
+        Math.max(
+            earliestMillis,
+            Math.min(nextEventMillis, quote.timestampMillis() + ReplayedQuotes.VALID_MILLIS));
+    settlement.quote(
+        quote.symbol(),
+        quote.priceCents(),
+        effects.settings.terms(screened, earliestMillis, latestMillis),
+        order -> effects.settings.isDoubtful(order, earliestMillis, latestMillis));
+    if (screened.counts()) {
+      closings().quote(quote, latestMillis);
+    }
   }
 
   private void take(AuditEvent.AccountTransaction transaction) {
@@ -404,7 +471,8 @@ public final class AuditReplay {
       if (order.number() == event.number() && order.amountCents() == event.fundsCents()) {
         if (order.isOver(logTimeMillis)) {
           settlement.expires(account, order);
-        } else if (!group.actions().covers(account.user, order.symbol())) {
+        } else if (!group.actions().covers(account.user, order.symbol())
+            && !effects.settings.isClosedAt(logTimeMillis)) {
           findings.add(
               Discrepancy.Kind.EXPIRY,
               event.number(),

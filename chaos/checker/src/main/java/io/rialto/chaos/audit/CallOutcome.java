@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.ActionReply;
+import io.rialto.proto.calls.ClosingPrice;
 import io.rialto.proto.calls.HaltReply;
 import io.rialto.proto.calls.OrderReply;
 import io.rialto.proto.trading.RejectionDetail;
@@ -67,6 +68,10 @@ record CallOutcome(
               TypedCalls.parse(HaltReply.parser(), bytes).getHalt().toBuilder()
                   .clearActionId()
                   .build());
+    }
+    if (body instanceof ClosingPrice wanted) {
+      return wanted.equals(
+          TypedCalls.parse(ClosingPrice.parser(), bytes).toBuilder().clearProblem().build());
     }
     if (body instanceof ActionReply wanted) {
       return wanted

@@ -10,7 +10,9 @@ import io.rialto.proto.calls.MakeTransferRequest;
 import io.rialto.proto.calls.OrderReply;
 import io.rialto.proto.calls.PlaceOrderRequest;
 import io.rialto.proto.calls.ResumeSymbolRequest;
+import io.rialto.proto.calls.SetClosingPriceRequest;
 import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.shape.SymbolSpelling;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
@@ -148,7 +150,8 @@ public final class ClientIds {
     Message request = ReplayedActions.content(sent.getUser(), TypedCalls.request(sent.getCall()));
     if (request instanceof SetRulesRequest
         || request instanceof HaltSymbolRequest
-        || request instanceof ResumeSymbolRequest) {
+        || request instanceof ResumeSymbolRequest
+        || request instanceof SetClosingPriceRequest) {
       return false;
     }
     if (request instanceof CancelOrderRequest cancel) {
@@ -164,6 +167,15 @@ public final class ClientIds {
     return reply.getCode() == ResultCode.SEQUENCE_REUSED
         ? isTaken(sent.getUser(), request, reply.getLogTimeMillis())
         : uses(sent.getUser(), request)
-            .anyMatch(use -> use.request.equals(request) && use.isShownBy(reply));
+            .anyMatch(
+                use ->
+                    inAnySpelling(use.request).equals(inAnySpelling(request))
+                        && use.isShownBy(reply));
+  }
+
+  private static Message inAnySpelling(Message request) {
+    return request instanceof PlaceOrderRequest order
+        ? order.toBuilder().setSymbol(SymbolSpelling.canonical(order.getSymbol())).build()
+        : request;
   }
 }

@@ -80,6 +80,11 @@ final class EntryCourses {
    */
   private int actionSteps;
 
+  /**
+   * The same for closings. Any entry may have them, so a course for each count would be too slow.
+   */
+  private int closingSteps;
+
   EntryCourses(int perEntryMax) {
     this.perEntryMax = perEntryMax;
   }
@@ -87,6 +92,10 @@ final class EntryCourses {
   /** How many idle turns at the head have surely gone by with the last step. */
   int idleLeast() {
     return idleLeast;
+  }
+
+  void allowForClosings(long steps) {
+    closingSteps = (int) Math.min(steps, perEntryMax);
   }
 
   void allowForActions(long steps) {
@@ -101,7 +110,7 @@ final class EntryCourses {
   /** Whether the bound of the present entry may be used up once so many idle turns have gone by. */
   boolean mayBeFullAfter(int idleTurns) {
     return courses.stream()
-        .anyMatch(course -> course.counted + idleTurns + actionSteps >= perEntryMax);
+        .anyMatch(course -> course.counted + idleTurns + actionSteps + closingSteps >= perEntryMax);
   }
 
   /**
@@ -208,7 +217,9 @@ final class EntryCourses {
     int idleTurnsLeast = course.counted == 0 ? 0 : due.idleTurnsLeast;
     int least = due.isNothing() ? course.counted + idleTurnsLeast : perEntryMax;
     int most =
-        Math.min(perEntryMax, course.counted + due.idleTurns + (due.isNothing() ? actionSteps : 0));
+        Math.min(
+            perEntryMax,
+            course.counted + due.idleTurns + (due.isNothing() ? actionSteps : closingSteps));
     for (int counted = Math.min(perEntryMax, least); counted <= most; counted++) {
       add(
           new Course(Stage.SETTLING, counted, course.timeKnown, ""),
@@ -275,19 +286,23 @@ final class EntryCourses {
     return course.stage == Stage.SETTLING
         && (due.isNothing()
             || course.counted == perEntryMax
-            || (!due.orders && course.counted + due.idleTurns >= perEntryMax));
+            || (!due.orders && course.counted + due.idleTurns + closingSteps >= perEntryMax));
   }
 
   /** How many idle turns the entry has taken when its settling is over. */
   private int idle(Course course, Due due) {
+    return idleWithin(perEntryMax - closingSteps, course, due);
+  }
+
+  private static int idleWithin(int steps, Course course, Due due) {
     boolean takes = course.stage == Stage.SETTLING && !due.orders;
-    return takes ? Math.min(due.idleTurns, perEntryMax - course.counted) : 0;
+    return takes ? Math.min(due.idleTurns, Math.max(0, steps - course.counted)) : 0;
   }
 
   /** The same, with the entries before it that may have shown nothing but idle turns. */
   private int idleMost(Course course, Due due) {
     boolean others = course.stage == Stage.SETTLING && course.counted == 0 && !due.orders;
-    return others ? due.idleTurns : idle(course, due);
+    return others ? due.idleTurns : idleWithin(perEntryMax, course, due);
   }
 
   private static Course settling(int counted) {

@@ -39,7 +39,7 @@ final class QuoteCheck {
     }
   }
 
-  private void report(AuditEvent.QuoteServer quote, String what) {
+  void report(AuditEvent.QuoteServer quote, String what) {
     findings.add(
         Kind.QUOTE,
         quote.number(),
@@ -60,7 +60,11 @@ final class QuoteCheck {
   /** A key is made from price, user and time (trading rules, "The legacy quote server"). */
   static String key(AuditEvent.QuoteServer quote) {
     String text =
-        Money.format(quote.priceCents()) + "," + quote.user() + "," + quote.quoteServerTimeMillis();
+        Money.format(quote.priceCents())
+            + ","
+            + quote.askedAs()
+            + ","
+            + quote.quoteServerTimeMillis();
     try {
       byte[] digest =
           MessageDigest.getInstance("SHA-512").digest(text.getBytes(StandardCharsets.US_ASCII));

@@ -1,6 +1,7 @@
 package io.rialto.chaos.audit;
 
 import io.rialto.proto.shape.Money;
+import io.rialto.proto.shape.SymbolSpelling;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** One user's account as the replay holds it. Money in cents. Not thread-safe. */
 public final class ReplayedAccount {
@@ -45,6 +47,11 @@ public final class ReplayedAccount {
 
   long paid;
   long proceeds;
+
+  /** Since the last reset. */
+  long grossDeposits;
+
+  long netDeposits;
 
   /** All that have named the user since the account was made; an order's id is its place there. */
   long commands;
@@ -103,6 +110,43 @@ public final class ReplayedAccount {
     if (transactions.size() > TRANSACTIONS_SHOWN) {
       transactions.removeLast();
     }
+  }
+
+  /** Counts a deposit, or a withdrawal if negative. */
+  void fund(long cents) {
+    added += cents;
+    netDeposits += cents;
+    grossDeposits += Math.max(0, cents);
+  }
+
+  Stream<String> heldSymbols() {
+    return shares.keySet().stream().filter(symbol -> ownedShares(symbol) > 0);
+  }
+
+  long ownedShares(String symbol) {
+    Shares held = shares.get(symbol);
+    return held == null ? 0 : held.outside + held.reserved;
+  }
+
+  /** The symbol of each amount, pending order and order. */
+  Stream<String> claims() {
+    return Stream.of(
+            buyTriggers.keySet().stream(),
+            sellTriggers.keySet().stream(),
+            pendingBuys.stream().map(ReplayedOrder::symbol),
+            pendingSells.stream().map(ReplayedOrder::symbol),
+            openOrders.stream().map(order -> order.symbol))
+        .flatMap(symbols -> symbols);
+  }
+
+  /** The one under which it has shares or orders of the stock, or else the typed one. */
+  String spelling(String typed) {
+    String stock = SymbolSpelling.canonical(typed);
+    List<String> used =
+        Stream.concat(heldSymbols(), claims())
+            .filter(symbol -> SymbolSpelling.canonical(symbol).equals(stock))
+            .toList();
+    return used.isEmpty() || used.contains(typed) ? typed : used.get(0);
   }
 
   long availableCash() {

@@ -3,7 +3,6 @@ package io.rialto.chaos.audit;
 import io.rialto.proto.calls.Action;
 import io.rialto.proto.shape.SymbolSpelling;
 import java.math.BigInteger;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -42,7 +41,7 @@ final class ReplayedAction {
   /** No fewer than it takes of the entries' bound. */
   long stepsMax() {
     return accounts()
-        .mapToLong(account -> 1 + account.shares.size() + 2 * claims(account).count())
+        .mapToLong(account -> 1 + account.shares.size() + 2 * account.claims().count())
         .sum();
   }
 
@@ -52,7 +51,8 @@ final class ReplayedAction {
         .flatMap(
             account ->
                 Stream.concat(
-                        claims(account)
+                        account
+                            .claims()
                             .filter(symbol -> covers(account.user, symbol))
                             .map(symbol -> "an order for " + symbol),
                         Stream.concat(account.shares.keySet().stream(), Stream.of(""))
@@ -66,7 +66,7 @@ final class ReplayedAction {
 
   /** Converts a holding, or with "" resets the cash; nothing happens unless that is due. */
   void adjust(ReplayedAccount account, String symbol) {
-    if (!isDue(account, symbol) || claims(account).anyMatch(each -> covers(account.user, each))) {
+    if (!isDue(account, symbol) || account.claims().anyMatch(each -> covers(account.user, each))) {
       return;
     }
     converted.add(new Position(account.user, symbol));
@@ -75,6 +75,8 @@ final class ReplayedAction {
     if (symbol.isEmpty()) {
       cents = effects.settings.rules().getStartingCashCents() - account.cash;
       account.added += cents;
+      account.grossDeposits = account.cash + cents;
+      account.netDeposits = account.grossDeposits;
     } else {
       ReplayedAccount.Shares held = account.shares(symbol);
       long before = held.outside;
@@ -120,16 +122,5 @@ final class ReplayedAction {
     return isReset()
         ? Stream.of(effects.account(action.getUser()))
         : effects.accounts().values().stream();
-  }
-
-  /** The symbol of each order, pending order and amount. */
-  private static Stream<String> claims(ReplayedAccount account) {
-    return Stream.concat(
-        Stream.of(account.openOrders, account.buyTriggers.values(), account.sellTriggers.values())
-            .flatMap(Collection::stream)
-            .map(trigger -> trigger.symbol),
-        Stream.of(account.pendingBuys, account.pendingSells)
-            .flatMap(Collection::stream)
-            .map(ReplayedOrder::symbol));
   }
 }

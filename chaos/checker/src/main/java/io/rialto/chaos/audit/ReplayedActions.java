@@ -199,13 +199,15 @@ final class ReplayedActions {
     return cancels;
   }
 
-  /** The same for an amount and its trigger. */
+  /** The same for an amount and its trigger, which the final closing cancels too. */
   void cancel(ReplayedAccount account, AuditEvent.SystemEvent event) {
     ReplayedTrigger trigger =
         (event.command() == CommandKind.CANCEL_SET_BUY ? account.buyTriggers : account.sellTriggers)
             .get(event.symbol());
     if (trigger != null
-        && covering(account.user, event.symbol()).anyMatch(each -> each.number == event.number())) {
+        && (effects.settings.isClosedAt(event.timestampMillis())
+            || covering(account.user, event.symbol())
+                .anyMatch(each -> each.number == event.number()))) {
       settlement.actionGoesOn();
       effects.revoke(trigger, "", event.number(), event.timestampMillis());
     }

@@ -91,6 +91,9 @@ final class ReplayedCalls {
       return CallOutcome.refused(loggedRule);
     }
     List<AuditEvent.Change> changes = command.typed().changes();
+    if (request instanceof MakeTransferRequest && group.isClosedToCaller(command, errorMessage)) {
+      return CallOutcome.refused(ReplayedSettings.CLOSED);
+    }
     // Nor does it show when ids are deleted, so the quota is not replayed.
     if (changes.isEmpty()) {
       return CallOutcome.refused("TOO_MANY_CLIENT_IDS");
@@ -163,7 +166,10 @@ final class ReplayedCalls {
             : 0;
     ReplayedTrigger order =
         new ReplayedTrigger(
-            effects.account(command.user()), request.getSymbol(), buy ? cents + margin : 0, buy);
+            effects.account(command.user()),
+            effects.spelling(command.user(), request.getSymbol()),
+            buy ? cents + margin : 0,
+            buy);
     order.triggerCents = request.getPriceCents();
     order.number = command.number();
     order.orderedShares = buy ? request.getShares() : 0;
@@ -173,7 +179,7 @@ final class ReplayedCalls {
             .setId(id)
             .setClientId(request.getClientId())
             .setUser(command.user())
-            .setSymbol(request.getSymbol())
+            .setSymbol(order.symbol)
             .setSide(request.getSide())
             .setShares(request.getShares())
             .setType(request.getType())
@@ -206,7 +212,9 @@ final class ReplayedCalls {
         && order.order.getExpiresMillis() < order.order.getCreatedMillis()) {
       return "ALREADY_EXPIRED";
     }
-    String restriction = group.restriction(order.account.user, order.symbol, 0);
+    String outside = effects.settings.outsideHours(order.order.getCreatedMillis());
+    String restriction =
+        outside.isEmpty() ? group.restriction(order.account.user, order.symbol, 0) : outside;
     if (!restriction.isEmpty()) {
       return restriction;
     }
@@ -228,14 +236,14 @@ final class ReplayedCalls {
     return excess(order);
   }
 
-  private static String excess(ReplayedTrigger order) {
+  private String excess(ReplayedTrigger order) {
     List<ReplayedTrigger> open = order.account.openOrders;
     if (open.size() >= OPEN_ORDERS_MAX) {
       return "TOO_MANY_OPEN_ORDERS";
     }
     return order.isNextPrice()
             && Stream.concat(open.stream(), Stream.of(order))
-                    .map(each -> each.symbol)
+                    .map(each -> effects.settings.stock(each.symbol))
                     .distinct()
                     .count()
                 > ORDER_SYMBOLS_MAX

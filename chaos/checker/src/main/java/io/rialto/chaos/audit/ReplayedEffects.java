@@ -2,6 +2,7 @@ package io.rialto.chaos.audit;
 
 import io.rialto.chaos.audit.ReplayedCommand.Figures;
 import io.rialto.proto.calls.Transfer;
+import io.rialto.proto.shape.SymbolSpelling;
 import io.rialto.proto.trading.CommandKind;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -25,11 +27,16 @@ final class ReplayedEffects {
 
   static final long ORDER_MILLIS = 60_000;
 
+  /** Of one stock: the canonical spelling, then the others by the alphabet. */
+  static final Comparator<String> SPELLING_ORDER =
+      Comparator.comparing(symbol -> symbol.equals(SymbolSpelling.canonical(symbol)) ? "" : symbol);
+
   private static final NavigableSet<ReplayedTrigger> NONE = Collections.emptyNavigableSet();
 
   private final SortedMap<String, ReplayedAccount> accounts = new TreeMap<>();
   private final Map<String, NavigableSet<ReplayedTrigger>> armedBuys = new HashMap<>();
   private final Map<String, NavigableSet<ReplayedTrigger>> armedSells = new HashMap<>();
+  private final Map<String, Set<String>> everArmedSpellings = new HashMap<>();
   private final EventsDue expected;
   final ReplayedFeed feed = new ReplayedFeed();
   final ReplayedSettings settings = new ReplayedSettings();
@@ -79,7 +86,7 @@ final class ReplayedEffects {
     long cents = settings.rules().getStartingCashCents();
     if (cents > 0) {
       ReplayedAccount account = accounts.computeIfAbsent(user, ReplayedAccount::new);
-      account.added += cents;
+      account.fund(cents);
       expected.expectFiring(user, number, CommandKind.ADD, "", cents);
       credit(account, number, cents);
       feed.command(account, number, CommandKind.ADD, "", 0);
@@ -117,7 +124,7 @@ final class ReplayedEffects {
 
   private Figures add(AuditEvent.UserCommand command) {
     ReplayedAccount account = accounts.computeIfAbsent(command.user(), ReplayedAccount::new);
-    account.added += command.fundsCents();
+    account.fund(command.fundsCents());
     credit(account, command.number(), command.fundsCents());
     return Figures.amount("", command.fundsCents());
   }
@@ -245,6 +252,10 @@ final class ReplayedEffects {
 
   private void enter(Map<String, NavigableSet<ReplayedTrigger>> book, ReplayedTrigger trigger) {
     trigger.armedPlace = ++places;
+    everArmedSpellings
+        .computeIfAbsent(
+            SymbolSpelling.canonical(trigger.symbol), stock -> new TreeSet<>(SPELLING_ORDER))
+        .add(trigger.symbol);
     if (trigger.armed()) {
       book.computeIfAbsent(trigger.symbol, s -> new TreeSet<>(firingOrder(book))).add(trigger);
     }
@@ -259,6 +270,26 @@ final class ReplayedEffects {
     if (trigger.armed()) {
       book.get(trigger.symbol).remove(trigger);
     }
+  }
+
+  /** Those whose orders a quote of this symbol concerns, in their order. */
+  Set<String> spellings(String symbol) {
+    return settings.isFormatEight
+        ? everArmedSpellings.getOrDefault(settings.stock(symbol), Set.of())
+        : Set.of(symbol);
+  }
+
+  boolean hasNextPriceOrders(String symbol) {
+    Set<String> spellings = spellings(symbol);
+    return byExpiry.stream()
+        .anyMatch(order -> order.isNextPrice() && spellings.contains(order.symbol));
+  }
+
+  /** The spelling that a user's command means. */
+  String spelling(String user, String typed) {
+    return settings.isFormatEight && accounts.containsKey(user)
+        ? accounts.get(user).spelling(typed)
+        : typed;
   }
 
   int armedCount() {
@@ -349,11 +380,19 @@ final class ReplayedEffects {
   /** A next-price order stays open for the prices from before its cancel. */
   void requestCancel(ReplayedTrigger order, long number, long millis) {
     byExpiry.remove(order);
-    order.fillUntil(millis, settings.rules());
+    settings.endAt(order, millis);
     byExpiry.add(order);
     order.order = order.order.toBuilder().setCancelRequestedMillis(millis).build();
     order.canceling = order.order;
     announce(order, number);
+  }
+
+  /** The close ends an order. One that its trader has canceled gets no reason. */
+  void close(ReplayedTrigger order, long millis) {
+    if (order.canceling == null) {
+      order.order = order.order.toBuilder().setReason(ReplayedSettings.CLOSED).build();
+    }
+    release(order, order.lapsedStatus(), order.number, millis);
   }
 
   /** The cluster cancels an order, or an amount with its trigger. */
@@ -410,10 +449,10 @@ final class ReplayedEffects {
       ReplayedAccount account = accounts.computeIfAbsent(transfer.getUser(), ReplayedAccount::new);
       long cents = transfer.getAmountCents();
       if (transfer.getType().equals("deposit")) {
-        account.added += cents;
+        account.fund(cents);
         credit(account, number, cents);
       } else {
-        account.added -= cents;
+        account.fund(-cents);
         debit(account, number, cents);
       }
     }

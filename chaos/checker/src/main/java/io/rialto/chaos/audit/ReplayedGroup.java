@@ -6,6 +6,7 @@ import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.HaltReply;
 import io.rialto.proto.calls.HaltSymbolRequest;
 import io.rialto.proto.calls.ResumeSymbolRequest;
+import io.rialto.proto.calls.SetClosingPriceRequest;
 import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.ResultCode;
@@ -17,14 +18,22 @@ import java.util.Optional;
  * forbids nothing.
  */
 record ReplayedGroup(
-    ReplayedSettings settings, ReplayedHalts halts, ReplayedActions actions, ClientIds ids) {
+    ReplayedSettings settings,
+    ReplayedHalts halts,
+    ReplayedActions actions,
+    ClientIds ids,
+    ReplayedClosings closings) {
   /** Empty if the call is not an administrator's. */
   Optional<CallOutcome> perform(AuditEvent.UserCommand call, String errorMessage) {
     Message request = ReplayedActions.content(call.user(), call.typed().request());
     if (request instanceof SetRulesRequest rules) {
-      CallOutcome outcome = settings.set(rules, !errorMessage.isEmpty());
+      CallOutcome outcome = settings.set(rules, call.timestampMillis(), !errorMessage.isEmpty());
+      closings.prices.rulesAre(settings.rules(), call.timestampMillis());
       ids.retainFor(settings.rules().getClientIdRetentionMillis());
       return Optional.of(outcome);
+    }
+    if (request instanceof SetClosingPriceRequest price) {
+      return Optional.of(closings.decide(price, call.timestampMillis(), errorMessage));
     }
     if (request instanceof HaltSymbolRequest halt) {
       return Optional.of(done(halts.halt(halt.getSymbol().toUpperCase(Locale.ROOT), call)));
@@ -52,12 +61,21 @@ record ReplayedGroup(
       return CallOutcome.refused(reused);
     }
     CallOutcome outcome = actions.begin(call, terms, errorMessage);
+    if (outcome.reason().isEmpty()) {
+      closings.prices.actionBegins(terms.getSymbol(), call.timestampMillis());
+    }
     ids.bind(call, "a " + terms.getType(), outcome, null);
     return outcome;
   }
 
   private static CallOutcome done(Halt halt) {
     return CallOutcome.done(HaltReply.newBuilder().setHalt(halt).build());
+  }
+
+  /** Whether a transfer is rightly rejected for the close, if its caller was no administrator. */
+  boolean isClosedToCaller(AuditEvent.UserCommand transfer, String errorMessage) {
+    return settings.isClosedAt(transfer.timestampMillis())
+        && errorMessage.endsWith("the contest is closed");
   }
 
   /** Of an order, or without a symbol of a transfer. The price is that of a buy, or 0. */
@@ -80,10 +98,10 @@ record ReplayedGroup(
     }
     return switch (command.command()) {
       case ADD -> restriction(account.user, "", 0);
-      case BUY -> ofTrade(account, command.symbol(), quoteCents);
-      case SET_BUY_AMOUNT -> ofTrade(account, command.symbol(), command.terms().limitCents());
-      case SET_BUY_TRIGGER -> ofTrade(account, command.symbol(), command.fundsCents());
-      case SELL, SET_SELL_AMOUNT, SET_SELL_TRIGGER -> ofTrade(account, command.symbol(), 0);
+      case BUY -> ofTrade(command, command.symbol(), quoteCents);
+      case SET_BUY_AMOUNT -> ofTrade(command, command.symbol(), command.terms().limitCents());
+      case SET_BUY_TRIGGER -> ofTrade(command, command.symbol(), command.fundsCents());
+      case SELL, SET_SELL_AMOUNT, SET_SELL_TRIGGER -> ofTrade(command, command.symbol(), 0);
       case COMMIT_BUY, COMMIT_SELL -> ofCommit(account, command);
       default -> "";
     };
@@ -94,11 +112,15 @@ record ReplayedGroup(
     ReplayedOrder order =
         ReplayedAccount.meant(buys ? account.pendingBuys : account.pendingSells, command);
     return order == null
-        ? ofTrade(account, "", 0)
-        : ofTrade(account, order.symbol(), buys ? order.priceCents() : 0);
+        ? ofTrade(command, "", 0)
+        : ofTrade(command, order.symbol(), buys ? order.priceCents() : 0);
   }
 
-  private String ofTrade(ReplayedAccount account, String symbol, long buyCents) {
-    return settings.isNextPrice() ? "USE_ORDERS" : restriction(account.user, symbol, buyCents);
+  private String ofTrade(AuditEvent.UserCommand command, String symbol, long buyCents) {
+    String outside = settings.outsideHours(command.timestampMillis());
+    if (!outside.isEmpty()) {
+      return outside;
+    }
+    return settings.isNextPrice() ? "USE_ORDERS" : restriction(command.user(), symbol, buyCents);
   }
 }

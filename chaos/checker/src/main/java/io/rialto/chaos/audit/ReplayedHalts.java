@@ -16,6 +16,14 @@ final class ReplayedHalts {
   private static final long DAY_MILLIS = 86_400_000;
   private static final long AHEAD_MILLIS_MAX = 5_000;
 
+  /**
+   * What the halts and the earlier prices make of a quote.
+   *
+   * @param counts false if it is outdated, or from before a split
+   * @param priceTimeMillis with which next-price orders are compared; 0 if it has none
+   */
+  record Screened(boolean isOutdated, boolean counts, boolean trades, long priceTimeMillis) {}
+
   /** All spellings of a symbol, from the first time that a rule or an administrator concerns it. */
   private static final class Stock {
     long referenceCents;
@@ -26,9 +34,7 @@ final class ReplayedHalts {
 
     void see(AuditEvent.QuoteServer quote) {
       long source = quote.quoteServerTimeMillis();
-      boolean isDated =
-          source % DAY_MILLIS != 0 && source <= quote.timestampMillis() + AHEAD_MILLIS_MAX;
-      long time = isDated ? timeOf(quote) : 0;
+      long time = datedMillis(quote);
       priceTimeMillis = source == sourceMillis ? Math.min(time, priceTimeMillis) : time;
       sourceMillis = source;
     }
@@ -40,7 +46,13 @@ final class ReplayedHalts {
   private final Map<String, Stock> stocks = new HashMap<>();
   private final Map<String, Halt.Builder> halts = new HashMap<>();
 
-  /** By spelling, unless it is from before a split. */
+  /** By {@link ReplayedSettings#stock}: the last quote that was not outdated. */
+  private final Map<String, AuditEvent.QuoteServer> fetched = new HashMap<>();
+
+  /** By stock, from storage format 8 on: a price that is dated before this is outdated. */
+  private final Map<String, Long> knownMillis = new HashMap<>();
+
+  /** As {@link #fetched}, unless it is from before a split. */
   private final Map<String, AuditEvent.QuoteServer> latest = new HashMap<>();
 
   /** A halt by the last quote, whose log time only its own record shows; else null. */
@@ -65,14 +77,77 @@ final class ReplayedHalts {
   /** The last price outside a halt; 0 if there is none. */
   long referenceCents(String symbol) {
     long cents = stock(symbol).referenceCents;
-    return cents == 0 && latest.containsKey(symbol) ? latest.get(symbol).priceCents() : cents;
+    AuditEvent.QuoteServer quote = latest.get(effects.settings.stock(symbol));
+    return cents == 0 && quote != null ? quote.priceCents() : cents;
   }
 
-  QuoteTerms take(AuditEvent.QuoteServer quote) {
-    String symbol = quote.symbol();
+  /** Storage format 8 has begun: each stock keeps the quote that was fetched last. */
+  void mergeSpellings() {
+    Map<String, AuditEvent.QuoteServer> newest = new HashMap<>();
+    fetched.keySet().stream()
+        .sorted(ReplayedEffects.SPELLING_ORDER)
+        .forEach(
+            spelling ->
+                newest.merge(
+                    SymbolSpelling.canonical(spelling),
+                    fetched.get(spelling),
+                    (one, other) -> other.timestampMillis() > one.timestampMillis() ? other : one));
+    fetched.clear();
+    newest.forEach(
+        (stock, quote) -> {
+          remember(stock, quote);
+          if (latest.containsKey(quote.symbol())) {
+            latest.put(stock, quote);
+            quotes.promote(quote.symbol());
+          } else {
+            forget(stock);
+          }
+        });
+  }
+
+  private void remember(String stock, AuditEvent.QuoteServer quote) {
+    AuditEvent.QuoteServer before = fetched.put(stock, quote);
+    long source = quote.quoteServerTimeMillis();
+    if (effects.settings.isFormatEight
+        && source != 0
+        && !isAhead(quote)
+        && (before == null || before.quoteServerTimeMillis() != source)) {
+      knownMillis.merge(stock, timeOf(quote), Math::max);
+    }
+  }
+
+  /** A date alone covers its whole day. */
+  private boolean isOutdated(String stock, AuditEvent.QuoteServer quote) {
+    long source = quote.quoteServerTimeMillis();
+    return source != 0
+        && source + (source % DAY_MILLIS == 0 ? DAY_MILLIS - 1 : 0)
+            < knownMillis.getOrDefault(stock, 0L);
+  }
+
+  Screened take(AuditEvent.QuoteServer quote, long logTimeBeforeMillis) {
+    String symbol = effects.settings.stock(quote.symbol());
+    if (isOutdated(symbol, quote)) {
+      Stock stock = stock(symbol);
+      boolean trades =
+          timeOf(quote) > stock.cutMillis
+              && !isHalted(symbol)
+              && !isMove(quote, stock.referenceCents);
+      return new Screened(true, false, trades, datedMillis(quote));
+    }
+    remember(symbol, quote);
+    quotes.put(quote, logTimeBeforeMillis);
+    return takeLatest(symbol, quote);
+  }
+
+  private Screened takeLatest(String symbol, AuditEvent.QuoteServer quote) {
     Rules rules = effects.settings.rules();
     boolean isNextPrice = effects.settings.isNextPrice();
-    Stock stock = isNextPrice || rules.getHaltOnMovePercent() > 0 ? tracked(symbol) : stock(symbol);
+    Stock stock =
+        isNextPrice
+                || rules.getHaltOnMovePercent() > 0
+                || (effects.settings.isFormatEight && isHalted(symbol))
+            ? tracked(symbol)
+            : stock(symbol);
     stock.referenceCents = referenceCents(symbol);
     AuditEvent.QuoteServer previous = latest.put(symbol, quote);
     if (stock.sourceMillis == 0 && previous != null) {
@@ -81,7 +156,7 @@ final class ReplayedHalts {
     stock.see(quote);
     boolean counts = timeOf(quote) > stock.cutMillis;
     if (counts) {
-      watch(quote, stock.referenceCents, rules.getHaltOnMovePercent());
+      watch(quote, stock.referenceCents);
     } else {
       forget(symbol);
     }
@@ -89,18 +164,21 @@ final class ReplayedHalts {
     if (trades) {
       stock.referenceCents = quote.priceCents();
     }
-    return new QuoteTerms(trades, isNextPrice, stock.priceTimeMillis, rules.getMinimumPriceCents());
+    return new Screened(false, counts, trades, stock.priceTimeMillis);
   }
 
-  private void watch(AuditEvent.QuoteServer quote, long fromCents, int percent) {
+  private boolean isMove(AuditEvent.QuoteServer quote, long fromCents) {
+    int percent = effects.settings.rules().getHaltOnMovePercent();
+    return percent > 0
+        && fromCents > 0
+        && Math.abs(quote.priceCents() - fromCents) * 100 >= fromCents * percent;
+  }
+
+  private void watch(AuditEvent.QuoteServer quote, long fromCents) {
     String reason = of(quote.symbol()).getReason();
-    boolean isMove =
-        percent > 0
-            && fromCents > 0
-            && Math.abs(quote.priceCents() - fromCents) * 100 >= fromCents * percent;
     if (reason.equals("move")) {
       begun(quote.symbol(), 0).setToPriceCents(quote.priceCents());
-    } else if (isMove && !reason.equals("delisted")) {
+    } else if (isMove(quote, fromCents) && !reason.equals("delisted")) {
       untimed =
           begun(quote.symbol(), 0)
               .setReason("move")
@@ -193,7 +271,15 @@ final class ReplayedHalts {
     return stocks.computeIfAbsent(SymbolSpelling.canonical(symbol), name -> new Stock());
   }
 
-  private static long timeOf(AuditEvent.QuoteServer quote) {
+  static boolean isAhead(AuditEvent.QuoteServer quote) {
+    return quote.quoteServerTimeMillis() > quote.timestampMillis() + AHEAD_MILLIS_MAX;
+  }
+
+  private static long datedMillis(AuditEvent.QuoteServer quote) {
+    return quote.quoteServerTimeMillis() % DAY_MILLIS == 0 || isAhead(quote) ? 0 : timeOf(quote);
+  }
+
+  static long timeOf(AuditEvent.QuoteServer quote) {
     long source = quote.quoteServerTimeMillis();
     return source == 0 ? quote.timestampMillis() : Math.min(source, quote.timestampMillis());
   }

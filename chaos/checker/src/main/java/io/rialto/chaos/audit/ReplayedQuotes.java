@@ -23,28 +23,38 @@ final class ReplayedQuotes {
   }
 
   private final Map<String, ReplayedQuote> held = new HashMap<>();
+  private final ReplayedSettings settings;
+
+  ReplayedQuotes(ReplayedSettings settings) {
+    this.settings = settings;
+  }
 
   void put(AuditEvent.QuoteServer quote, long logTimeBeforeMillis) {
     long earliest = Math.min(quote.timestampMillis(), logTimeBeforeMillis);
     held.put(
-        quote.symbol(),
+        settings.stock(quote.symbol()),
         new ReplayedQuote(
             quote.priceCents(), earliest, quote.timestampMillis(), quote.cryptokey()));
   }
 
+  /** At the upgrade to storage format 8, this spelling's quote becomes that of its stock. */
+  void promote(String spelling) {
+    held.put(settings.stock(spelling), held.get(spelling));
+  }
+
   /** Drops a quote from before a split or a settlement. */
   void forget(String symbol) {
-    held.remove(symbol);
+    held.remove(settings.stock(symbol));
   }
 
   /** Whether the quote cannot be newer than the one held for its symbol. */
   boolean isOlderThanHeld(AuditEvent.QuoteServer quote) {
-    ReplayedQuote before = held.get(quote.symbol());
+    ReplayedQuote before = latest(quote.symbol());
     return before != null && quote.timestampMillis() <= before.earliestMillis();
   }
 
   Validity validity(String symbol, long logTimeMillis) {
-    ReplayedQuote quote = held.get(symbol);
+    ReplayedQuote quote = latest(symbol);
     if (quote == null || logTimeMillis - quote.latestMillis() > VALID_MILLIS) {
       return Validity.OVER;
     }
@@ -55,11 +65,11 @@ final class ReplayedQuotes {
 
   /** The latest quote of a symbol; null if it has none. */
   ReplayedQuote latest(String symbol) {
-    return held.get(symbol);
+    return held.get(settings.stock(symbol));
   }
 
   /** The latest price of a symbol that has a quote. */
   long priceCents(String symbol) {
-    return held.get(symbol).priceCents();
+    return latest(symbol).priceCents();
   }
 }

@@ -2,6 +2,7 @@ package io.rialto.chaos.audit;
 
 import io.rialto.proto.calls.Rules;
 import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.shape.SymbolSpelling;
 import java.time.Duration;
 
 /** The cluster's rules as the log has set them so far (docs/concepts/group-rules.md). */
@@ -17,7 +18,69 @@ final class ReplayedSettings {
           .setPriceIntervalMillis(Duration.ofMinutes(1).toMillis())
           .build();
 
+  static final String CLOSED = "CONTEST_CLOSED";
+
+  /** Whether the log has reached storage format 8. */
+  boolean isFormatEight;
+
   private Rules rules = DEFAULTS;
+
+  /** The same for all symbols that share their prices. */
+  String stock(String symbol) {
+    return isFormatEight ? SymbolSpelling.canonical(symbol) : symbol;
+  }
+
+  boolean isClosedAt(long millis) {
+    return rules.getClosesMillis() > 0 && millis > rules.getClosesMillis();
+  }
+
+  /** Whether even a delayed feed has brought all prices up to the close. */
+  boolean isOverAt(long millis) {
+    return isClosedAt(millis - rules.getSourceDelayMillis());
+  }
+
+  /** Why nobody trades at this time; else empty. */
+  String outsideHours(long millis) {
+    if (millis < rules.getOpensMillis()) {
+      return "CONTEST_NOT_OPEN";
+    }
+    return isClosedAt(millis) ? CLOSED : "";
+  }
+
+  /** Of a quote whose entry has a log time between these two, which is all that the log shows. */
+  QuoteTerms terms(ReplayedHalts.Screened quote, long earliestMillis, long latestMillis) {
+    long timeMillis = quote.priceTimeMillis();
+    QuoteTerms.Reach reach = QuoteTerms.Reach.ALL;
+    if (isClosedAt(timeMillis) || isOverAt(earliestMillis)) {
+      reach = QuoteTerms.Reach.AFTER_CLOSE;
+    } else if (quote.isOutdated()
+        || isClosedAt(earliestMillis)
+        || latestMillis < rules.getOpensMillis()) {
+      reach = QuoteTerms.Reach.NEXT_PRICE_ORDERS;
+    }
+    return new QuoteTerms(
+        quote.trades(),
+        isNextPrice(),
+        timeMillis < rules.getOpensMillis() ? 0 : timeMillis,
+        rules.getMinimumPriceCents(),
+        reach);
+  }
+
+  /** Whether it depends on the exact log time between these two what a quote does to the order. */
+  boolean isDoubtful(ReplayedTrigger order, long earliestMillis, long latestMillis) {
+    return order.isNextPrice()
+        ? isOverAt(earliestMillis) != isOverAt(latestMillis)
+        : !outsideHours(earliestMillis).equals(outsideHours(latestMillis));
+  }
+
+  /** A next-price order is canceled or expires at this time. A new market order is firm. */
+  void endAt(ReplayedTrigger order, long millis) {
+    long firmMillis =
+        isFormatEight && order.isMarket()
+            ? order.order.getCreatedMillis() + rules.getSourceDelayMillis()
+            : 0;
+    order.fillUntil(Math.max(millis, firmMillis), rules);
+  }
 
   Rules rules() {
     return rules;
@@ -28,13 +91,26 @@ final class ReplayedSettings {
   }
 
   /** The log does not show which quotes were evicted, so it decides on NO_SOURCE_TIME. */
-  CallOutcome set(SetRulesRequest request, boolean isLoggedAsRejected) {
+  CallOutcome set(SetRulesRequest request, long nowMillis, boolean isLoggedAsRejected) {
     Rules.Builder next = rules.toBuilder();
     request
         .getAllFields()
         .forEach(
             (field, value) ->
                 next.setField(Rules.getDescriptor().findFieldByName(field.getName()), value));
+    if (request.getClosesMillis() < 0) {
+      next.setClosesMillis(isClosedAt(nowMillis) ? rules.getClosesMillis() : nowMillis);
+    }
+    long closesMillis = next.getClosesMillis();
+    if (next.getDailyClosing().isEmpty() && (closesMillis > 0 || next.getOpensMillis() > 0)) {
+      next.setDailyClosing("22:00Z");
+    }
+    if (closesMillis > 0 && closesMillis < nowMillis && closesMillis != rules.getClosesMillis()) {
+      return CallOutcome.refused("CLOSE_IN_THE_PAST");
+    }
+    if (closesMillis > 0 && closesMillis < next.getOpensMillis()) {
+      return CallOutcome.refused("CLOSE_BEFORE_OPEN");
+    }
     if (next.getSourceDelayMillis() < next.getPriceIntervalMillis()) {
       return CallOutcome.refused("DELAY_BELOW_INTERVAL");
     }
@@ -47,13 +123,14 @@ final class ReplayedSettings {
 
   /** Gives a new order the terms of next-price fills, if those are the rule. */
   void addTerms(ReplayedTrigger order) {
-    order.quoteTerms = new QuoteTerms(true, isNextPrice(), 0, rules.getMinimumPriceCents());
+    order.quoteTerms =
+        new QuoteTerms(true, isNextPrice(), 0, rules.getMinimumPriceCents(), QuoteTerms.Reach.ALL);
     if (!isNextPrice()) {
       return;
     }
     order.order = order.order.toBuilder().setNextPrice(true).build();
     if (order.order.getExpiresMillis() > 0) {
-      order.fillUntil(order.order.getExpiresMillis(), rules);
+      endAt(order, order.order.getExpiresMillis());
     }
     if (order.isMarket()) {
       order.triggerCents = order.buy ? Long.MAX_VALUE : 0;

@@ -5,6 +5,7 @@ import io.rialto.chaos.audit.ReplayedCommand.Figures;
 import io.rialto.chaos.audit.ReplayedCommand.Shortage;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.proto.shape.Money;
+import io.rialto.proto.shape.SymbolSpelling;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.CommandKind;
 import io.rialto.proto.trading.Reply;
@@ -59,11 +60,13 @@ public final class ReplyComparison {
 
   private static boolean sameCommand(Command sent, AuditEvent.UserCommand logged) {
     if (logged.isTyped()) {
-      return sent.getUser().equals(logged.user()) && sent.getCall().equals(logged.typed().call());
+      return sent.getUser().equals(logged.askedAs())
+          && sent.getCall().equals(logged.typed().call());
     }
     return sent.getKind() == logged.command()
         && sent.getUser().equals(logged.user())
-        && sent.getSymbol().equals(logged.symbol())
+        && SymbolSpelling.canonical(sent.getSymbol())
+            .equals(SymbolSpelling.canonical(logged.symbol()))
         && sent.getFilename().equals(logged.filename())
         && sent.getAmountCents() == logged.fundsCents()
         && logged

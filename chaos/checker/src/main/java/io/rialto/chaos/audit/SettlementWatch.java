@@ -9,6 +9,7 @@ import io.rialto.proto.trading.CommandKind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -62,19 +63,33 @@ final class SettlementWatch {
     latest = null;
   }
 
-  /** A quote is accepted: it begins a round. */
-  void quote(String symbol, long priceCents, QuoteTerms terms) {
+  /** A quote is accepted: it begins a round for each spelling. */
+  void quote(
+      String symbol, long priceCents, QuoteTerms terms, Predicate<ReplayedTrigger> isDoubtful) {
     List<ReplayedTurn> idle = idleTurns();
-    boolean fits = courses.quote(symbol, !rounds.mustFire(symbol), due(idle));
+    Set<String> spellings = effects.spellings(symbol);
+    boolean fits =
+        courses.quote(
+            effects.settings.stock(symbol),
+            spellings.stream().noneMatch(rounds::mustFire),
+            due(idle));
     passIdle(idle);
-    if (rounds.mustFire(symbol)) {
+    if (spellings.stream().anyMatch(rounds::mustFire)) {
       List<ReplayedTurn> left = rounds.allThatMustFire();
-      left.stream().filter(turn -> turn.symbol().equals(symbol)).forEach(this::reportUnfinished);
+      left.stream()
+          .filter(turn -> spellings.contains(turn.symbol()))
+          .forEach(this::reportUnfinished);
     } else if (!fits) {
       reportLate("a price of " + symbol + " came");
     }
-    quotedAfterMillis.put(symbol, now);
-    rounds.begin(symbol, priceCents, effects.reached(symbol, priceCents, terms));
+    for (String spelling : spellings) {
+      quotedAfterMillis.put(spelling, now);
+      List<ReplayedTrigger> reached = effects.reached(spelling, priceCents, terms);
+      rounds.begin(spelling, priceCents, reached);
+      reached.stream()
+          .filter(isDoubtful)
+          .forEach(each -> rounds.turnOf(each).state = State.DOUBTFUL);
+    }
     latest = null;
   }
 
@@ -174,10 +189,11 @@ final class SettlementWatch {
     if (event.status().equals(order.lapsedStatus())
         && event.reason().isEmpty()
         && order.expiresMillis() < now) {
-      List<ReplayedTurn> idle = idleTurns();
-      courses.lapse(order.account.user, due(idle));
-      passIdle(idle);
+      lapse(order);
       effects.release(order, order.lapsedStatus(), order.number, now);
+    } else if (isEndedByClosing(order, turn, event)) {
+      lapse(order);
+      effects.close(order, now);
     } else if (turn != null) {
       order.endSlackMillis = hasBeenFull ? now - quotedAfterMillis.get(order.symbol) : 0;
       fires(turn);
@@ -185,6 +201,23 @@ final class SettlementWatch {
         reportOverdue(order);
       }
     }
+  }
+
+  private void lapse(ReplayedTrigger order) {
+    List<ReplayedTurn> idle = idleTurns();
+    courses.lapse(order.account.user, due(idle));
+    passIdle(idle);
+  }
+
+  /** The final closing ends what no price can fill any more. */
+  private boolean isEndedByClosing(
+      ReplayedTrigger order, ReplayedTurn turn, AuditEvent.Change event) {
+    return (turn == null || turn.state == State.DOUBTFUL)
+        && event.status().equals(order.lapsedStatus())
+        && event.reason().equals(order.canceling == null ? ReplayedSettings.CLOSED : "")
+        && (order.isNextPrice()
+            ? effects.settings.isOverAt(now)
+            : effects.settings.isClosedAt(now));
   }
 
   private void requireExpired(Predicate<ReplayedTrigger> isDue) {
@@ -222,6 +255,14 @@ final class SettlementWatch {
 
   /** The log shows the firing of this turn. */
   void fires(ReplayedTurn turn) {
+    if (!hasBeenFull
+        && !turn.trigger.isNextPrice()
+        && !effects.settings.outsideHours(now).isEmpty()) {
+      findings.add(
+          Kind.RULE,
+          turn.trigger.number,
+          "command " + turn.trigger.number + " was filled outside the contest, at log time " + now);
+    }
     if (turn.state == State.LATE) {
       fire(turn);
       return;
@@ -248,7 +289,8 @@ final class SettlementWatch {
     int least = isFirst ? 1 + (int) before.stream().filter(ReplayedTurn::isSurelyIdle).count() : 0;
     int most = isFirst ? 1 + (int) before.stream().filter(ReplayedTurn::isIdle).count() : 0;
     String user = isNextOfUser(turn) ? turn.trigger.account.user : "";
-    return new Role(least, most, user, false, firstOfRound ? turn.symbol() : "");
+    return new Role(
+        least, most, user, false, firstOfRound ? effects.settings.stock(turn.symbol()) : "");
   }
 
   private boolean isNextOfUser(ReplayedTurn turn) {
@@ -312,6 +354,11 @@ final class SettlementWatch {
     courses.allowForActions(steps);
   }
 
+  /** The same for closings. */
+  void allowForClosings(long steps) {
+    courses.allowForClosings(steps);
+  }
+
   /** An action takes a step, which it may only after all that was due. */
   void actionGoesOn() {
     reportLate("an action went on");
@@ -358,8 +405,10 @@ final class SettlementWatch {
 
   private void fire(ReplayedTurn turn) {
     rounds.drop(turn);
-    if (turn.ends() && turn.trigger.isNextPrice()) {
+    if (turn.trigger.isNextPrice() && turn.trigger.quoteTerms.isTooLateFor(turn.trigger)) {
       effects.release(turn.trigger, turn.trigger.lapsedStatus(), turn.trigger.number, now);
+    } else if (turn.ends() && turn.trigger.isNextPrice()) {
+      effects.close(turn.trigger, now);
     } else if (turn.ends()) {
       effects.revoke(turn.trigger, "RULES_CHANGED", turn.trigger.number, now);
     } else if (turn.trigger.order == null) {

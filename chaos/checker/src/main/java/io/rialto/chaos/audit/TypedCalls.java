@@ -12,6 +12,7 @@ import io.rialto.proto.calls.MakeTransferRequest;
 import io.rialto.proto.calls.PlaceOrderRequest;
 import io.rialto.proto.calls.ResetAccountRequest;
 import io.rialto.proto.calls.ResumeSymbolRequest;
+import io.rialto.proto.calls.SetClosingPriceRequest;
 import io.rialto.proto.calls.SetRulesRequest;
 import io.rialto.proto.calls.SettleSymbolRequest;
 import io.rialto.proto.calls.SplitSymbolRequest;
@@ -31,7 +32,8 @@ public final class TypedCalls {
           SplitSymbolRequest.getDefaultInstance(),
           SettleSymbolRequest.getDefaultInstance(),
           HaltSymbolRequest.getDefaultInstance(),
-          ResumeSymbolRequest.getDefaultInstance());
+          ResumeSymbolRequest.getDefaultInstance(),
+          SetClosingPriceRequest.getDefaultInstance());
 
   private TypedCalls() {}
 

@@ -5,6 +5,7 @@ import io.rialto.chaos.audit.AuditReplay;
 import io.rialto.chaos.audit.Discrepancy.Kind;
 import io.rialto.chaos.audit.Findings;
 import io.rialto.chaos.audit.ReplayedAccount;
+import io.rialto.chaos.audit.StoredClosing;
 import io.rialto.chaos.history.Answer;
 import io.rialto.chaos.history.Call;
 import io.rialto.proto.trading.ResultCode;
@@ -20,24 +21,25 @@ import java.util.Set;
 /** The reads of the history, in log order, and their comparison with the replay's accounts. */
 final class AccountReads {
 
-  /** A read that showed a state of the log. */
-  record Shown(long logIndex, long logTimeMillis, Operation operation) {}
+  /** A read that showed a state of the log. The closing is null unless it showed a stored one. */
+  record Shown(long logIndex, long logTimeMillis, Operation operation, StoredClosing closing) {}
 
   private final Findings findings;
   private final List<Shown> shown = new ArrayList<>();
   private long compared;
 
-  AccountReads(Findings findings, List<Operation> operations) {
+  AccountReads(Findings findings, List<Operation> operations, List<Shown> closings) {
+    shown.addAll(closings);
     this.findings = findings;
     for (Operation operation : operations) {
       if (operation.answer instanceof Answer.OfRead read && read.reply().getLogIndex() > 0) {
         SummaryReply reply = read.reply();
-        shown.add(new Shown(reply.getLogIndex(), reply.getLogTimeMillis(), operation));
+        shown.add(new Shown(reply.getLogIndex(), reply.getLogTimeMillis(), operation, null));
       } else if (operation.accounts != null
           && !operation.accounts.isEmpty()
           && HistoryContents.isWhole(operation)) {
         SummaryReply first = operation.accounts.get(0);
-        shown.add(new Shown(first.getLogIndex(), first.getLogTimeMillis(), operation));
+        shown.add(new Shown(first.getLogIndex(), first.getLogTimeMillis(), operation, null));
       }
     }
     shown.sort(Comparator.comparingLong(Shown::logTimeMillis).thenComparingLong(Shown::logIndex));
@@ -55,6 +57,9 @@ final class AccountReads {
 
   /** What differs between a read and the replay as it is now; empty if nothing does. */
   Optional<String> difference(Shown read, AuditReplay replay) {
+    if (read.closing != null) {
+      return replay.closings().difference(read.closing);
+    }
     if (read.operation.call instanceof Call.Read one) {
       SummaryReply reply = ((Answer.OfRead) read.operation.answer).reply();
       return reply.getCode() == ResultCode.UNKNOWN_USER
@@ -110,6 +115,18 @@ final class AccountReads {
 
   /** Notes what a read showed and no state at its log index has. */
   void report(Shown read, String difference, AuditReplay replay) {
+    if (read.closing != null) {
+      findings.add(
+          Kind.READ,
+          0,
+          "closing "
+              + read.closing.header().getNumber()
+              + " at log index "
+              + read.logIndex
+              + ": "
+              + difference);
+      return;
+    }
     Summary summary =
         read.operation.answer instanceof Answer.OfRead one
             ? one.reply().getSummary()

@@ -87,6 +87,7 @@ final class LogWalk implements Consumer<AuditEvent> {
     if (block.isEmpty()) {
       return;
     }
+    replay.nextEventAt(blockMillis);
     List<Open> open = readUpTo(blockMillis, leadingQuotes());
     if (isRead(blockMillis) || !open.isEmpty()) {
       walkSlowly(open);

@@ -9,6 +9,7 @@ import io.rialto.chaos.audit.ReplayedAccount;
 import io.rialto.chaos.audit.ReplayedCommand;
 import io.rialto.chaos.audit.ReplyComparison;
 import io.rialto.chaos.audit.TypedCalls;
+import io.rialto.chaos.history.HistoryRecord;
 import io.rialto.client.sdk.CommandResult;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Reply;
@@ -23,6 +24,7 @@ final class TradingReplay implements Replay {
   private final AuditReplay replay;
   private final LogWalk walk;
   private final FeedCheck feed;
+  private final ClosingReads closings;
   private final Findings findings;
   private final List<Operation> operations;
 
@@ -30,9 +32,11 @@ final class TradingReplay implements Replay {
       Findings findings, HistoryContents history, LogMatch match, int settledPerEntryMax) {
     this.match = match;
     comparison = new ReplyComparison(findings);
-    reads = new AccountReads(findings, history.operations);
+    closings = new ClosingReads(findings, history.operations);
+    reads = new AccountReads(findings, history.operations, closings.asReads());
     boolean simulated = history.began != null && history.began.simulatedQuotes();
     replay = new AuditReplay(findings, simulated, settledPerEntryMax, this::accept);
+    replay.formatEightFrom(formatEightMillis(history));
     walk = new LogWalk(replay, reads, history.byNumber);
     this.findings = findings;
     operations = history.operations;
@@ -48,6 +52,22 @@ final class TradingReplay implements Replay {
     walk.finish();
     operations.forEach(this::checkRepeats);
     feed.check();
+    closings.checkPrices(replay.closings());
+  }
+
+  /** The first log time at which a node reported it; 0 if none had applied entries in another. */
+  private static long formatEightMillis(HistoryContents history) {
+    long firstMillis = Long.MAX_VALUE;
+    boolean isUpgraded = false;
+    for (HistoryRecord.NodeSeen seen : history.statuses) {
+      long millis = seen.status().getLogTimeMillis();
+      if (seen.status().getRowForm() >= 8) {
+        firstMillis = Math.min(firstMillis, millis);
+      } else {
+        isUpgraded |= millis > 0;
+      }
+    }
+    return isUpgraded || firstMillis == Long.MAX_VALUE ? firstMillis : 0;
   }
 
   private void checkRepeats(Operation operation) {

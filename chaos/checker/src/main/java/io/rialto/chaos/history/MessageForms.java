@@ -120,6 +120,7 @@ final class MessageForms {
         .setHashAt(hex(fields, "hashAt", given.getHashAt()))
         .setUptimeMillis(fields.number("uptimeMillis", given.getUptimeMillis()))
         .setProcessId(fields.number("processId", given.getProcessId()))
+        .setRowForm((int) fields.number("storageFormat", given.getRowForm()))
         .build();
   }
 

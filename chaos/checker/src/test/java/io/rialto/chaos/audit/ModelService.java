@@ -46,7 +46,7 @@ public final class ModelService {
   private final Consumer<AuditEvent> log;
   private final int settledPerEntryMax;
   private final ReplayedEffects effects;
-  private final ReplayedQuotes quotes = new ReplayedQuotes();
+  private final ReplayedQuotes quotes = new ReplayedQuotes(new ReplayedSettings());
   private final Map<String, Deque<Transaction>> transactions = new HashMap<>();
   private final Set<ReplayedAccount> withOrders = new HashSet<>();
   private final List<Round> rounds = new ArrayList<>();
@@ -266,7 +266,8 @@ public final class ModelService {
   private void begin(String symbol, long priceCents) {
     Round round = new Round(symbol, priceCents, new ArrayList<>());
     for (ReplayedTrigger trigger :
-        effects.reached(symbol, priceCents, new QuoteTerms(true, false, 0, 0))) {
+        effects.reached(
+            symbol, priceCents, new QuoteTerms(true, false, 0, 0, QuoteTerms.Reach.ALL))) {
       round.waiting.add(new Turn(trigger, trigger.armedPlace));
     }
     rounds.add(round);

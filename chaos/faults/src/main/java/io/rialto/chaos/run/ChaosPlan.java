@@ -77,6 +77,11 @@ public record ChaosPlan(
     return scenario.hasReadReplica() && cluster == ClusterKind.PROCESSES ? 1 : 0;
   }
 
+  /** Odd seeds have authentication, under which accounts without a user are not ranked. */
+  boolean hasContest() {
+    return scenario == Scenario.LEADER_KILLED && machine.isEmpty() && seed % 2 == 0;
+  }
+
   /** The work without which the run does not pass. */
   Quota required() {
     return quota.orElseGet(() -> Quota.ofSeconds(seconds, scenario));

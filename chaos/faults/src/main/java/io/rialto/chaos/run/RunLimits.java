@@ -32,6 +32,20 @@ public final class RunLimits {
 
   static final int READS_PER_SECOND = 20;
 
+  /** In a run with a contest: how long users trade before the next closing. */
+  static final Duration CONTEST_ROUND = Duration.ofSeconds(10);
+
+  /** It is the source delay too. */
+  static final Duration CONTEST_PRICE_INTERVAL = Duration.ofSeconds(2);
+
+  /** After a closing's time, the organizer waits so long for it, and then goes on. */
+  static final Duration CLOSING_WAIT_MAX = Duration.ofSeconds(20);
+
+  static final int READS_PER_CLOSING_READ = 4;
+
+  /** One page holds all accounts, or all stocks. */
+  static final int CLOSING_PAGE_SIZE = 1_000;
+
   /** A fifth of the real quote server's delays: prices are slow, but do not set the pace. */
   static final double QUOTE_DELAY_SCALE = 0.2;
 

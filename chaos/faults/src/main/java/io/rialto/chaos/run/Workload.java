@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -69,7 +70,7 @@ final class Workload implements AutoCloseable {
     this.sessions = sessions;
     this.commandsPerSecond = plan.commandsPerSecond();
     this.random = new Random(plan.seed());
-    this.wishes = Wishes.of(plan, random);
+
     ClientOptions options = reached.withDeadline(RunLimits.COMMAND_DEADLINE);
     for (int i = 1; i <= RunLimits.CLIENTS; i++) {
       String name = "client-" + i;
@@ -78,7 +79,24 @@ final class Workload implements AutoCloseable {
               ? new ClientSeat(options, history, name, survivors.get(i - 1))
               : new ClientSeat(options, history, name));
     }
+    Wishes traders = Wishes.of(plan, random);
+    this.wishes =
+        plan.hasContest() ? new ContestWishes(traders, random, hasClosings(options)) : traders;
     this.reads = new Reads(options, seats, history, recorder, wishes, random);
+  }
+
+  /** False until a node has said that it has storage format 8. */
+  private BooleanSupplier hasClosings(ClientOptions options) {
+    RialtoClient client = seats.get(0).client().unrecorded();
+    List<CompletableFuture<Boolean>> answers =
+        options.endpoints().stream()
+            .map(
+                node ->
+                    client
+                        .status(node, 0)
+                        .handle((status, silence) -> status != null && status.getRowForm() >= 8))
+            .toList();
+    return () -> answers.stream().anyMatch(answer -> answer.getNow(false));
   }
 
   void start() {
