@@ -5,6 +5,7 @@ import io.rialto.node.machine.chassis.Rows;
 import io.rialto.proto.shape.SymbolSpelling;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Keeps an account's shares and orders of one stock under one spelling: the first that it used. So
@@ -27,11 +28,17 @@ record Spellings(Rows rows, SymbolSetting symbols, TriggerBook book) {
       account.standing(side).forEach(order -> used.add(order.symbol()));
     }
     account.pending(Side.BUY).forEach(order -> used.add(order.symbol()));
-    if (!book.spellingsOf(typed).stream().allMatch(typed::equals)) {
-      OrderRules.open(rows, account.user()).forEach(order -> used.add(order.symbol()));
-    }
     String stock = SymbolSpelling.canonical(typed);
-    used.removeIf(symbol -> !SymbolSpelling.canonical(symbol).equals(stock));
+    Predicate<String> isOtherStock = symbol -> !SymbolSpelling.canonical(symbol).equals(stock);
+    used.removeIf(isOtherStock);
+    // Reading the account's orders is slow, and needless if they can only confirm the typed
+    // spelling.
+    if (book.spellingsOf(typed).stream()
+        .anyMatch(armed -> !used.isEmpty() || !armed.equals(typed))) {
+      OrderRules.open(rows, account.user()).forEach(order -> used.add(order.symbol()));
+      used.removeIf(isOtherStock);
+    }
+
     return used.isEmpty() || used.contains(typed) ? typed : used.get(0);
   }
 
