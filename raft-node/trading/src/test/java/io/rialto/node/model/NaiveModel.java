@@ -34,11 +34,11 @@ import io.rialto.proto.calls.Order;
 import io.rialto.proto.calls.Portfolio;
 import io.rialto.proto.calls.PriceWarning;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
 
 /**
@@ -206,19 +206,23 @@ final class NaiveModel {
         .sum();
   }
 
+  /** The spelling that the source has priced stands for all others. */
   List<ArmedSymbol> armedSymbols() {
-    return rules
-        .standing()
-        .filter(order -> order.arming() != null)
-        .map(order -> rules.quotes().key(order.symbol()))
-        .distinct()
-        .sorted()
-        .map(stock -> rules.armed(Collections.min(rules.armedSpellings(stock))).get(0))
-        .map(
-            first ->
-                new ArmedSymbol(
-                    rules.quotes().spelling(first.symbol()), first.user(), first.arming().number()))
-        .toList();
+    Map<String, ArmedSymbol> bySpelling = new TreeMap<>();
+    for (String symbol :
+        rules
+            .standing()
+            .filter(order -> order.arming() != null)
+            .map(StandingOrder::symbol)
+            .distinct()
+            .sorted()
+            .toList()) {
+      StandingOrder first = rules.armed(symbol).get(0);
+      bySpelling.computeIfAbsent(
+          rules.quotes().spelling(symbol),
+          spelling -> new ArmedSymbol(spelling, first.user(), first.arming().number()));
+    }
+    return List.copyOf(bySpelling.values());
   }
 
   private void take(Quote quote, List<AcceptedQuote> accepted) {
