@@ -213,13 +213,17 @@ final class ClusterReportText {
   }
 
   private static String hits(QuoteProxyStatus figures) {
+    boolean isFree = figures.hasHttpSource() || figures.getSourceName().equals("simulated");
     return String.format(
         Locale.ROOT,
-        "%-15s policy %s, %,d upstream requests (%.2f dollars), %,d failed, circuit breaker %s%n",
+        "%-15s policy %s, %,d upstream requests%s, %,d failed, circuit breaker %s%n",
         "",
         figures.getPolicy().name().toLowerCase(Locale.ROOT),
         figures.getHits(),
-        figures.getCostCents() / CENTS_OF_A_DOLLAR,
+        isFree
+            ? ""
+            : String.format(
+                Locale.ROOT, " (%.2f dollars)", figures.getCostCents() / CENTS_OF_A_DOLLAR),
         figures.getRefused() + figures.getFailed(),
         figures.getBreaker() == BreakerState.CLOSED ? "closed" : "open");
   }
