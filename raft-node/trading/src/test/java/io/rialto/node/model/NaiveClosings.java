@@ -125,7 +125,12 @@ final class NaiveClosings {
   }
 
   private void noteBought() {
-    pricing().ifPresent(closing -> audit.bought.forEach(closing::add));
+    pricing()
+        .ifPresent(
+            closing ->
+                audit.bought.stream()
+                    .filter(symbol -> !rules.halts.of(symbol).getReason().equals("delisted"))
+                    .forEach(closing::add));
     audit.bought.clear();
   }
 

@@ -10,7 +10,6 @@ import io.rialto.node.machine.chassis.Role;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.machine.trading.Detail;
-import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.MissingQuote;
 import io.rialto.node.machine.trading.PriceReader;
 import io.rialto.node.machine.trading.Quote;
@@ -23,13 +22,12 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.Stream;
 
 /**
  * A group's log that is upgraded to storage format 8, early or in its middle. From then on it has
  * an organizer, who ends and reopens contests, and a leader, who fetches for their closings.
  */
-public final class RandomContestLog {
+final class RandomContestLog {
   private final Random random;
   private final SideBySide both;
   private final RandomGroupLog group;
@@ -43,20 +41,6 @@ public final class RandomContestLog {
     group.hasTestCalls = false;
     calls = group.calls;
     upgradeIndex = seed % 2 == 0 ? 70 : 4;
-  }
-
-  /** The log of a seed, with only the calls that a node knows. */
-  public static List<Entry> of(int seed, MachineLimits limits) {
-    SideBySide both = new SideBySide(limits);
-    RandomContestLog log = new RandomContestLog(seed, both);
-    return Stream.generate(
-            () -> {
-              Entry entry = log.next();
-              log.applied(both.apply(entry));
-              return entry;
-            })
-        .limit(RandomGroupLog.ENTRIES)
-        .toList();
   }
 
   void applied(EntryResult result) {

@@ -98,9 +98,14 @@ final class ClosingPrices {
         .map(price -> new Listing.Price(price.getPriceCents(), price.getPriceTimeMillis()));
   }
 
-  /** Somebody holds the symbol. */
+  /** Somebody holds the symbol. A fill that was due can still buy one that is being settled. */
   void add(String symbol) {
-    if (find(symbol).isEmpty() && stocks.size() < MachineLimits.CLOSING_STOCKS_MAX) {
+    if (find(symbol).isEmpty()
+        && stocks.size() < MachineLimits.CLOSING_STOCKS_MAX
+        && listings
+            .halt(symbol)
+            .filter(halt -> halt.getReason().equals(Halts.DELISTED))
+            .isEmpty()) {
       store(ClosingStock.unpriced(symbol));
     }
   }

@@ -184,6 +184,21 @@ class ClosingsTest {
   }
 
   @Test
+  void aFillThatFollowsASettlementLeavesNothingToPrice() {
+    floor.add("ann", 8_00);
+    for (int order = 0; order < 8; order++) {
+      group.limit("buy", 1, "Y", 1_00);
+    }
+    group.passTo(close - MINUTE);
+    group.quote("Y", 1_00);
+    group.call(
+        "root",
+        SettleSymbolRequest.newBuilder().setClientId("s").setSymbol("Y").setPriceCents(2_00));
+    fetchAt(close, 100_00, 0);
+    assertThat(values(result())).containsExactly("ann 10016.00");
+  }
+
+  @Test
   void anAccountFromAfterTheCloseIsNotRanked() {
     fetchAt(close, 90_00, 0);
     floor.add("late", 1_00);
