@@ -155,7 +155,7 @@ class ListenerTest {
     long before = leader.machine().lastLogIndex();
     cluster.hold(id);
     try {
-      leader.machine().submit(cluster.addition(leader, "alice", "held"));
+      leader.machine().submit(InProcessCluster.addition(leader, "alice", "held"));
       await()
           .atMost(InProcessCluster.PATIENCE)
           .until(() -> leader.machine().lastLogIndex() > before);
