@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Storage format 8 and the upgrade to it, with a replica that restarts all the time. */
 class ContestsAgreeWithTheNaiveModelTest {
-  private static final int SEEDS = 5;
+  private static final List<Integer> SEEDS = List.of(1, 3, 4, 23);
   private static final List<Integer> STEPS_PER_ENTRY = List.of(1_000, 2, 5, 1_000, 1);
   private final Set<String> met = new TreeSet<>();
 
@@ -70,8 +70,9 @@ class ContestsAgreeWithTheNaiveModelTest {
             "reopened",
             "withdrawn while pricing",
             "withdrawn by a rewind");
+    SEEDS.forEach(this::run);
     // Any change of a rule shifts the logs, and with them the seed that has a rare case.
-    for (int seed = 0; seed < SEEDS || (seed < 10 * SEEDS && !met.containsAll(wanted)); seed++) {
+    for (int seed = 0; seed < 50 && !met.containsAll(wanted); seed++) {
       run(seed);
     }
     assertThat(met).containsAll(wanted);
@@ -81,7 +82,7 @@ class ContestsAgreeWithTheNaiveModelTest {
   @Tag("full")
   @Tag("extended")
   void manyMoreLogsAgree() {
-    for (int seed = Integer.getInteger("contest.firstSeed", SEEDS);
+    for (int seed = Integer.getInteger("contest.firstSeed", 0);
         seed < Integer.getInteger("contest.seeds", 100);
         seed++) {
       run(seed);
