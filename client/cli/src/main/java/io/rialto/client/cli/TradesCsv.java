@@ -124,6 +124,9 @@ public final class TradesCsv implements CsvExport {
           .put("type", event.getType())
           .put("cause", Csv.text(GroupText.title(event.getAction())))
           .put("id", Csv.text(event.getAction().getId()));
+      if (event.getType().equals("settlement")) {
+        cells.put("price", Money.format(event.getAction().getCashPriceCents()));
+      }
     } else {
       cells
           .put("type", sharesChange(event) > 0 ? "buy" : "sell")
