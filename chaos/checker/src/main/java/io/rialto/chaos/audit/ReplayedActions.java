@@ -117,6 +117,10 @@ final class ReplayedActions {
     if (queue.size() >= RUNNING_MAX && errorMessage.endsWith("actions run at a time")) {
       return "TOO_MANY_ACTIONS";
     }
+    // The log does not show which prices a closing has, so it decides on that.
+    if (errorMessage.endsWith("once the final ranking is stored")) {
+      return "FINAL_PRICE_KNOWN";
+    }
     if (action.getType().equals("reset")) {
       return effects.account(action.getUser()) == null ? "UNKNOWN_USER" : "";
     }

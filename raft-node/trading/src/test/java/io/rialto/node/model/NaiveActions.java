@@ -142,6 +142,12 @@ final class NaiveActions {
       verdict = Verdict.rejected("ACTION_RUNNING");
     } else if (running().size() == 100) {
       verdict = Verdict.rejected("TOO_MANY_ACTIONS");
+    } else if (rules
+        .closings
+        .price(action.getSymbol())
+        .filter(NaiveClosingPrice::barsActions)
+        .isPresent()) {
+      verdict = Verdict.rejected("FINAL_PRICE_KNOWN");
     }
     action.setId(call.id()).setCreatedMillis(call.now());
     if (verdict.outcome() == Outcome.OK) {

@@ -32,6 +32,13 @@ final class NaiveClosingPrice {
     return status.equals("waiting");
   }
 
+  boolean barsActions() {
+    return closing.isFinal
+        && rules.now() > closing.time
+        && best != null
+        && (!isWaiting() || problem.isEmpty());
+  }
+
   Optional<Price> price() {
     return Optional.ofNullable(best);
   }

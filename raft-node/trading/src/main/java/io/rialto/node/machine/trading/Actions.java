@@ -98,7 +98,7 @@ final class Actions {
 
   /** Binds the client id, and queues the action unless the verdict or the queue is against it. */
   Answer begin(Action terms, Answer verdict, Invocation call) {
-    Answer answer = crowding(terms).orElse(verdict);
+    Answer answer = crowding(terms).or(() -> afterFinalPrice(terms, call)).orElse(verdict);
     Action.Builder action =
         terms.toBuilder().setId(call.newId()).setCreatedMillis(call.timeMillis());
     receipts.bind(folder(), terms.getClientId(), call.position());
@@ -130,6 +130,19 @@ final class Actions {
             CallReply.rejected(
                 "TOO_MANY_ACTIONS",
                 "at most " + MachineLimits.ACTIONS_MAX + " actions run at a time"));
+  }
+
+  private static Optional<Answer> afterFinalPrice(Action terms, Invocation call) {
+    return call.parts()
+        .closings()
+        .pricing(call.trail())
+        .filter(prices -> prices.hasFinalPrice(terms.getSymbol(), call.timeMillis()))
+        .map(
+            prices ->
+                CallReply.rejected(
+                    "FINAL_PRICE_KNOWN",
+                    terms.getSymbol()
+                        + " has its closing price; enter this once the final ranking is stored"));
   }
 
   static Answer delisted(Halt halt) {

@@ -228,6 +228,15 @@ final class ClosingPrices {
     return isFinal && nowMillis > timeMillis;
   }
 
+  /** Whether the final closing has a sound price, which a split or settlement would replace. */
+  boolean hasFinalPrice(String symbol, long nowMillis) {
+    return isFinalAndPast(nowMillis)
+        && find(symbol)
+            .filter(stock -> stock.price().hasPriceCents())
+            .filter(stock -> !stock.isWaiting() || stock.price().getProblem().isEmpty())
+            .isPresent();
+  }
+
   /** An administrator sets a price, or corrects one. Empty if the closing needs no help with it. */
   Optional<ClosingPrice> decide(String symbol, long cents, long nowMillis) {
     Optional<ClosingStock> decided =

@@ -177,8 +177,25 @@ class ClosingsTest {
   }
 
   @Test
+  void anActionAfterTheCloseCannotReplaceASoundPrice() {
+    fetchAt(close, 105_00, 0);
+    assertThat(group.act(group.split("X", 3, 1)).getReason()).isEqualTo("FINAL_PRICE_KNOWN");
+    assertThat(
+            group
+                .act(
+                    SettleSymbolRequest.newBuilder()
+                        .setClientId("s")
+                        .setSymbol("X")
+                        .setPriceCents(90_00))
+                .getReason())
+        .isEqualTo("FINAL_PRICE_KNOWN");
+    assertThat(values(result())).containsExactly("ann 10500.00");
+    assertThat(group.act(group.split("X", 3, 1)).getStatus()).isEqualTo("completed");
+  }
+
+  @Test
   void aPriceFromBeforeASplitValuesNoNewShare() {
-    fetchAt(close, 100_00, 0);
+    fetchAt(close - MINUTE, 100_00, 0);
     group.act(group.split("X", 10, 1));
     assertWaitsFor("SPLIT");
   }
