@@ -115,7 +115,7 @@ record GroupSteps(InProcessCli cli, ValidatedApi root, ValidatedApi bob) {
         .containsSubsequence(
             ",buy,\"GRP\",3,",
             ",split,\"GRP\",27,",
-            ",settlement,\"GRP\",-30,,3000000.00,",
+            ",settlement,\"GRP\",-30,100000.00,3000000.00,",
             ",reset,")
         .doesNotContain("omitted");
     assertThat(root.get("/portfolio?user=%3Dcmd").at("/portfolio/value")).isEqualTo("500.00");
