@@ -1,6 +1,7 @@
 package io.rialto.client.console.access;
 
 import io.rialto.client.console.ops.ConsoleLimits;
+import io.rialto.proto.shape.CommandShape;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Locale;
@@ -22,7 +23,8 @@ public record KnownBrowsers(UnaryOperator<String> signature) {
 
   boolean isValid(String token, String user, long nowMillis) {
     String endMillis = token.substring(0, Math.max(0, token.indexOf('.')));
-    return endMillis.matches("[0-9]{1,18}")
+    return CommandShape.checkUser(user).isEmpty()
+        && endMillis.matches("[0-9]{1,18}")
         && nowMillis <= Long.parseLong(endMillis)
         && MessageDigest.isEqual(
             token(user, endMillis).getBytes(StandardCharsets.UTF_8),

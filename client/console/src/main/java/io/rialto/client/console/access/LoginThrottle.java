@@ -58,6 +58,7 @@ final class LoginThrottle {
     private final Map<String, Long> fullMillis = new LruMap<>();
     private final long capacity;
     private final long refillMillis;
+    private long takenMillis;
 
     Buckets(long capacity, long refillMillis) {
       this.capacity = capacity;
@@ -70,12 +71,16 @@ final class LoginThrottle {
     }
 
     void take(String key, long nowMillis) {
+      takenMillis = nowMillis;
       fullMillis.put(
           key, Math.max(fullMillis.getOrDefault(key, nowMillis), nowMillis) + refillMillis);
     }
 
+    /** A full bucket is forgotten, or attempts that cost nothing would evict the others. */
     void refund(String key) {
-      fullMillis.computeIfPresent(key, (same, millis) -> millis - refillMillis);
+      fullMillis.computeIfPresent(
+          key,
+          (same, millis) -> millis - refillMillis <= takenMillis ? null : millis - refillMillis);
     }
   }
 }

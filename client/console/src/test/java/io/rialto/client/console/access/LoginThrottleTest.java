@@ -30,4 +30,22 @@ class LoginThrottleTest {
         .isEqualTo(ConsoleLimits.ADDRESS_FAILURES_MAX);
     assertThat(throttle.tryAcquire("b", "u0", 0)).isTrue();
   }
+
+  @Test
+  void refundedAttemptsDoNotEvictAnAccountsBucket() {
+    assertThat(guessesAtAlice(0)).isPositive();
+    for (int name = 0; name < 20_000; name++) {
+      assertThat(throttle.tryAcquire("a", "no name " + name, 0)).isTrue();
+      throttle.refund("a", "no name " + name);
+    }
+    assertThat(guessesAtAlice(0)).isZero();
+  }
+
+  @Test
+  void aDeviceTokenIsNotValidForANameThatOnlySignsAlike() {
+    KnownBrowsers browsers = new KnownBrowsers(text -> text.replace('é', '?'));
+    String token = browsers.issue("a?", 0);
+    assertThat(browsers.isValid(token, "a?", 0)).isTrue();
+    assertThat(browsers.isValid(token, "aé", 0)).isFalse();
+  }
 }
