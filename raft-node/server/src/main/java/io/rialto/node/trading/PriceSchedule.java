@@ -44,6 +44,9 @@ final class PriceSchedule {
   private long pausedUntilMillis;
   private boolean isShortOfBudget;
 
+  /** Under latest-price, nothing spreads a closing's requests over a daily budget. */
+  private boolean isUnpaced;
+
   /**
    * Why a stock is on the schedule.
    *
@@ -123,6 +126,7 @@ final class PriceSchedule {
       dropTimetable();
     }
     budget = source;
+    isUnpaced = !isNextPrice && source.hasPerDay();
     if (!source.hasPerMinute() && !source.hasPerDay()) {
       return;
     }
@@ -225,10 +229,14 @@ final class PriceSchedule {
               : after;
       return nextOnGrid(from, intervalMillis, phase);
     }
+    long nextMillis =
+        isUnpaced
+            ? after + 2 * intervalMillis + rules.getSourceDelayMillis() + 1
+            : nextOnGrid(after, intervalMillis, phase);
     return LongStream.of(
             wish.closingFromMillis(), rules.getClosesMillis() + rules.getSourceDelayMillis() + 1)
         .filter(time -> time > after)
-        .reduce(nextOnGrid(after, intervalMillis, phase), Math::min);
+        .reduce(nextMillis, Math::min);
   }
 
   private static long nextOnGrid(long after, long step, long phase) {

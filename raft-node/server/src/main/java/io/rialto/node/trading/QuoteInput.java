@@ -147,7 +147,8 @@ public final class QuoteInput implements ExternalInput {
     return isNextPrice()
         && (checks.isArmed(stocks.keyOf(symbol))
             || isClosing(symbol)
-            || machine.withMachine(chassis -> PriceReader.isArmed(chassis, symbol)));
+            || machine.withMachine(chassis -> PriceReader.isArmed(chassis, symbol)))
+        && !stocks.mayBeRespelled(symbol);
   }
 
   private boolean isClosing(String symbol) {
@@ -243,6 +244,7 @@ public final class QuoteInput implements ExternalInput {
 
   @Override
   public void elected() {
+    source.forgetBudget();
     prices.resetTo(machine.standing().applied().logTimeMillis());
     prices.know(machine.withMachine(Trading::quoteTimes));
   }

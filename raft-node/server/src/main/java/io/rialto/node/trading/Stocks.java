@@ -28,6 +28,11 @@ record Stocks(ReplicatedMachine machine) {
         : symbol;
   }
 
+  boolean mayBeRespelled(String symbol) {
+    return haveSpellings()
+        && machine.withMachine(chassis -> PriceReader.mayBeRespelled(chassis, symbol));
+  }
+
   private boolean haveSpellings() {
     return machine.standing().has(Feature.STOCK_PRICES)
         && TradingStatus.of(machine.standing()).hasExchangeSymbols();

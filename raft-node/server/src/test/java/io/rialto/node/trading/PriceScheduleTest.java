@@ -127,4 +127,22 @@ class PriceScheduleTest {
     assertThat(take(MINUTE, "A", "B")).containsExactly("B");
     assertThat(take(MINUTE, "A", "B")).containsExactly("A");
   }
+
+  @Test
+  void underLatestPriceAClosingSavesADailyBudgetForTheFetchAfterTheDelay() {
+    rules = rules.toBuilder().setClosesMillis(HOUR).setSourceDelayMillis(30 * MINUTE).build();
+    Map<String, Wish> wishes =
+        Map.of("KO", new Wish(new ArmedSymbol("KO", "alice", 1), false, 58 * MINUTE));
+    List<Long> minutes = new ArrayList<>();
+    for (long now = 57 * MINUTE; now < 95 * MINUTE; now += 1_000) {
+      schedule.follow(wishes, rules, symbol -> 0, now);
+      schedule.plan(
+          HttpSourceStatus.newBuilder().setPerMinute(60).setPerDay(800).build(), false, now);
+      for (String stock : schedule.take(now)) {
+        minutes.add(now / MINUTE);
+        schedule.pass(stock, now);
+      }
+    }
+    assertThat(minutes).containsExactly(58L, 90L);
+  }
 }

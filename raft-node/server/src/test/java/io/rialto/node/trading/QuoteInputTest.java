@@ -332,4 +332,19 @@ class QuoteInputTest {
     assertThat(node.ingress.adapter().quotes().getHealth().getUncheckedReason())
         .isEqualTo(PriceProblems.KEY_REJECTED);
   }
+
+  @Test
+  @ExtendWith(DevelopmentFormat.class)
+  void anotherSpellingOfAScheduledStockIsLookedUpOnceTheSourceHasDroppedIt() {
+    node.ingress.adapter().switchToExchangeSymbols(node.ingress.sequencer()).join();
+    fillAtNextPrice();
+    done(buy("BRK-B", 1_00));
+    dropAll();
+    millis.addAndGet(5_000);
+    passUntil(() -> quote("BRK-B").getCode() == ResultCode.NO_VALID_QUOTE);
+
+    assertThat(quote("BRK.B").getCode()).isEqualTo(ResultCode.NO_VALID_QUOTE);
+
+    assertThat(fetched(QuotePurpose.QUOTE_PURPOSE_UNSPECIFIED)).containsExactly("BRK-B", "BRK.B");
+  }
 }

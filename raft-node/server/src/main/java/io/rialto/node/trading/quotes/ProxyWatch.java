@@ -35,6 +35,12 @@ final class ProxyWatch implements StreamObserver<QuoteProxyStatus> {
     proxy.status(this);
   }
 
+  synchronized void forget() {
+    latest = QuoteProxyStatus.getDefaultInstance();
+    hasAnswered = false;
+    failuresInARow = 0;
+  }
+
   synchronized boolean isSilent() {
     return !proxies.isEmpty() && failuresInARow / proxies.size() >= SILENT_ROUNDS_MIN;
   }

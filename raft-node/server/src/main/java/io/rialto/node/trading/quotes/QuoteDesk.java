@@ -183,6 +183,11 @@ public final class QuoteDesk implements QuoteSource, AutoCloseable {
     return known;
   }
 
+  @Override
+  public void forgetBudget() {
+    watch.forget();
+  }
+
   public Figures figures() {
     return new Figures(
         received.sum(),

@@ -18,4 +18,7 @@ public interface QuoteSource {
   default Optional<HttpSourceStatus> budget() {
     return Optional.of(HttpSourceStatus.getDefaultInstance());
   }
+
+  /** A term begins. Only leaders follow the budget, so what is known of it may be hours old. */
+  default void forgetBudget() {}
 }

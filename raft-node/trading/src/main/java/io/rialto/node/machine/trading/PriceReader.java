@@ -28,6 +28,11 @@ public final class PriceReader {
     return ((TradingMachine) chassis.machine()).spellingToFetch(symbol);
   }
 
+  /** Whether the source has dropped the stock under another spelling, and so may know this one. */
+  public static boolean mayBeRespelled(Chassis chassis, String symbol) {
+    return ((TradingMachine) chassis.machine()).mayBeRespelled(symbol);
+  }
+
   /** Whether the symbol has an open order or an armed trigger. */
   public static boolean isArmed(Chassis chassis, String symbol) {
     return ((TradingMachine) chassis.machine()).isArmed(symbol);

@@ -215,6 +215,10 @@ public final class TradingMachine implements Machine {
         : triggers.isArmed(symbol);
   }
 
+  boolean mayBeRespelled(String symbol) {
+    return quotes.isDropped(symbol) && !quotes.spellingOf(symbol).equals(symbol);
+  }
+
   String spellingToFetch(String symbol) {
     return quotes.isDropped(symbol) ? symbol : quotes.spellingOf(symbol);
   }
