@@ -19,6 +19,7 @@ import java.security.Signature;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
@@ -94,6 +95,15 @@ public record TlsFolder(Path path) {
   /** Whether a client's certificate is there. */
   public boolean hasClient() {
     return Files.exists(path.resolve(CLIENT));
+  }
+
+  /** Why the client's certificate is not valid now, with its dates; empty if it is. */
+  public Optional<String> clientFault() {
+    try {
+      return NodeCredentials.timeFault(file(CLIENT), certificates(CLIENT)[0]);
+    } catch (IOException unreadable) {
+      return Optional.of(unreadable.getMessage());
+    }
   }
 
   private AdvancedTlsX509KeyManager client() throws IOException {

@@ -21,7 +21,7 @@ public final class ClusterAccess {
   private ClusterAccess() {}
 
   public static boolean isClosed(ClusterFile cluster) throws ClusterException {
-    try (AccessClient client = AccessClient.connect(cluster.clientOptions())) {
+    try (AccessClient client = AccessClient.connectFailFast(cluster.clientOptions())) {
       WhoAmIReply reply =
           client.call(AccessGrpc.getWhoAmIMethod(), WhoAmIRequest.getDefaultInstance());
       if (reply.getCode() != ResultCode.OK) {
@@ -33,7 +33,7 @@ public final class ClusterAccess {
 
   /** Closes it, with an administrator of this password. */
   public static void close(ClusterFile cluster, String password) throws ClusterException {
-    try (AccessClient client = AccessClient.connect(cluster.clientOptions())) {
+    try (AccessClient client = AccessClient.connectFailFast(cluster.clientOptions())) {
       CloseRequest close =
           CloseRequest.newBuilder().setUser(ADMINISTRATOR).setPassword(password).build();
       AccessReply closed = AccessChanges.close(client, close);

@@ -1,5 +1,6 @@
 package io.rialto.admin.cluster;
 
+import io.rialto.client.sdk.ConnectionFailure;
 import io.rialto.proto.cluster.NodeStatus;
 import java.util.HashSet;
 import java.util.List;
@@ -14,7 +15,7 @@ public final class MemberWait {
 
   /** A look at the world outside. */
   public interface Condition {
-    boolean holds() throws InterruptedException;
+    boolean holds() throws ClusterException, InterruptedException;
   }
 
   private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(8);
@@ -28,6 +29,21 @@ public final class MemberWait {
   /** Waits until something holds; gives up at once when a member ends that it needs. */
   public void await(String what, List<String> needed, Condition condition)
       throws ClusterException, InterruptedException {
+    if (!holdsInTime(what, needed, condition)) {
+      throw timedOut(what, needed);
+    }
+  }
+
+  /** The same; if time runs out, it also says why nodes do not answer. */
+  private void await(String what, List<String> needed, NodeStatuses statuses, Condition condition)
+      throws ClusterException, InterruptedException {
+    if (!holdsInTime(what, needed, condition)) {
+      throw timedOut(what + statuses.ask().reasons(), needed);
+    }
+  }
+
+  private boolean holdsInTime(String what, List<String> needed, Condition condition)
+      throws ClusterException, InterruptedException {
     long deadline = System.nanoTime() + ClusterLimits.START_MAX.toNanos();
     while (!condition.holds()) {
       for (String member : needed) {
@@ -36,16 +52,21 @@ public final class MemberWait {
         }
       }
       if (System.nanoTime() >= deadline) {
-        throw new ClusterException(
-            "waited "
-                + ClusterLimits.START_MAX.toSeconds()
-                + " s in vain for "
-                + what
-                + "; logs are in "
-                + cluster.log(needed.get(0)).getParent());
+        return false;
       }
       TimeUnit.NANOSECONDS.sleep(ClusterLimits.LOOK_EVERY.toNanos());
     }
+    return true;
+  }
+
+  private ClusterException timedOut(String what, List<String> needed) throws ClusterException {
+    return new ClusterException(
+        "waited "
+            + ClusterLimits.START_MAX.toSeconds()
+            + " s in vain for "
+            + what
+            + "; logs are in "
+            + cluster.log(needed.get(0)).getParent());
   }
 
   /** Waits until a node leads and all nodes take part. */
@@ -53,10 +74,15 @@ public final class MemberWait {
       throws ClusterException, InterruptedException {
     List<String> nodes = cluster.nodes();
     try (NodeStatuses statuses = new NodeStatuses(cluster.file())) {
-      await("a leader", nodes, () -> statuses.readyLeader().isPresent());
+      await(
+          "a leader",
+          nodes,
+          statuses,
+          () ->
+              NodeStatuses.readyLeader(statuses.ask().requireConnectable().answers()).isPresent());
       progress.accept(statuses.readyLeader().orElse("a node") + " leads and answers");
       try {
-        await("all nodes to take part", nodes, statuses::allReady);
+        await("all nodes to take part", nodes, statuses, statuses::allReady);
       } catch (ClusterException failure) {
         boolean allRun = nodes.stream().allMatch(cluster::isRunning);
         throw allRun
@@ -100,8 +126,13 @@ public final class MemberWait {
       await(
           node + " " + goal,
           List.of(node),
+          statuses,
           () -> {
-            Map<String, NodeStatus> all = statuses.all();
+            NodeStatuses.Round round = statuses.ask();
+            if (ConnectionFailure.arePermanent(round.failures(), List.of(node))) {
+              throw new ClusterException(ConnectionFailure.cannotConnect(round.failures()));
+            }
+            Map<String, NodeStatus> all = round.answers();
             if (System.nanoTime() - quietUntil > 0) {
               all.values().stream()
                   .map(NodeStatus::getWaits)

@@ -64,14 +64,7 @@ public final class NodeChoice {
 
   private static String leader(ClusterFile cluster) throws ClusterException, InterruptedException {
     try (NodeStatuses statuses = new NodeStatuses(cluster)) {
-      return statuses
-          .awaitReadyLeader(ClusterLimits.LEADER_MAX)
-          .orElseThrow(
-              () ->
-                  new ClusterException(
-                      "no node has said for "
-                          + ClusterLimits.LEADER_MAX.toSeconds()
-                          + " s that it leads"));
+      return statuses.requireReadyLeader();
     }
   }
 

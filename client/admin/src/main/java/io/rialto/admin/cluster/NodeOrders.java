@@ -41,7 +41,7 @@ public final class NodeOrders implements AutoCloseable {
 
   NodeOrders(ClusterFile cluster, ClientOptions options) {
     this.cluster = cluster;
-    this.client = RialtoClient.connect(options.withDeadline(ClusterLimits.ORDER_MAX));
+    this.client = RialtoClient.connectFailFast(options.withDeadline(ClusterLimits.ORDER_MAX));
   }
 
   private static ClientOptions options(ClusterFile cluster) throws ClusterException {
@@ -69,20 +69,13 @@ public final class NodeOrders implements AutoCloseable {
   /** Has whoever leads hand over to a node; returns when that one leads and is ready. */
   public void lead(String node) throws ClusterException, InterruptedException {
     try (NodeStatuses statuses = new NodeStatuses(cluster)) {
-      String leader = awaitLeader(statuses);
+      String leader = statuses.requireReadyLeader();
       if (!leader.equals(node)) {
         String endpoint = cluster.node(leader).endpoint();
         await(client.transferLeadership(endpoint, node), leader + " did not hand over");
         awaitLeadership(statuses, node);
       }
     }
-  }
-
-  private static String awaitLeader(NodeStatuses statuses)
-      throws ClusterException, InterruptedException {
-    return statuses
-        .awaitReadyLeader(ClusterLimits.LEADER_MAX)
-        .orElseThrow(() -> new ClusterException("no node leads"));
   }
 
   private static void awaitLeadership(NodeStatuses statuses, String node)
@@ -118,7 +111,7 @@ public final class NodeOrders implements AutoCloseable {
   /** Has whoever leads bring the rows of all nodes into the newest form, at one log index. */
   public UpgradeRowsReply upgradeRows() throws ClusterException, InterruptedException {
     try (NodeStatuses statuses = new NodeStatuses(cluster)) {
-      String leader = awaitLeader(statuses);
+      String leader = statuses.requireReadyLeader();
       requireNewVersion(statuses);
       String endpoint = cluster.node(leader).endpoint();
       return await(
@@ -129,7 +122,7 @@ public final class NodeOrders implements AutoCloseable {
   /** Has whoever leads set log time back to the clocks. */
   public RewindTimeReply rewindTime() throws ClusterException, InterruptedException {
     try (NodeStatuses statuses = new NodeStatuses(cluster)) {
-      String endpoint = cluster.node(awaitLeader(statuses)).endpoint();
+      String endpoint = cluster.node(statuses.requireReadyLeader()).endpoint();
       if (await(client.status(endpoint, 0), "the leader did not answer").getNewestRowForm()
           < REWIND_FORMAT) {
         throw new ClusterException(
@@ -143,7 +136,7 @@ public final class NodeOrders implements AutoCloseable {
   /** Which symbols the leader accepts. */
   public SymbolRules symbols() throws ClusterException, InterruptedException {
     try (NodeStatuses statuses = new NodeStatuses(cluster)) {
-      String leader = awaitLeader(statuses);
+      String leader = statuses.requireReadyLeader();
       NodeStatus status =
           await(client.status(cluster.node(leader).endpoint(), 0), leader + " did not answer");
       return ClusterReport.symbols(status)
@@ -154,7 +147,7 @@ public final class NodeOrders implements AutoCloseable {
   /** Has whoever leads switch the cluster to exchange symbols, and returns that setting. */
   public SymbolRules switchToExchangeSymbols() throws ClusterException, InterruptedException {
     try (NodeStatuses statuses = new NodeStatuses(cluster)) {
-      String endpoint = cluster.node(awaitLeader(statuses)).endpoint();
+      String endpoint = cluster.node(statuses.requireReadyLeader()).endpoint();
       if (await(client.status(endpoint, 0), "the leader did not answer").getRowForm()
           < SYMBOLS_FORMAT) {
         throw new ClusterException(
@@ -226,7 +219,8 @@ public final class NodeOrders implements AutoCloseable {
       return isMember(node, statuses);
     } catch (ClusterException noLeader) {
       throw new ClusterException(
-          "no node leads, so it is unknown whether "
+          noLeader.getMessage()
+              + ". It is unknown whether "
               + node
               + " was removed. Start the nodes that are down, and repeat this command",
           noLeader);
@@ -237,7 +231,7 @@ public final class NodeOrders implements AutoCloseable {
   static boolean isMember(String node, NodeStatuses statuses)
       throws ClusterException, InterruptedException {
     return statuses
-        .of(awaitLeader(statuses))
+        .of(statuses.requireReadyLeader())
         .filter(leader -> leader.getMembersCount() > 0)
         .map(
             leader ->
@@ -247,7 +241,7 @@ public final class NodeOrders implements AutoCloseable {
 
   private void askToRemove(String node, boolean isForced, NodeStatuses statuses)
       throws ClusterException, InterruptedException {
-    String leader = awaitLeader(statuses);
+    String leader = statuses.requireReadyLeader();
     await(
         client.removeMember(cluster.node(leader).endpoint(), node, isForced),
         node + " stays a member");
@@ -281,7 +275,7 @@ public final class NodeOrders implements AutoCloseable {
       throws ClusterException, InterruptedException {
     try (NodeStatuses statuses = new NodeStatuses(cluster)) {
       if (statuses
-          .of(awaitLeader(statuses))
+          .of(statuses.requireReadyLeader())
           .filter(leader -> leader.getRowForm() < READ_REPLICA_FORMAT)
           .isPresent()) {
         throw new ClusterException(

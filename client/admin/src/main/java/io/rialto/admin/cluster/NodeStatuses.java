@@ -3,6 +3,7 @@ package io.rialto.admin.cluster;
 import com.google.protobuf.ByteString;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.sdk.ClientOptions;
+import io.rialto.client.sdk.ConnectionFailure;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,12 +30,38 @@ import java.util.stream.Stream;
 /** Asks every node how it is. Thread-safe. */
 public final class NodeStatuses implements AutoCloseable {
 
+  /**
+   * One round of questions. Every node is in one of the maps, by its id.
+   *
+   * @param failures why a node did not answer
+   */
+  public record Round(Map<String, NodeStatus> answers, Map<String, ConnectionFailure> failures) {
+
+    /** Whether every node has failed permanently, so that asking again is of no use. */
+    public boolean isHopeless() {
+      return answers.isEmpty() && ConnectionFailure.arePermanent(failures, failures.keySet());
+    }
+
+    /** Fails with the reasons if it {@link #isHopeless}. */
+    public Round requireConnectable() throws ClusterException {
+      if (isHopeless()) {
+        throw new ClusterException(ConnectionFailure.cannotConnect(failures));
+      }
+      return this;
+    }
+
+    /** The reasons in parentheses after a space, to end a message; empty if all nodes answered. */
+    public String reasons() {
+      return failures.isEmpty() ? "" : " (" + ConnectionFailure.describe(failures) + ")";
+    }
+  }
+
   private final ClusterFile cluster;
   private final RialtoClient client;
 
   public NodeStatuses(ClusterFile cluster) {
     this.cluster = cluster;
-    this.client = RialtoClient.connect(cluster.clientOptions());
+    this.client = RialtoClient.connectFailFast(cluster.clientOptions());
   }
 
   /**
@@ -48,28 +77,32 @@ public final class NodeStatuses implements AutoCloseable {
   static NodeStatus statusAt(ClientOptions reached) throws ClusterException, InterruptedException {
     List<String> endpoints = reached.endpoints();
     long deadline = System.nanoTime() + ClusterLimits.LEADER_MAX.toNanos();
-    try (RialtoClient client = RialtoClient.connect(reached)) {
+    Map<String, ConnectionFailure> failures = new LinkedHashMap<>();
+    // A status needs no login, and a node would refuse one that has ended.
+    try (RialtoClient client = RialtoClient.connectFailFast(reached.withToken(""))) {
       // A busy node listens long before it answers in time.
       do {
-        Optional<NodeStatus> answer = firstAnswer(client, endpoints);
+        Optional<NodeStatus> answer = firstAnswer(client, endpoints, failures);
         if (answer.isPresent()) {
           return answer.get();
         }
-      } while (System.nanoTime() < deadline && endpoints.stream().anyMatch(Ports::answers));
+        TimeUnit.NANOSECONDS.sleep(ClusterLimits.LOOK_EVERY.toNanos());
+      } while (System.nanoTime() < deadline
+          && endpoints.stream()
+              .anyMatch(node -> !failures.get(node).isPermanent() && Ports.answers(node)));
     }
-    throw new ClusterException(
-        "no node answers at "
-            + String.join(", ", endpoints)
-            + ": name the public address of one that runs, which is the second in its --members");
+    throw new ClusterException(ConnectionFailure.cannotConnect(failures));
   }
 
-  private static Optional<NodeStatus> firstAnswer(RialtoClient client, List<String> endpoints)
+  private static Optional<NodeStatus> firstAnswer(
+      RialtoClient client, List<String> endpoints, Map<String, ConnectionFailure> failures)
       throws InterruptedException {
     long deadline = System.nanoTime() + ClusterLimits.STATUS_MAX.toNanos();
-    List<CompletableFuture<NodeStatus>> asked =
-        endpoints.stream().map(endpoint -> client.status(endpoint, 0)).toList();
-    for (CompletableFuture<NodeStatus> status : asked) {
-      Optional<NodeStatus> answer = await(status, deadline);
+    Map<String, CompletableFuture<NodeStatus>> asked = new LinkedHashMap<>();
+    endpoints.forEach(endpoint -> asked.put(endpoint, client.status(endpoint, 0)));
+    for (String endpoint : asked.keySet()) {
+      Optional<NodeStatus> answer =
+          await(asked.get(endpoint), deadline, why -> failures.put(endpoint, why));
       if (answer.isPresent()) {
         return answer;
       }
@@ -106,18 +139,40 @@ public final class NodeStatuses implements AutoCloseable {
 
   /** The same, with the hash after a log index. */
   Map<String, NodeStatus> all(long hashAtLogIndex) throws InterruptedException {
+    return ask(hashAtLogIndex).answers();
+  }
+
+  /** Asks every node once, and keeps why those that did not answer did not. */
+  public Round ask() throws InterruptedException {
+    return ask(0);
+  }
+
+  /** The same, with the hash after a log index. */
+  Round ask(long hashAtLogIndex) throws InterruptedException {
     Map<String, CompletableFuture<NodeStatus>> asked = new TreeMap<>();
     for (ClusterFile.Node node : cluster.nodes()) {
       asked.put(node.id(), client.status(node.endpoint(), hashAtLogIndex));
     }
     Map<String, NodeStatus> answers = new TreeMap<>();
+    Map<String, ConnectionFailure> failures = new TreeMap<>();
     long deadline = System.nanoTime() + ClusterLimits.STATUS_MAX.toNanos();
     for (Map.Entry<String, CompletableFuture<NodeStatus>> entry : asked.entrySet()) {
-      await(entry.getValue(), deadline)
-          .filter(status -> isFrom(entry.getKey(), status))
-          .ifPresent(status -> answers.put(entry.getKey(), status));
+      String node = entry.getKey();
+      Optional<NodeStatus> answer =
+          await(entry.getValue(), deadline, why -> failures.put(node, why));
+      if (answer.isPresent() && isFrom(node, answer.get())) {
+        answers.put(node, answer.get());
+      } else {
+        answer.ifPresent(other -> failures.put(node, portTakenBy(other)));
+      }
     }
-    return answers;
+    return new Round(answers, failures);
+  }
+
+  private static ConnectionFailure portTakenBy(NodeStatus other) {
+    return new ConnectionFailure(
+        ConnectionFailure.Kind.OTHER,
+        "node " + other.getNodeId() + " of cluster " + other.getClusterId() + " has its port");
   }
 
   /**
@@ -151,7 +206,8 @@ public final class NodeStatuses implements AutoCloseable {
   public Optional<NodeStatus> of(String node) throws InterruptedException {
     return await(
         client.status(cluster.node(node).endpoint(), 0),
-        System.nanoTime() + ClusterLimits.STATUS_MAX.toNanos());
+        System.nanoTime() + ClusterLimits.STATUS_MAX.toNanos(),
+        why -> {});
   }
 
   /** The node that leads and is ready for commands. */
@@ -162,6 +218,28 @@ public final class NodeStatuses implements AutoCloseable {
   /** The same, asked again until some node says so; empty if none does in time. */
   public Optional<String> awaitReadyLeader(Duration patience) throws InterruptedException {
     return awaitReadyLeader(patience, leader -> true);
+  }
+
+  /** The same for a subcommand: it fails with each node's reason, at once if all are permanent. */
+  String requireReadyLeader() throws ClusterException, InterruptedException {
+    long deadline = System.nanoTime() + ClusterLimits.LEADER_MAX.toNanos();
+    while (true) {
+      Round round = ask().requireConnectable();
+      Optional<String> leader = readyLeader(round.answers());
+      if (leader.isPresent()) {
+        return leader.get();
+      }
+      if (System.nanoTime() >= deadline) {
+        throw new ClusterException(
+            round.answers().isEmpty()
+                ? ConnectionFailure.cannotConnect(round.failures())
+                : "no node has said for "
+                    + ClusterLimits.LEADER_MAX.toSeconds()
+                    + " s that it leads"
+                    + round.reasons());
+      }
+      TimeUnit.NANOSECONDS.sleep(ClusterLimits.LOOK_EVERY.toNanos());
+    }
   }
 
   /** The same, until it is another node than this one. */
@@ -235,13 +313,15 @@ public final class NodeStatuses implements AutoCloseable {
   }
 
   /** An answer, or nothing from a node that is away, paused or slow. */
-  private static Optional<NodeStatus> await(CompletableFuture<NodeStatus> asked, long deadline)
+  private static Optional<NodeStatus> await(
+      CompletableFuture<NodeStatus> asked, long deadline, Consumer<ConnectionFailure> whyNot)
       throws InterruptedException {
     try {
       long left = Math.max(0, deadline - System.nanoTime());
       return Optional.of(asked.get(left, TimeUnit.NANOSECONDS));
     } catch (ExecutionException | TimeoutException noAnswer) {
       asked.cancel(true);
+      whyNot.accept(ConnectionFailure.of(noAnswer));
       return Optional.empty();
     }
   }

@@ -51,7 +51,7 @@ abstract class AccessCall {
       console.complain(verb() + ": " + fault.getMessage());
       return ExitCodes.USAGE;
     }
-    try (AccessClient client = AccessClient.connect(options)) {
+    try (AccessClient client = AccessClient.connectFailFast(options)) {
       return work.on(client, console);
     } catch (RejectedException refused) {
       console.complain(verb() + ": " + refused.getMessage());

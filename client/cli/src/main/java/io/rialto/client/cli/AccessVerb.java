@@ -83,7 +83,7 @@ final class AccessVerb implements Runnable {
 
     /** Only an open cluster answers a linearizable read without a login. */
     private SummaryReply readAnonymously() throws IOException {
-      try (RialtoClient anybody = RialtoClient.connect(options().withToken(""))) {
+      try (RialtoClient anybody = RialtoClient.connectFailFast(options().withToken(""))) {
         return anybody.summary("anybody", Consistency.STRICT).join();
       }
     }

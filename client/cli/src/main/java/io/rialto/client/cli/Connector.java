@@ -10,6 +10,6 @@ interface Connector {
   RialtoClient connect(ClientOptions options);
 
   static Connector of(CommandSpec spec) {
-    return spec.root().userObject() instanceof Connector own ? own : RialtoClient::connect;
+    return spec.root().userObject() instanceof Connector own ? own : RialtoClient::connectFailFast;
   }
 }

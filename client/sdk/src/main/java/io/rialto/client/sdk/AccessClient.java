@@ -69,6 +69,11 @@ public final class AccessClient implements AutoCloseable {
     return new AccessClient(options, new Wires(options, ReadPreference.VOTERS), true);
   }
 
+  /** For short-lived tools, as {@link RialtoClient#connectFailFast} is. */
+  public static AccessClient connectFailFast(ClientOptions options) {
+    return new AccessClient(options, Wires.failFast(options), true);
+  }
+
   /** A part of another client, over its connections. */
   static AccessClient within(ClientOptions options, Wires wires) {
     return new AccessClient(options, wires, false);
@@ -213,7 +218,7 @@ public final class AccessClient implements AutoCloseable {
     String trouble = ending.trouble().isEmpty() ? "" : " (" + ending.trouble() + ")";
     return ending.uncertain()
         ? own(method, ResultCode.UNKNOWN_OUTCOME, "it may or may not have happened" + trouble)
-        : own(method, ResultCode.UNAVAILABLE, "no node answered by the deadline" + trouble);
+        : own(method, ResultCode.UNAVAILABLE, FailedAttempts.unanswered(ending.trouble()));
   }
 
   /** The attempt whose reply was lost may even be the reason: it enabled authentication. */

@@ -70,6 +70,10 @@ final class Channels {
     return parts.matches() && Integer.parseInt(parts.group(2)) <= 65_535;
   }
 
+  boolean failFast() {
+    return transport.failsFast();
+  }
+
   Channel to(String endpoint) {
     return ClientInterceptors.intercept(anonymousTo(endpoint), interceptors);
   }

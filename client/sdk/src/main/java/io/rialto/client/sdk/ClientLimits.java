@@ -76,5 +76,8 @@ final class ClientLimits {
   /** A watcher that has been behind for this long skips to the current state. */
   static final long WATCH_LAG_MILLIS_MAX = 500;
 
+  /** How long the probe may take that explains a failed connection. */
+  static final long DIAGNOSIS_MILLIS_MAX = 2_000;
+
   private ClientLimits() {}
 }

@@ -46,6 +46,11 @@ final class EndpointRing {
     this.nanoTime = nanoTime;
   }
 
+  /** The endpoints that the client was given. Any thread. */
+  List<String> configured() {
+    return configured;
+  }
+
   int size() {
     return endpoints.size();
   }

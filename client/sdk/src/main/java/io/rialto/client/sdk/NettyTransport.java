@@ -4,6 +4,7 @@ import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.ProxyDetector;
+import io.grpc.TlsChannelCredentials;
 import io.grpc.netty.NettyChannelBuilder;
 import io.rialto.tls.TlsFolder;
 import java.io.IOException;
@@ -11,10 +12,12 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** gRPC over TCP, with or without TLS. */
 final class NettyTransport implements Transport {
 
+  private final Path tls;
   private final ChannelCredentials credentials;
 
   /**
@@ -22,6 +25,7 @@ final class NettyTransport implements Transport {
    * @throws IllegalArgumentException if the certificate cannot be read
    */
   NettyTransport(Path tls) {
+    this.tls = tls;
     try {
       credentials =
           tls == null ? InsecureChannelCredentials.create() : new TlsFolder(tls).ofClient();
@@ -32,18 +36,38 @@ final class NettyTransport implements Transport {
 
   @Override
   public ManagedChannel open(String endpoint, Executor executor) {
-    return builder(endpoint, executor).build();
+    return builder(endpoint, executor, credentials).build();
   }
 
-  /** The same, with connections that fail when a node stops answering pings during a call. */
-  Transport withKeepAlive() {
-    return (endpoint, executor) ->
-        builder(endpoint, executor)
-            .keepAliveTime(ClientLimits.KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
-            .build();
+  /**
+   * The same with a {@link Diagnosis} of failures. It fails fast until any node has answered.
+   *
+   * @param keepsAlive whether a connection fails when a node stops answering pings during a call
+   */
+  Transport diagnosing(boolean keepsAlive) {
+    return new Transport() {
+      private volatile boolean hasAnswer;
+
+      @Override
+      public ManagedChannel open(String endpoint, Executor executor) {
+        NettyChannelBuilder channel = builder(endpoint, executor, credentials);
+        if (keepsAlive) {
+          channel.keepAliveTime(ClientLimits.KEEP_ALIVE_SECONDS, TimeUnit.SECONDS);
+        }
+        Supplier<ManagedChannel> withTls =
+            () -> builder(endpoint, executor, TlsChannelCredentials.create()).build();
+        return channel.intercept(new Diagnosis(tls, withTls, () -> hasAnswer = true)).build();
+      }
+
+      @Override
+      public boolean failsFast() {
+        return !hasAnswer;
+      }
+    };
   }
 
-  private NettyChannelBuilder builder(String endpoint, Executor executor) {
+  private static NettyChannelBuilder builder(
+      String endpoint, Executor executor, ChannelCredentials credentials) {
     InetSocketAddress address = Channels.address(endpoint);
     // One that is set for the whole JVM is meant for the web; it would refuse or log commands.
     ProxyDetector noProxy = target -> null;

@@ -142,7 +142,7 @@ final class NodeCalls {
             start(endpoint, method, request, deadline, future);
           } else {
             String reason = endpoint + ": " + Wires.describe(answer.status());
-            future.deliverFailure(new IOException(reason));
+            future.deliverFailure(new IOException(reason, answer.status().asException()));
           }
         });
   }

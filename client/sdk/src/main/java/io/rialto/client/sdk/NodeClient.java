@@ -17,7 +17,7 @@ public final class NodeClient implements AutoCloseable {
         new Wires(
             options,
             new ThreadScheduler(),
-            new NettyTransport(options.tls()).withKeepAlive(),
+            new NettyTransport(options.tls()).diagnosing(true),
             () -> ThreadLocalRandom.current().nextLong());
   }
 

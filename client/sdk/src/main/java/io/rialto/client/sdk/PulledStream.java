@@ -17,6 +17,8 @@ import java.util.concurrent.LinkedBlockingQueue;
  */
 final class PulledStream<R> extends ClientCall.Listener<R> implements AutoCloseable {
 
+  static final String SILENCE = "nothing came for ";
+
   private static final int AHEAD = 4;
 
   private static final Status CLOSED = Status.CANCELLED.withDescription("the client is closed");
@@ -103,9 +105,7 @@ final class PulledStream<R> extends ClientCall.Listener<R> implements AutoClosea
       throw CLOSED.asException();
     }
     if (arrival == null) {
-      throw Status.DEADLINE_EXCEEDED
-          .withDescription("nothing came for " + timeoutMillis + " ms")
-          .asException();
+      throw Status.DEADLINE_EXCEEDED.withDescription(SILENCE + timeoutMillis + " ms").asException();
     }
     if (arrival.end() == null) {
       hasTaken = true;

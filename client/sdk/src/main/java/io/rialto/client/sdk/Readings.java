@@ -143,11 +143,10 @@ final class Readings {
         .build();
   }
 
-  private static Reply unavailable(String trouble) {
+  static Reply unavailable(String trouble) {
     return Reply.newBuilder()
         .setCode(ResultCode.UNAVAILABLE)
-        .setMessage(
-            "no node answered by the deadline" + (trouble.isEmpty() ? "" : " (" + trouble + ")"))
+        .setMessage(FailedAttempts.unanswered(trouble))
         .build();
   }
 }

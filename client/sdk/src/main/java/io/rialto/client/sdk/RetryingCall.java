@@ -63,6 +63,7 @@ final class RetryingCall<Q, R> {
   private final BooleanSupplier abandoned;
   private final Consumer<Ending<R>> whenDone;
 
+  private final FailedAttempts failures;
   private R lastReply;
   private boolean uncertain;
   private int attempts;
@@ -86,6 +87,7 @@ final class RetryingCall<Q, R> {
       BooleanSupplier abandoned,
       Consumer<Ending<R>> whenDone) {
     this.wires = wires;
+    this.failures = new FailedAttempts(wires);
     this.method = method;
     this.request = request;
     this.reading = reading;
@@ -123,6 +125,10 @@ final class RetryingCall<Q, R> {
   /** The latest failure in words, empty if there was none. */
   String trouble() {
     return trouble;
+  }
+
+  boolean cannotConnect() {
+    return failures.areFinal();
   }
 
   private void attempt() {
@@ -239,13 +245,13 @@ final class RetryingCall<Q, R> {
   }
 
   private void failed(String endpoint, UnaryCall.Answer<R> answer) {
-    trouble = endpoint + ": " + Wires.describe(answer.status());
+    trouble = failures.add(endpoint, answer.status());
     if (answer.status().getCode() == Status.Code.UNAUTHENTICATED) {
       notLoggedIn(answer.status().getDescription());
       return;
     }
     doubt(answer.sent());
-    if (!Wires.isPassing(answer.status()) || isOver()) {
+    if (!Wires.isPassing(answer.status()) || isOver() || cannotConnect()) {
       giveUp();
       return;
     }
@@ -262,6 +268,7 @@ final class RetryingCall<Q, R> {
 
   private void refused(String endpoint, R reply, RefusalNote note) {
     lastReply = reply;
+    failures.answered(endpoint);
     trouble = endpoint + ": " + note.message();
     if (isOver()
         || isForTheCallerToWait(note)

@@ -80,6 +80,15 @@ public final class RialtoClient implements Trader, AutoCloseable {
   }
 
   /**
+   * A client for short-lived tools. Until a node has answered, a call ends before its deadline once
+   * every endpoint has {@linkplain ConnectionFailure#isPermanent failed permanently}. To find a
+   * failure's cause, it may make one more connection to the same address.
+   */
+  public static RialtoClient connectFailFast(ClientOptions options) {
+    return new RialtoClient(options, Wires.failFast(options));
+  }
+
+  /**
    * Commands of one user are applied in the order of the calls. The future never fails: unknown is
    * a result. Blocks while as many commands as the options allow are in flight, except when called
    * from a result's continuation.
@@ -287,7 +296,8 @@ public final class RialtoClient implements Trader, AutoCloseable {
   /**
    * Asks one node about itself; never forwarded, tried once.
    *
-   * @return fails with {@link IOException} if the node does not answer
+   * @return fails with {@link IOException} if the node does not answer; {@link
+   *     ConnectionFailure#of(Throwable)} tells why
    */
   public CompletableFuture<NodeStatus> status(String endpoint, long hashAtLogIndex) {
     return nodeCalls.status(endpoint, hashAtLogIndex);

@@ -12,6 +12,8 @@ import io.grpc.MethodDescriptor;
 /** Learns from the transport whether one call's request was handed to a connection. */
 final class SentMark extends ClientStreamTracer.Factory {
 
+  static final String NO_CONNECTION = "no connection within ";
+
   private volatile boolean sent;
 
   /**
@@ -46,7 +48,7 @@ final class SentMark extends ClientStreamTracer.Factory {
 
   synchronized void cancelUnlessSent(long millis) {
     if (unconnected != null && !sent) {
-      unconnected.cancel("no connection within " + millis + " ms", null);
+      unconnected.cancel(NO_CONNECTION + millis + " ms", null);
     }
   }
 

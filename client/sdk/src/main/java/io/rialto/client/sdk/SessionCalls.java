@@ -74,6 +74,9 @@ final class SessionCalls {
     underWay = false;
     OpenSessionReply reply = ending.reply();
     if (!ending.settled()) {
+      if (latest.cannotConnect()) {
+        refused.accept(Readings.unavailable(ending.trouble()));
+      }
       return;
     }
     if (reply.getCode() == ResultCode.OK) {

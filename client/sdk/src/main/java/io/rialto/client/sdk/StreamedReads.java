@@ -94,7 +94,7 @@ final class StreamedReads {
   private void read(Attempt attempt) throws IOException {
     long deadlineNanos = wires.now() + patienceNanos;
     long progress = 0;
-    String trouble = "";
+    FailedAttempts attempts = new FailedAttempts(wires);
     for (int failures = 1; ; failures++) {
       String endpoint = onLoop(wires.ring()::forRead);
       long begunNanos = wires.now();
@@ -104,12 +104,10 @@ final class StreamedReads {
       } catch (StatusException failed) {
         if (attempt.progress() > progress) {
           progress = attempt.progress();
+          attempts = new FailedAttempts(wires);
           deadlineNanos = attempt.waitingSinceNanos() + patienceNanos;
         }
-        if (trouble.isEmpty() || failed.getStatus().getCode() != Status.Code.DEADLINE_EXCEEDED) {
-          // What a node said tells more than that in the end there was no time left.
-          trouble = endpoint + ": " + Wires.describe(failed.getStatus());
-        }
+        String trouble = attempts.add(endpoint, failed.getStatus());
         boolean isRejected = isRejected(failed.getStatus(), begunNanos);
         if (isRejected) {
           throw new RejectedException(failed.getStatus().getDescription(), failed);
@@ -118,6 +116,7 @@ final class StreamedReads {
         boolean again =
             (isLoginRenewed || Wires.isPassing(failed.getStatus()))
                 && attempt.mayResume()
+                && !attempts.areFinal()
                 && !wires.isClosed()
                 && !wires.hasCallerLeft();
         if (!again || millisUntil(deadlineNanos) == 0) {

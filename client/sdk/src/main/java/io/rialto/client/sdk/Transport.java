@@ -13,4 +13,9 @@ interface Transport {
    * @param executor runs the listeners of the channel's calls
    */
   ManagedChannel open(String endpoint, Executor executor);
+
+  /** Whether a call should now end as soon as every node has failed permanently. */
+  default boolean failsFast() {
+    return false;
+  }
 }

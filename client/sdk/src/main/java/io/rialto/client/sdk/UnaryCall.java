@@ -71,6 +71,10 @@ final class UnaryCall<R> extends ClientCall.Listener<R> {
     if (leader.isEmpty()) {
       leader = LeaderHeader.in(trailers);
     }
-    whenDone.accept(Answer.of(reply, status, mark.isSent(), leader));
+    // A port of another service has received the request, but no node has.
+    boolean isSent =
+        mark.isSent()
+            && (status.isOk() || !ConnectionFailure.of(status).equals(Diagnosis.OTHER_SERVICE));
+    whenDone.accept(Answer.of(reply, status, isSent, leader));
   }
 }

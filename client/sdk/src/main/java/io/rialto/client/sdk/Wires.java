@@ -30,9 +30,6 @@ final class Wires {
 
   static final long NANOS_PER_MILLI = 1_000_000L;
 
-  /** What gRPC says when one side speaks TLS and the other does not. */
-  private static final String CLOSED = "Network closed for unknown reason";
-
   private final Scheduler scheduler;
   private final Deadline.Ticker clock;
   private final ClusterClock clusterClock;
@@ -63,11 +60,11 @@ final class Wires {
    * @throws IllegalArgumentException if the nodes' CA certificate cannot be read
    */
   Wires(ClientOptions options, ReadPreference reads) {
-    this(
-        options,
-        new ThreadScheduler(),
-        new NettyTransport(options.tls()),
-        () -> ThreadLocalRandom.current().nextLong());
+    this(options, reads, new NettyTransport(options.tls()));
+  }
+
+  private Wires(ClientOptions options, ReadPreference reads, Transport transport) {
+    this(options, new ThreadScheduler(), transport, () -> ThreadLocalRandom.current().nextLong());
     new MemberWatch(this, reads == ReadPreference.READ_REPLICAS).start();
   }
 
@@ -109,6 +106,12 @@ final class Wires {
     this.endings = shared.endings;
     this.closed = shared.closed;
     this.token = token;
+  }
+
+  /** See {@link RialtoClient#connectFailFast}. */
+  static Wires failFast(ClientOptions options) {
+    return new Wires(
+        options, ReadPreference.VOTERS, new NettyTransport(options.tls()).diagnosing(false));
   }
 
   /** For calls that say who makes them. */
@@ -272,17 +275,8 @@ final class Wires {
     };
   }
 
-  /** A gRPC status in words for people: its own, without the chain of causes. */
+  /** A gRPC status in one line for users. */
   static String describe(Status status) {
-    String said = status.getDescription() == null ? "" : ", " + status.getDescription();
-    // Of what follows the first line only gRPC's authors make something.
-    String text =
-        said.contains(CLOSED)
-            ? ", the port closed the connection: it may want certificates, or none (--tls)"
-            : said.lines().findFirst().orElse("");
-    Throwable cause = status.getCause();
-    String reason =
-        cause == null || cause.getMessage() == null ? "" : " (" + cause.getMessage() + ")";
-    return status.getCode() + text + reason;
+    return ConnectionFailure.of(status).reason();
   }
 }
