@@ -43,6 +43,7 @@ record DataDirectory(
       Transport transport = config.openTransport();
       resources.register(() -> transport.certificates().ifPresent(NodeCertificates::stopWatching));
       Path path = options.dataDirectory().toAbsolutePath();
+      DirectoryAccess.requirePermissions(path);
       Optional<JoinRecord> joined = joined(options, path, transport);
       Membership membership =
           joined
@@ -57,6 +58,7 @@ record DataDirectory(
           options.bootstrap() || joined.isPresent() || RestartRepair.isRebuilding(path);
       Identity identity =
           Identity.claim(path, membership.clusterId(), membership.nodeId(), mayBeEmpty);
+      resources.register(DirectoryAccess.lock(path, membership.clusterId()));
       if (joined.isPresent()) {
         if (JoinRecord.in(path).isEmpty()) {
           DirectoryMark.joining(path).set("this directory has never held a log");

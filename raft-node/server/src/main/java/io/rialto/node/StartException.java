@@ -1,5 +1,6 @@
 package io.rialto.node;
 
+import com.google.common.base.Throwables;
 import io.rialto.node.StartChecks.DivergedException;
 import io.rialto.node.StartChecks.NativeCodeException;
 import io.rialto.node.StartChecks.RemovedException;
@@ -15,8 +16,10 @@ import io.rialto.node.store.StoreException;
 import io.rialto.ratis.Patch;
 import java.io.IOException;
 import java.net.BindException;
+import java.nio.file.AccessDeniedException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +43,17 @@ public final class StartException extends Exception {
           Map.entry(AddressException.class, ExitCode.ADDRESS));
 
   private StartException(Exception cause) {
-    super(Reasons.of(cause), cause);
+    super(denial(cause).map(DirectoryAccess::explain).orElseGet(() -> Reasons.of(cause)), cause);
+  }
+
+  /** Ratis wraps it in runtime exceptions. A file that an option names has a message of its own. */
+  private static Optional<AccessDeniedException> denial(Throwable cause) {
+    return cause instanceof IllegalArgumentException
+        ? Optional.empty()
+        : Throwables.getCausalChain(cause).stream()
+            .filter(AccessDeniedException.class::isInstance)
+            .map(AccessDeniedException.class::cast)
+            .findFirst();
   }
 
   /** Logs an unexpected cause at once, since the node may restart before the caller sees it. */
@@ -67,7 +80,7 @@ public final class StartException extends Exception {
 
   private static ExitCode otherCode(Throwable cause) {
     if (!(cause instanceof IOException)) {
-      return ExitCode.UNEXPECTED;
+      return denial(cause).isPresent() ? ExitCode.STORE : ExitCode.UNEXPECTED;
     }
     // Somebody may have taken a port since it was found free.
     boolean isTaken = cause instanceof BindException || cause.getCause() instanceof BindException;

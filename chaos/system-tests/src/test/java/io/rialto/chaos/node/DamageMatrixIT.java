@@ -49,7 +49,7 @@ class DamageMatrixIT {
     IDENTITY("identity.properties", true),
     /** Nothing depends on their contents, so they are all hit at once. */
     INCIDENTAL(
-        "{last-scrub,repairs,raft/*/in_use.lock,live/*/db-*/IDENTITY,live/*/db-*/LO*,live/*/db-*/*.log}",
+        "{node.lock,last-scrub,repairs,raft/*/in_use.lock,live/*/db-*/IDENTITY,live/*/db-*/LO*,live/*/db-*/*.log}",
         false);
 
     private final String glob;

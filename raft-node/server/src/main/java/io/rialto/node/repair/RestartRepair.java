@@ -134,9 +134,7 @@ public final class RestartRepair {
    * keeps other processes from starting on the directory.
    */
   public void beforeStart() throws IOException, InterruptedException {
-    if (StoredReplica.isInUse(group)) {
-      throw new IOException("another node is running on " + directory);
-    }
+
     quarantine.resumeRebuild().ifPresent(earlier -> gate.meet(earlier.voters()));
     DamageRecord damage = new DamageRecord(directory);
     if (!damage.isEmpty()) {
