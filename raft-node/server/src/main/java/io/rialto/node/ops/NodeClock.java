@@ -1,6 +1,8 @@
 package io.rialto.node.ops;
 
-/** A node's two clocks. Tests and the simulation supply their own. Thread-safe. */
+import java.util.OptionalLong;
+
+/** A node's clocks. Tests and the simulation supply their own. Thread-safe. */
 public interface NodeClock {
 
   NodeClock SYSTEM =
@@ -14,6 +16,11 @@ public interface NodeClock {
         public long nanos() {
           return System.nanoTime();
         }
+
+        @Override
+        public OptionalLong uptimeMillis() {
+          return Uptime.millis();
+        }
       };
 
   /** The wall clock, since 1970. It may be set at any moment. */
@@ -21,4 +28,12 @@ public interface NodeClock {
 
   /** The monotonic clock. Only differences have a meaning. */
   long nanos();
+
+  /**
+   * A monotonic clock that also runs while the host is suspended, if there is one. It may read a
+   * file.
+   */
+  default OptionalLong uptimeMillis() {
+    return OptionalLong.empty();
+  }
 }

@@ -22,6 +22,9 @@ public final class Stamps {
 
   private long electedMillis;
   private long electedNanos;
+  private OptionalLong electedUptimeMillis;
+  private long suspendedMillis;
+  private long nextSuspendCheckNanos;
   private boolean doubted;
   private long doubtedSinceNanos;
   private long steppedDownNanos;
@@ -42,17 +45,47 @@ public final class Stamps {
   synchronized void elected() {
     electedMillis = clock.millis();
     electedNanos = clock.nanos();
+    electedUptimeMillis = clock.uptimeMillis();
+    suspendedMillis = 0;
+    nextSuspendCheckNanos = electedNanos;
     doubted = false;
     refusal = null;
     steppedDownNanos = electedNanos - TimeUnit.MILLISECONDS.toNanos(Limits.STEP_DOWN_MILLIS);
   }
 
   /**
-   * The wall clock at the election plus monotonic time since, so that a wall clock that is set
-   * during a term moves nothing. Any thread.
+   * The wall clock at the election plus the time that has passed since, so that a wall clock that
+   * is set during a term moves nothing. Any thread.
    */
   public synchronized long millis() {
-    return electedMillis + TimeUnit.NANOSECONDS.toMillis(clock.nanos() - electedNanos);
+    long wallMillis = clock.millis();
+    if (wallMillis - countedMillis() > Limits.CLOCK_SKEW_MILLIS_MAX
+        && clock.nanos() - nextSuspendCheckNanos >= 0) {
+      nextSuspendCheckNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(Limits.TICK_MILLIS);
+      countSuspend(wallMillis);
+    }
+    return countedMillis();
+  }
+
+  private long countedMillis() {
+    return electedMillis
+        + suspendedMillis
+        + TimeUnit.NANOSECONDS.toMillis(clock.nanos() - electedNanos);
+  }
+
+  /** Follows the wall clock as far as the operating system confirms that time has passed. */
+  private void countSuspend(long wallMillis) {
+    OptionalLong uptimeMillis = clock.uptimeMillis();
+    if (uptimeMillis.isEmpty() || electedUptimeMillis.isEmpty()) {
+      return;
+    }
+    long confirmedMillis =
+        electedMillis + uptimeMillis.getAsLong() - electedUptimeMillis.getAsLong();
+    long stepMillis = Math.min(wallMillis, confirmedMillis) - countedMillis();
+    if (stepMillis > Limits.CLOCK_SKEW_MILLIS_MAX) {
+      suspendedMillis += stepMillis;
+      LOG.info("the host was suspended for {} s; timestamps follow its clock", stepMillis / 1000);
+    }
   }
 
   /** The wall clock, if a majority confirms it. */

@@ -17,11 +17,14 @@ import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummaryReply;
 import io.rialto.proto.trading.SummaryRequest;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node stamps entries only while its clock is within 2 s of those of a majority. */
 class ClockSkewTest {
@@ -223,5 +226,45 @@ class ClockSkewTest {
     Reply reply = added();
     assertThat(reply.getCode()).isEqualTo(ResultCode.OK);
     assertThat(reply.getLogTimeMillis()).isLessThan(System.currentTimeMillis() + HOUR_MILLIS / 2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "28800,0,28800,false",
+    "45,0,45,false",
+    "0,28800,0,true",
+    "45,28800,45,true",
+    "28800,-3600,25200,false"
+  })
+  void aSingleNodeFollowsItsClockAsFarAsASuspendExplainsIt(
+      long suspendedSeconds, long setSeconds, long followedSeconds, boolean isSkew) {
+    endpoints.clear();
+    start();
+    assertThat(added().getCode()).isEqualTo(ResultCode.OK);
+
+    // In the order in which the node cannot see a state in between that it would act on.
+    clock.wrongBy(Math.min(0, setSeconds) * 1000);
+    clock.suspend(suspendedSeconds * 1000);
+    clock.wrongBy(setSeconds * 1000);
+    long before = System.currentTimeMillis() - Limits.CLOCK_SKEW_MILLIS_MAX;
+    long stamp = added().getLogTimeMillis();
+
+    assertThat(stamp - followedSeconds * 1000)
+        .isBetween(before, System.currentTimeMillis() + Limits.CLOCK_SKEW_MILLIS_MAX);
+    assertThat(node.ingress.clockProblems().current().map(Problem::cause))
+        .isEqualTo(Optional.of(Problem.Cause.CLOCK_SKEW).filter(cause -> isSkew));
+  }
+
+  @Test
+  void theOperatingSystemsUptimeCountsMilliseconds() {
+    start();
+    long beganNanos = System.nanoTime();
+    long began = NodeClock.SYSTEM.uptimeMillis().orElseThrow();
+
+    await()
+        .atMost(PATIENCE)
+        .until(() -> NodeClock.SYSTEM.uptimeMillis().orElseThrow() > began + 300);
+
+    assertThat(System.nanoTime() - beganNanos).isGreaterThan(250_000_000);
   }
 }
