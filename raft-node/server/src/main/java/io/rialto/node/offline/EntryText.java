@@ -23,7 +23,7 @@ import java.util.Optional;
  * Log entries for people, a line for each operation: index, time, the leader that wrote it, and
  * what it is. Password hashes and tokens are never shown.
  *
- * @param contract of a custom state machine; without it, its commands show field numbers
+ * @param contract of the state machine; without it, its commands show field numbers
  */
 public record EntryText(Optional<Contract> contract) {
   private static final TextFormat.Printer ONE_LINE = TextFormat.printer().emittingSingleLine(true);

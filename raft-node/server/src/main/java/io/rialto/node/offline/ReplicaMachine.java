@@ -1,11 +1,13 @@
 package io.rialto.node.offline;
 
+import io.rialto.machine.plugin.Contract;
 import io.rialto.machine.plugin.MachineJar;
 import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.plugged.Plugged;
+import io.rialto.proto.calls.CallsProto;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,6 +68,11 @@ public record ReplicaMachine(MachineMark mark, Optional<MachineJar> jar) {
   }
 
   public EntryText text() {
-    return new EntryText(jar.map(MachineJar::contract));
+    return new EntryText(
+        isTrading()
+            ? Optional.of(
+                Contract.of(
+                    mark.name(), CallsProto.getDescriptor().findServiceByName("TradingCalls")))
+            : jar.map(MachineJar::contract));
   }
 }

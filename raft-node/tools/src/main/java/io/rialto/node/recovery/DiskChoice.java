@@ -106,7 +106,8 @@ record DiskChoice(List<NodeDisk> disks, boolean isNamed) {
               + " of "
               + String.join(", ", members)
               + ") and holds all that was acknowledged: start it. If its nodes halt again, keep"
-              + " their directories and name the last entry to keep with --at"
+              + " their directories and start a corrected release or jar on them, or name the last"
+              + " entry to keep with --at"
               + " (docs/operating/recovery.md)");
     }
   }

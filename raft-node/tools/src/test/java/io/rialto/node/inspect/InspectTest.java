@@ -11,9 +11,11 @@ import io.rialto.node.offline.TestDisk.Said;
 import io.rialto.node.plugged.Board;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.StateStore;
+import io.rialto.proto.calls.MakeTransferRequest;
 import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.trading.Command;
+import io.rialto.proto.trading.MachineCall;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -258,5 +260,29 @@ class InspectTest {
   @Test
   void aDirectoryOfSomethingElseIsRefused() throws IOException {
     assertThat(inspect(1, work)).contains("neither a node's data nor a backup");
+  }
+
+  @Test
+  void theFieldsOfABuiltInCallAreNamed() throws IOException {
+    MakeTransferRequest deposit =
+        MakeTransferRequest.newBuilder()
+            .setClientId("later")
+            .setType("deposit")
+            .setAmountCents(700)
+            .build();
+    try (TestDisk disk = new TestDisk(work, "n1")) {
+      disk.log(
+          disk.with(
+              Command.newBuilder()
+                  .setUser("bob")
+                  .setCall(
+                      MachineCall.newBuilder()
+                          .setType(deposit.getDescriptorForType().getFullName())
+                          .setBody(deposit.toByteString()))));
+    }
+
+    assertThat(inspect(0, work.resolve("n1"), "--log", ".."))
+        .contains(
+            "MakeTransfer {client_id: \"later\" type: \"deposit\" amount_cents: 700} for bob");
   }
 }

@@ -110,7 +110,8 @@ final class EntryApplier {
 
   private String advice() {
     return gate.isEmpty()
-        ? ". Keep the data directory; if every node halts here, see docs/operating/recovery.md"
+        ? ". Keep the data directory; if every node halts here, a corrected release loses nothing"
+            + " (docs/operating/recovery.md)"
         : " by the state machine. If the fault is in its jar, start every node with a fixed one"
             + " (docs/operating/state-machines.md)";
   }
