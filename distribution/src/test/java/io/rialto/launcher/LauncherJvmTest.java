@@ -183,9 +183,10 @@ class LauncherJvmTest {
     assertThat(checkout.run(launcher).output()).contains("language: C");
   }
 
-  @Test
-  void whereTmpIsMountedNoexecNodesGetTheirDataElsewhere() throws Exception {
-    Ended ended = runWithNoexecTmp("bind");
+  @ParameterizedTest
+  @ValueSource(strings = {"demo", "backup", "restore", "inspect"})
+  void whereTmpIsMountedNoexecNodesGetTheirDataElsewhere(String subcommand) throws Exception {
+    Ended ended = runWithNoexecTmp("bind", subcommand);
 
     assertThat(ended.output()).contains("-Djava.io.tmpdir=/mnt/.rialto/tmp ");
     assertThat(ended.errors()).doesNotContain("noexec");
@@ -193,24 +194,25 @@ class LauncherJvmTest {
 
   @Test
   void whereThereIsNoOtherPlaceThanANoexecTmpTheLauncherSaysWhatToDo() throws Exception {
-    Ended ended = runWithNoexecTmp("bind,ro");
+    Ended ended = runWithNoexecTmp("bind,ro", "demo");
 
     assertThat(ended.output()).contains("rialto.jar demo").doesNotContain("java.io.tmpdir");
     assertThat(ended.errors()).contains("/tmp is mounted noexec", "-Djava.io.tmpdir=DIRECTORY");
   }
 
-  /** Runs the demo in a mount namespace of its own, with the checkout at /mnt. */
-  private static Ended runWithNoexecTmp(String checkoutMount) throws Exception {
+  /** Runs a subcommand in a mount namespace of its own, with the checkout at /mnt. */
+  private static Ended runWithNoexecTmp(String checkoutMount, String subcommand) throws Exception {
     assumeTrue(mountsCanBeMade(), "mounting needs root");
-    LauncherCheckout other = LauncherCheckout.built(folder.resolve(checkoutMount));
+    LauncherCheckout other = LauncherCheckout.built(folder.resolve(checkoutMount + subcommand));
     ProcessBuilder launcher = other.launcher();
     launcher.command(
         "unshare",
         "--mount",
         "sh",
         "-c",
-        "mount -o \"$0\" . /mnt && mount -t tmpfs -o noexec tmpfs /tmp && cd /mnt && ./rialto demo",
-        checkoutMount);
+        "mount -o \"$0\" . /mnt && mount -t tmpfs -o noexec tmpfs /tmp && cd /mnt && ./rialto $1",
+        checkoutMount,
+        subcommand);
     launcher.environment().put("JAVA_HOME", "/mnt/jdk");
     return other.run(launcher);
   }

@@ -74,6 +74,8 @@ public final class JavaRuntime {
 
   /** For a program that does a subcommand's work, and so takes that one's options. */
   static void addVerbOptions(List<String> command) {
+    // The launcher chooses another one if /tmp is mounted noexec.
+    addOptions(command, List.of("-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir")));
     addOptions(command, words(VERB_OPTIONS));
   }
 
