@@ -53,6 +53,7 @@
     <grpc.version>1.85.1</grpc.version>
     <!-- The newest published generator; its code runs on every newer run time. -->
     <grpc.generator.version>1.83.0</grpc.generator.version>
+    <netty.version>4.2.21.Final</netty.version>
     <protobuf.version>4.36.2</protobuf.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <bouncycastle.version>1.87</bouncycastle.version>
@@ -277,6 +278,14 @@
         <version>${ratis.version}</version>
       </dependency>
       <!-- Ratis looks its metrics up with a ServiceLoader and does not start without a provider. -->
+      <!-- Netty, under gRPC: the version that gRPC asks for lacks the security fixes of 4.2.18. -->
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <!-- gRPC: every public interface, and the one to the quote proxy. -->
       <dependency>
         <groupId>io.grpc</groupId>

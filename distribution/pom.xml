@@ -99,6 +99,12 @@
       <version>${project.version}</version>
       <scope>provided</scope>
     </dependency>
+    <!-- Its classes ship inside patched-ratis-server. This puts it into the list of licences and the SBOM. -->
+    <dependency>
+      <groupId>org.apache.ratis</groupId>
+      <artifactId>ratis-server</artifactId>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -182,6 +188,20 @@
                   </target>
                 </configuration>
               </execution>
+              <execution>
+                <id>licence-list</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <ant antfile="${project.basedir}/src/main/ant/programs.xml" target="licence-list">
+                      <property name="shaded.jar" value="${org.apache.ratis:ratis-thirdparty-misc:jar}"/>
+                    </ant>
+                  </target>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
           <!-- Who made what is bundled, and under which licence. -->
@@ -198,6 +218,8 @@
                 </goals>
                 <configuration>
                   <outputDirectory>${notices.folder}</outputDirectory>
+                  <thirdPartyFilename>dependencies.txt</thirdPartyFilename>
+                  <force>true</force>
                   <excludedScopes>test</excludedScopes>
                   <excludedGroups>io\.rialto</excludedGroups>
                   <failOnMissing>true</failOnMissing>

@@ -7,12 +7,13 @@
   <target name="programs">
     <!-- The launcher takes a folder without this file for one that is not built. -->
     <delete file="${programs}/build"/>
-    <!-- What a checkout has kept from builds of the former version would be packaged too, and come first in lib/*. -->
     <delete>
-      <fileset dir="target" includes="rialto?0.1.0*,lib/*-0.1.0-SNAPSHOT.jar"/>
-      <fileset dir=".." includes="raft-node/server/target/lib/*-0.1.0-SNAPSHOT.jar,quote-proxy/target/lib/*-0.1.0-SNAPSHOT.jar,
-                                  client/console/target/lib/*-0.1.0-SNAPSHOT.jar"/>
+      <fileset dir="target" includes="rialto?0.1.0*"/>
     </delete>
+    <drop-unused-libraries dir="target" jar="rialto.jar"/>
+    <drop-unused-libraries dir="../raft-node/server/target" jar="raft-node.jar"/>
+    <drop-unused-libraries dir="../quote-proxy/target" jar="quote-proxy.jar"/>
+    <drop-unused-libraries dir="../client/console/target" jar="console.jar"/>
     <copy todir="${programs}" flatten="true">
       <fileset file="target/rialto.jar"/>
       <fileset file="../raft-node/server/target/raft-node.jar"/>
@@ -60,4 +61,34 @@
       </filterchain>
     </copy>
   </target>
+
+  <!-- Maven does not know of the libraries inside ratis-thirdparty-misc, but that jar lists them. -->
+  <target name="licence-list">
+    <concat destfile="target/notices/THIRD-PARTY.txt" encoding="UTF-8">
+      <file file="target/notices/dependencies.txt"/>
+      <string value="&#10;ratis-thirdparty-misc contains shaded copies of libraries. This is its own list of them and their dependencies:&#10;"/>
+      <zipentry zipfile="${shaded.jar}" name="META-INF/DEPENDENCIES"/>
+    </concat>
+  </target>
+
+  <!-- A library's former version, which a checkout has kept from an earlier build, would be packaged too, and come first in lib/*. -->
+  <macrodef name="drop-unused-libraries">
+    <attribute name="dir"/>
+    <attribute name="jar"/>
+    <sequential>
+      <loadresource property="@{jar}.libraries" encoding="UTF-8">
+        <zipentry zipfile="@{dir}/@{jar}" name="META-INF/MANIFEST.MF"/>
+        <filterchain>
+          <tokenfilter>
+            <filetokenizer/>
+            <replaceregex pattern="\r?\n " replace="" flags="g"/>
+            <replaceregex pattern=".*Class-Path: ([^\r\n]*).*" replace="\1" flags="s"/>
+          </tokenfilter>
+        </filterchain>
+      </loadresource>
+      <delete>
+        <fileset dir="@{dir}" includes="lib/*.jar" excludes="${@{jar}.libraries}"/>
+      </delete>
+    </sequential>
+  </macrodef>
 </project>

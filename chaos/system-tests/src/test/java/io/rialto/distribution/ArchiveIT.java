@@ -118,6 +118,26 @@ class ArchiveIT {
             });
   }
 
+  @Test
+  void theListOfLicencesNamesRatisAndBothCopiesOfNetty() throws IOException {
+    String list = Files.readString(folder.resolve("licences/THIRD-PARTY.txt"));
+
+    assertThat(list)
+        .contains(
+            "(org.apache.ratis:ratis-server:",
+            "io.netty:netty-codec-http2:jar:4.1.",
+            "io.grpc:grpc-netty:jar:");
+    assertThat(
+            Pattern.compile("\\(io\\.netty:[\\w-]+:4\\.2\\.(\\d+)")
+                .matcher(list)
+                .results()
+                .map(netty -> Integer.parseInt(netty.group(1)))
+                .distinct())
+        .as("4.2.18 is a security release")
+        .singleElement()
+        .matches(patch -> patch >= 18);
+  }
+
   /** What the image of the programs starts from. */
   private static String baseImage() throws IOException {
     return Files.readAllLines(folder.resolve("Dockerfile")).stream()
