@@ -111,6 +111,7 @@ public final class Node implements AutoCloseable {
             membership,
             admission.bootstrap(),
             admission::waitsFor,
+            this::currentHealth,
             new HostReader(directory.path()));
     ingress = openIngress(options, directory, isFirstStart);
     status.serves(ingress);

@@ -45,6 +45,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.util.ExitUtils;
@@ -68,6 +69,7 @@ public final class NodeCluster implements AutoCloseable {
   private final List<Member> members;
   private final List<String> options = new ArrayList<>();
   private final Map<String, Running> nodes = new ConcurrentHashMap<>();
+  private UnaryOperator<String> edit = UnaryOperator.identity();
   private String clusterId = "test";
   private Transport transport = Transport.plainText();
 
@@ -104,6 +106,11 @@ public final class NodeCluster implements AutoCloseable {
   /** Adds options of {@code rialto node} to every later start. */
   public void addOptions(String... more) {
     options.addAll(List.of(more));
+  }
+
+  /** Rewrites each option of every later start. */
+  void editOptions(UnaryOperator<String> next) {
+    edit = next;
   }
 
   /** All nodes, and this fixture's calls, use the certificates in the folder. */
@@ -186,7 +193,7 @@ public final class NodeCluster implements AutoCloseable {
             "--bootstrap",
             "--disk-free-percent-min=0");
     return config(
-        Stream.concat(own, options.stream()),
+        Stream.concat(own, options.stream()).map(edit),
         machine,
         NodeHooks.watching(
             entry -> {

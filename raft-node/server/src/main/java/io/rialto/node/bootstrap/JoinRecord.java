@@ -83,7 +83,7 @@ public record JoinRecord(
       throw new AddressException(
           "--address: this directory is that of a node at "
               + own
-              + ": one at another address joins on an empty directory",
+              + ": one at another address joins on an empty directory. To renumber a whole cluster, see docs/operating/members.md",
           null);
     }
   }

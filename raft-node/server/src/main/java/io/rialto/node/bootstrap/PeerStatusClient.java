@@ -31,11 +31,13 @@ final class PeerStatusClient implements AutoCloseable {
 
   private final Membership membership;
   private final PeerClient peers;
+  private final AddressWarnings addresses;
   private final Map<String, ManagedChannel> channels = new HashMap<>();
 
   PeerStatusClient(Membership membership, Transport transport) {
     this.membership = membership;
     this.peers = new PeerClient(transport);
+    addresses = new AddressWarnings(membership);
     for (Member other : membership.others()) {
       channels.put(other.id(), peers.channel(other));
     }
@@ -56,7 +58,11 @@ final class PeerStatusClient implements AutoCloseable {
         });
     Map<String, Optional<NodeStatus>> statuses = new HashMap<>();
     for (Map.Entry<String, ListenableFuture<NodeStatus>> member : asked.entrySet()) {
-      statuses.put(member.getKey(), answer(member.getKey(), member.getValue()));
+      Optional<NodeStatus> status = answer(member.getKey(), member.getValue());
+      status
+          .filter(told -> PeerClient.isFrom(told, membership.clusterId(), member.getKey()))
+          .ifPresent(told -> addresses.newIn(told).forEach(LOG::warn));
+      statuses.put(member.getKey(), status);
     }
     return statuses;
   }

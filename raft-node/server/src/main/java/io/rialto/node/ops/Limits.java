@@ -46,6 +46,24 @@ public final class Limits {
   /** How long a node tries to connect to another before it begins anew. */
   public static final int PEER_CONNECT_MILLIS_MAX = 2_000;
 
+  /** The pause between a voter's checks of another voter's Raft port. */
+  public static final long PEER_CHECK_MILLIS = 2_000;
+
+  /** The same after a failure. */
+  public static final long PEER_CHECK_AGAIN_MILLIS = 1_000;
+
+  /** How long a peer has to answer a check, also on an overloaded host. */
+  public static final long PEER_CHECK_MILLIS_MAX = 10_000;
+
+  /** Checks on one connection, before a new one has to succeed. */
+  public static final int PEER_CHECKS_PER_CONNECTION_MAX = 30;
+
+  /** How much later than this node a peer may start before the log calls it unreachable. */
+  public static final long PEER_START_MILLIS_MAX = 20_000;
+
+  /** Characters of a check's error, which may quote whatever listens at the address. */
+  public static final int PEER_ERROR_LENGTH_MAX = 300;
+
   /** How long a member has to say which addresses it cannot reach. */
   public static final int WAYS_TRIED_MILLIS_MAX = 2 * PEER_CONNECT_MILLIS_MAX;
 

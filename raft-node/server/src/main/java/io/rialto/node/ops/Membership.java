@@ -18,6 +18,7 @@ public final class Membership {
 
   private final String clusterId;
   private final Member self;
+  private final List<Member> configured;
   private final boolean isNewcomer;
   private final boolean isReadReplica;
   private final Map<String, String> endpoints = new ConcurrentHashMap<>();
@@ -53,6 +54,7 @@ public final class Membership {
     this.self = self;
     this.isNewcomer = isNewcomer;
     this.isReadReplica = isReadReplica;
+    configured = isNewcomer ? List.of() : List.copyOf(members);
     become(members);
   }
 
@@ -141,6 +143,11 @@ public final class Membership {
   /** Whether the node was not among the cluster's first members. */
   public boolean isNewcomer() {
     return isNewcomer;
+  }
+
+  /** Those of {@code --members}, whether they are still members or not. */
+  public List<Member> configured() {
+    return configured;
   }
 
   /** All of them, by id. */

@@ -24,6 +24,7 @@ import io.rialto.node.raft.membership.ReplicaChanges;
 import io.rialto.node.raft.ratis.FloorGossip;
 import io.rialto.node.raft.ratis.LearnerMode;
 import io.rialto.node.raft.ratis.PeerAddresses;
+import io.rialto.node.raft.ratis.PeerMonitor;
 import io.rialto.node.raft.ratis.RaftPort;
 import io.rialto.node.raft.ratis.RaftSafety;
 import io.rialto.node.raft.ratis.ServerClose;
@@ -37,10 +38,12 @@ import io.rialto.node.raft.snapshot.Turns;
 import io.rialto.node.raft.snapshot.Upkeep;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.StoreOptions;
+import io.rialto.proto.cluster.PeerLink;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -50,6 +53,7 @@ import java.util.function.UnaryOperator;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
@@ -71,6 +75,7 @@ public final class RaftNode implements AutoCloseable {
   private final MemberChanges members;
   private final ReplicaChanges replicas;
   private final SilentPeers silentPeers;
+  private final PeerMonitor peers;
   private final FitnessMonitor fitness;
   private final MachineHost host;
   private final RaftSafety safety;
@@ -166,7 +171,9 @@ public final class RaftNode implements AutoCloseable {
     FloorGossip floors =
         new FloorGossip(
             log.getParent(), membership.self(), safety.votes(), this::division, failStop);
-    port.configure(parameters, self, safety, floors, earlyElection.lines(), this::isFollower);
+    RaftGroupMemberId member = RaftGroupMemberId.valueOf(self, groupId);
+    peers = new PeerMonitor(member, membership, parameters);
+    port.configure(parameters, member, safety, floors, earlyElection.lines(), this::isFollower);
     server =
         RaftServer.newBuilder()
             .setServerId(self)
@@ -227,6 +234,7 @@ public final class RaftNode implements AutoCloseable {
     PeerAddresses.reserveIds(division(), membership);
     new LearnerMode(division(), membership, events).start(safety.votes().isRefilling());
     safety.start(division());
+    peers.refresh(server);
     monitor.started();
     earlyElection.start(server);
     fitness.start(division());
@@ -263,6 +271,11 @@ public final class RaftNode implements AutoCloseable {
     return monitor;
   }
 
+  /** Whether this node reaches the other voters' Raft ports. Any thread. */
+  public List<PeerLink> peerLinks() {
+    return peers.links();
+  }
+
   public NodeStorage storage() {
     return files;
   }
@@ -282,6 +295,7 @@ public final class RaftNode implements AutoCloseable {
       PeerAddresses.refresh(division(), group);
       safety.checkConfiguration(division());
       silentPeers.look(info);
+      peers.refresh(server);
       members.look(System.nanoTime());
       fitness.look(
           info.isLeader(), monitor.ready(), machine.lastLogIndex(), info.getLastAppliedIndex());
@@ -347,6 +361,7 @@ public final class RaftNode implements AutoCloseable {
     events.shutdown();
     fitness.close();
     silentPeers.close();
+    peers.close();
     ServerClose.evenIfUnstarted(server);
     host.close();
     safety.close();

@@ -12,6 +12,7 @@ import io.rialto.node.ingress.Failures;
 import io.rialto.node.ingress.Ingress;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Standing;
+import io.rialto.node.ops.Health;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Problem;
 import io.rialto.node.raft.Leadership;
@@ -71,6 +72,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
   private final Membership membership;
   private final Bootstrap bootstrap;
   private final Supplier<String> waits;
+  private final Supplier<Health> health;
   private final HostReader host;
   private final BackupCalls backups;
   private volatile Scrubber scrubber;
@@ -84,11 +86,13 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
       Membership membership,
       Bootstrap bootstrap,
       Supplier<String> waits,
+      Supplier<Health> health,
       HostReader host) {
     this.node = node;
     this.membership = membership;
     this.bootstrap = bootstrap;
     this.waits = waits;
+    this.health = health;
     this.host = host;
     this.backups = new BackupCalls(node.backups(), node.machine()::standing, membership);
   }
@@ -381,6 +385,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
   /** What can be said whether the engine runs or not. */
   private NodeStatus.Builder self() {
     String reason = waits.get();
+    Health now = health.get();
     NodeStatus.Builder self =
         NodeStatus.newBuilder()
             .setClusterId(membership.clusterId())
@@ -390,6 +395,9 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
             .setVersion(BUILD.version() == null ? "development" : BUILD.version())
             .setCommit(BUILD.commit())
             .setHost(host.read())
+            .addAllPeerLinks(node.peerLinks())
+            .addAllNotReadyReasons(now.notLive())
+            .addAllNotReadyReasons(now.notReady())
             .setWaits(reason == null ? "" : reason);
     for (Problem problem : node.monitor().problems().current()) {
       self.addProblemsBuilder().setCause(problem.cause().label()).setDetail(problem.detail());

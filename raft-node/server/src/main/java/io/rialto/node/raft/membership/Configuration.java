@@ -85,6 +85,8 @@ public final class Configuration {
       Collection<RaftPeer> peers, Collection<RaftPeer> listeners, Membership membership) {
     Map<String, Member> known =
         membership.members().stream().collect(Collectors.toMap(Member::id, Function.identity()));
+    // A replay passes configurations from before a member joined.
+    membership.configured().forEach(member -> known.putIfAbsent(member.id(), member));
     known.put(membership.nodeId(), membership.self());
     if (!peers.isEmpty()) {
       membership.become(members(peers, known));

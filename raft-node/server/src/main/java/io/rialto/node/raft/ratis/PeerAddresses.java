@@ -1,6 +1,8 @@
 package io.rialto.node.raft.ratis;
 
 import io.rialto.node.ops.Membership;
+import java.util.HashMap;
+import java.util.Map;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeer;
@@ -56,6 +58,15 @@ public final class PeerAddresses {
         RatisInternals.replacePeer(proxies, latest);
       }
     }
+  }
+
+  /** Where the server sends each peer's messages, by id. */
+  static Map<String, String> inUse(RaftServer server) {
+    Map<String, String> addresses = new HashMap<>();
+    for (RaftPeer peer : RatisInternals.cachedPeers(proxies(server))) {
+      addresses.put(peer.getId().toString(), peer.getAddress());
+    }
+    return addresses;
   }
 
   private static PeerProxyMap<?> proxies(RaftServer server) {

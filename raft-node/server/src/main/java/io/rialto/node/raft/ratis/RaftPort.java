@@ -4,19 +4,19 @@ import java.util.function.BooleanSupplier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.server.GrpcServices;
-import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
 
 /**
  * The interceptors of a node's Raft port.
  *
- * @param network wraps all others, so that a test can delay and drop messages
+ * @param network wraps all that see Raft messages, so that a test can delay and drop messages
  */
 public record RaftPort(GrpcServices.Customizer network) {
   public static final RaftPort PLAIN = new RaftPort(GrpcServices.Customizer.getDefaultInstance());
 
   public void configure(
       Parameters parameters,
-      RaftPeerId self,
+      RaftGroupMemberId self,
       RaftSafety safety,
       FloorGossip floors,
       LeaderLines lines,
@@ -26,12 +26,14 @@ public record RaftPort(GrpcServices.Customizer network) {
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
         (builder, types) ->
-            network.customize(
-                inner
-                    .customize(builder, types)
-                    .intercept(safety.replies())
-                    .intercept(floors)
-                    .intercept(new AddresseeCheck(self)),
-                types));
+            network
+                .customize(
+                    inner
+                        .customize(builder, types)
+                        .intercept(safety.replies())
+                        .intercept(floors)
+                        .intercept(new AddresseeCheck(self.getPeerId())),
+                    types)
+                .intercept(new IdentityReply(self)));
   }
 }
