@@ -47,6 +47,9 @@ public final class ClusterLimits {
   /** How long one node may take to say how it is. */
   public static final Duration STATUS_MAX = Duration.ofSeconds(3);
 
+  /** How long a report asks again for late statuses and peer checks, and then for late hashes. */
+  static final Duration SURVEY_MAX = Duration.ofSeconds(30);
+
   /** How long nodes are asked again who leads: elections pass, and busy nodes answer late. */
   static final Duration LEADER_MAX = Duration.ofSeconds(30);
 

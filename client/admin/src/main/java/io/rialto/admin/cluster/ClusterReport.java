@@ -3,6 +3,7 @@ package io.rialto.admin.cluster;
 import com.google.protobuf.ByteString;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.sdk.ClientOptions;
+import io.rialto.client.sdk.ConnectionFailure;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Problem;
@@ -42,6 +43,7 @@ public record ClusterReport(
    * @param alive it answers, or its process runs
    * @param distant its process may run elsewhere, so that silence does not mean that it is down
    * @param status empty if it does not answer
+   * @param failure why it does not answer
    * @param lag log entries that it has applied less than the node that has most
    */
   public record Node(
@@ -52,6 +54,7 @@ public record ClusterReport(
       boolean distant,
       boolean paused,
       Optional<NodeStatus> status,
+      Optional<ConnectionFailure> failure,
       long lag,
       String log) {
 
@@ -87,9 +90,14 @@ public record ClusterReport(
       return status.map(NodeStatus::getWaits).orElse("");
     }
 
-    /** What is wrong with it although it answers. */
-    public List<Problem> problems() {
-      return status.map(NodeStatus::getProblemsList).orElse(List.of());
+    /** Whether it may be serving although it does not answer. */
+    public boolean isSilent() {
+      return role().equals("SILENT");
+    }
+
+    /** What its /ready says; 0.2.0 reports nothing. */
+    public List<String> notReadyReasons() {
+      return status.<List<String>>map(NodeStatus::getNotReadyReasonsList).orElse(List.of());
     }
 
     public boolean ready() {
@@ -110,8 +118,25 @@ public record ClusterReport(
   /** Whether one node leads, every node takes part without a problem, and all hold the same. */
   public boolean isHealthy() {
     return leader.isPresent()
-        && nodes.stream().allMatch(node -> node.ready() && node.problems().isEmpty())
+        && nodes.stream().allMatch(node -> node.ready() && problems(node).isEmpty())
         && hashes.agrees();
+  }
+
+  /** What is wrong with a node although it answers. */
+  public List<Problem> problems(Node node) {
+    NodeStatus status = node.status().orElse(NodeStatus.getDefaultInstance());
+    return Stream.concat(
+            status.getProblemsList().stream(), peers().unreachableFrom(status).stream())
+        .toList();
+  }
+
+  /** What may be a mistake, but leaves the cluster healthy. */
+  public List<String> warnings() {
+    return peers().addressWarnings();
+  }
+
+  private PeerFindings peers() {
+    return new PeerFindings(nodes.stream().flatMap(node -> node.status().stream()).toList());
   }
 
   /** Which symbols the leader accepts; empty without one, and for a custom state machine. */
@@ -180,14 +205,18 @@ public record ClusterReport(
   private static ClusterReport of(ClusterFile file, Optional<ProcessCluster> cluster)
       throws InterruptedException {
     try (NodeStatuses statuses = new NodeStatuses(file)) {
-      HashComparison hashes = statuses.compareHashes();
-      Map<String, NodeStatus> answers = statuses.all();
+      StatusSurvey survey =
+          new StatusSurvey(
+              statuses::ask, id -> mayAnswer(file.node(id), cluster), ClusterLimits.SURVEY_MAX);
+      NodeStatuses.Round round = survey.statuses();
+      HashComparison hashes = survey.hashes();
+      Map<String, NodeStatus> answers = round.answers();
       long applied =
           answers.values().stream().mapToLong(NodeStatus::getAppliedLogIndex).max().orElse(0);
       List<Node> nodes = new ArrayList<>();
       for (ClusterFile.Node node : file.nodes()) {
         Optional<ProcessCluster> owner = cluster.filter(own -> own.allNodes().contains(node.id()));
-        nodes.add(node(node, owner, Optional.ofNullable(answers.get(node.id())), applied));
+        nodes.add(node(node, owner, round, applied));
       }
       return new ClusterReport(
           file.clusterId(),
@@ -201,6 +230,15 @@ public record ClusterReport(
     }
   }
 
+  private static boolean mayAnswer(ClusterFile.Node node, Optional<ProcessCluster> cluster) {
+    boolean runs =
+        cluster
+            .filter(own -> own.allNodes().contains(node.id()))
+            .map(own -> own.isRunning(node.id()) && !own.isPaused(node.id()))
+            .orElse(true);
+    return runs && Ports.answers(node.endpoint());
+  }
+
   private static Optional<QuoteProxyStatus> quoteFigures(ProcessCluster cluster) {
     boolean answers =
         cluster.isRunning(ProcessCluster.QUOTE_PROXY)
@@ -211,8 +249,9 @@ public record ClusterReport(
   private static Node node(
       ClusterFile.Node node,
       Optional<ProcessCluster> cluster,
-      Optional<NodeStatus> status,
+      NodeStatuses.Round round,
       long applied) {
+    Optional<NodeStatus> status = Optional.ofNullable(round.answers().get(node.id()));
     return new Node(
         node.id(),
         node.endpoint(),
@@ -221,6 +260,7 @@ public record ClusterReport(
         cluster.isEmpty(),
         cluster.filter(own -> own.isPaused(node.id())).isPresent(),
         status,
+        Optional.ofNullable(round.failures().get(node.id())),
         status.map(answer -> applied - answer.getAppliedLogIndex()).orElse(0L),
         node.log());
   }

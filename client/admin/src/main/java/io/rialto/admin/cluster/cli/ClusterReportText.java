@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.admin.cluster.ClusterReport;
+import io.rialto.client.sdk.ConnectionFailure;
 import io.rialto.proto.cluster.MachineStatus;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.PeerLink;
 import io.rialto.proto.cluster.PriceHealth;
 import io.rialto.proto.cluster.Problem;
 import io.rialto.proto.quotes.BreakerState;
@@ -51,7 +53,7 @@ final class ClusterReportText {
               width,
               node.id(),
               node.role(),
-              node.ready() ? "yes" : "no",
+              node.isSilent() ? "-" : node.ready() ? "yes" : "no",
               node.status().map(status -> Long.toString(status.getTerm())).orElse("-"),
               node.status().map(s -> Long.toString(s.getAppliedLogIndex())).orElse("-"),
               node.status().isPresent() ? Long.toString(node.lag()) : "-",
@@ -81,17 +83,7 @@ final class ClusterReportText {
         .filter(sentence -> !sentence.isEmpty())
         .distinct()
         .forEach(sentence -> text.append(sentence).append('.').append(System.lineSeparator()));
-    for (ClusterReport.Node node : report.nodes()) {
-      for (Problem problem : node.problems()) {
-        text.append(String.join(": ", node.id(), problem.getCause(), problem.getDetail()))
-            .append(System.lineSeparator());
-      }
-      for (String rule : machine(node).getHungRulesList()) {
-        text.append(node.id()).append(": ").append(rule).append(System.lineSeparator());
-      }
-    }
-
-    text.append(verdict(report)).append(System.lineSeparator());
+    ClusterVerdict.lines(report).forEach(line -> text.append(line).append(System.lineSeparator()));
     return text.toString();
   }
 
@@ -228,29 +220,6 @@ final class ClusterReportText {
         figures.getBreaker() == BreakerState.CLOSED ? "closed" : "open");
   }
 
-  private static String verdict(ClusterReport report) {
-    long at = report.hashes().logIndex();
-    String hashes =
-        report.hashes().agrees()
-            ? "the "
-                + report.hashes().hashes().size()
-                + " that answer hold identical state at log index "
-                + at
-            : "the nodes' state hashes "
-                + (report.hashes().differs() ? "differ" : "could not be shown to match")
-                + " at log index "
-                + at;
-    String sick =
-        report.nodes().stream()
-            .filter(node -> !node.problems().isEmpty())
-            .map(ClusterReport.Node::id)
-            .collect(Collectors.joining(", "));
-    return report.leader().map(leader -> leader + " leads; ").orElse("no leader is ready; ")
-        + hashes
-        + (sick.isEmpty() ? "" : "; not healthy: " + sick)
-        + ".";
-  }
-
   static ObjectNode json(ClusterReport report) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("clusterId", report.clusterId());
@@ -260,9 +229,10 @@ final class ClusterReportText {
     json.put("healthy", report.isHealthy());
     json.put("hashesAgree", report.hashes().agrees());
     json.put("hashLogIndex", report.hashes().logIndex());
+    report.warnings().forEach(json.putArray("warnings")::add);
     var nodes = json.putArray("nodes");
     for (ClusterReport.Node node : report.nodes()) {
-      nodes.add(json(node, report.hashes().hex(node.id())));
+      nodes.add(json(node, report));
     }
     addMembers(json.putArray("listeners"), report.listeners());
     addMembers(json.putArray("readReplicas"), report.readReplicas());
@@ -285,21 +255,22 @@ final class ClusterReportText {
         one -> json.addObject().put("id", one.getNodeId()).put("endpoint", one.getEndpoint()));
   }
 
-  private static ObjectNode json(ClusterReport.Node node, String hashAt) {
+  private static ObjectNode json(ClusterReport.Node node, ClusterReport report) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("id", node.id());
     json.put("role", node.role());
     json.put("ready", node.ready());
     json.put("alive", node.alive());
     json.put("paused", node.paused());
-    json.put("hash", hashAt);
+    json.put("hash", report.hashes().hex(node.id()));
     json.put("lag", node.lag());
     json.put("processId", node.processId());
     json.put("endpoint", node.endpoint());
     json.put("log", node.log());
     json.put("waits", node.waits());
+    json.put("error", node.failure().map(ConnectionFailure::reason).orElse(null));
     ArrayNode problems = json.putArray("problems");
-    for (Problem problem : node.problems()) {
+    for (Problem problem : report.problems(node)) {
       problems.addObject().put("cause", problem.getCause()).put("detail", problem.getDetail());
     }
     node.status().ifPresent(status -> addStatus(json, status, node.hash()));
@@ -329,6 +300,16 @@ final class ClusterReportText {
     json.put("backupLogIndex", status.getBackups().getLastLogIndex());
     json.put("backupTime", status.getBackups().getTimeMillis());
     json.put("backupAlarm", status.getBackups().getAlarm());
+    status.getNotReadyReasonsList().forEach(json.putArray("notReadyReasons")::add);
+    ArrayNode peers = json.putArray("peers");
+    for (PeerLink link : status.getPeerLinksList()) {
+      peers
+          .addObject()
+          .put("id", link.getNodeId())
+          .put("raftEndpoint", link.getRaftEndpoint())
+          .put("reached", link.getReached())
+          .put("error", link.getError().isEmpty() ? null : link.getError());
+    }
     if (status.hasMachine()) {
       json.put("machineDigest", status.getMachine().getDigest());
       json.put("configuredMachineDigest", status.getMachine().getConfiguredDigest());

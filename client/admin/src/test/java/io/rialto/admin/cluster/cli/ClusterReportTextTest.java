@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.rialto.admin.cluster.ClusterReport;
 import io.rialto.admin.cluster.HashComparison;
+import io.rialto.client.sdk.ConnectionFailure;
+import io.rialto.client.sdk.ConnectionFailure.Kind;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Role;
 import java.util.List;
@@ -81,14 +83,87 @@ class ClusterReportTextTest {
   @Test
   void twoHashesForOneIndexAreSaidToDifferButAForgottenOneIsNot() {
     ByteString hash = ByteString.copyFrom(new byte[32]);
+    ClusterReport.Node leader = node("n1", voter("n1").build());
     HashComparison two = new HashComparison(7, Map.of("n1", hash, "n2", hash.substring(1)));
     HashComparison one = new HashComparison(7, Map.of("n1", hash, "n2", ByteString.EMPTY));
 
-    assertThat(ClusterReportText.table(report(Optional.of("n1"), two)))
+    assertThat(ClusterReportText.table(report(Optional.of("n1"), two, leader)))
         .contains("hashes differ at log index 7");
     assertThat(report(Optional.of("n1"), two).isHealthy()).isFalse();
-    assertThat(ClusterReportText.table(report(Optional.of("n1"), one)))
+    assertThat(ClusterReportText.table(report(Optional.of("n1"), one, leader)))
         .contains("could not be shown to match");
+  }
+
+  @Test
+  void addressesThatDifferWarnAndOnlyAFailedCheckIsUnhealthy() {
+    ClusterReport.Node released = node("n2", voter("n2").build());
+    NodeStatus.Builder leader = voter("n1").setRole(Role.LEADER);
+    leader.addPeerLinksBuilder().setNodeId("n2").setRaftEndpoint("h:9").setReached(true);
+    ClusterReport works = report(Optional.of("n1"), node("n1", leader.build()), released);
+    leader.getPeerLinksBuilder(0).setReached(false).setError("refused");
+    ClusterReport broken = report(Optional.of("n1"), node("n1", leader.build()), released);
+    ClusterReport down =
+        report(Optional.of("n1"), node("n1", leader.build()), silent(Kind.REFUSED));
+    String warning = "addresses differ: n2 is at h:9/h:3 for n1 and at h:2/h:3 for n2";
+
+    assertThat(works.isHealthy()).isTrue();
+    assertThat(ClusterReportText.json(works).at("/warnings/0").asText()).isEqualTo(warning);
+    assertThat(broken.isHealthy()).isFalse();
+    assertThat(ClusterReportText.table(broken))
+        .contains(
+            "warning: " + warning,
+            "n1: peer-unreachable: cannot reach the Raft port of n2 at h:9: refused",
+            "not healthy: n1.");
+    assertThat(ClusterReportText.json(broken).at("/nodes/0/problems/0/cause").asText())
+        .isEqualTo("peer-unreachable");
+    assertThat(ClusterReportText.table(down)).doesNotContain("peer-unreachable", "warning");
+    assertThat(ClusterReportText.json(down).at("/nodes/0/peers/0/error").asText())
+        .isEqualTo("refused");
+  }
+
+  @Test
+  void eachReasonOfReadyIsPrintedOnce() {
+    NodeStatus status =
+        voter("n1")
+            .setReady(false)
+            .setWaits("joining")
+            .addAllNotReadyReasons(List.of("no leader is known", "joining"))
+            .build();
+    ClusterReport report = report(Optional.empty(), node("n1", status));
+
+    assertThat(ClusterReportText.table(report))
+        .contains("n1: not ready: no leader is known", "no leader is ready")
+        .containsOnlyOnce("joining");
+    assertThat(ClusterReportText.json(report).at("/nodes/0/notReadyReasons")).hasSize(2);
+  }
+
+  @Test
+  void silenceIsNoVerdictOnTheLeaderOrTheHashes() {
+    HashComparison none = new HashComparison(0, Map.of());
+    ClusterReport late = report(Optional.empty(), none, silent(Kind.TIMEOUT));
+    ClusterReport expired = report(Optional.empty(), none, silent(Kind.CERTIFICATE_EXPIRED));
+    ClusterReport partly =
+        report(Optional.empty(), none, node("n1", voter("n1").build()), silent(Kind.TIMEOUT));
+
+    assertThat(ClusterVerdict.lines(late)).containsExactly("n2: why", "no node answered in time.");
+    assertThat(ClusterVerdict.lines(expired)).containsExactly("n2: why", "no node answered.");
+    assertThat(ClusterReportText.json(late).at("/nodes/0/error").asText()).isEqualTo("why");
+    assertThat(ClusterReportText.table(partly))
+        .contains("no node that answered is a ready leader", "were not compared");
+  }
+
+  private static NodeStatus.Builder voter(String id) {
+    NodeStatus.Builder status =
+        NodeStatus.newBuilder().setNodeId(id).setRole(Role.FOLLOWER).setReady(true);
+    status.addMembersBuilder().setNodeId("n1").setRaftEndpoint("h:4").setEndpoint("h:1");
+    status.addMembersBuilder().setNodeId("n2").setRaftEndpoint("h:2").setEndpoint("h:3");
+    return status;
+  }
+
+  private static ClusterReport.Node silent(Kind kind) {
+    Optional<ConnectionFailure> failure = Optional.of(new ConnectionFailure(kind, "why"));
+    return new ClusterReport.Node(
+        "n2", "h:3", 7, true, false, false, Optional.empty(), failure, 0, "n2.log");
   }
 
   private static ClusterReport report(Optional<String> leader, ClusterReport.Node... nodes) {
@@ -103,6 +178,6 @@ class ClusterReportTextTest {
 
   private static ClusterReport.Node node(String id, NodeStatus status) {
     return new ClusterReport.Node(
-        id, "h:1", 7, true, false, false, Optional.of(status), 0, id + ".log");
+        id, "h:1", 7, true, false, false, Optional.of(status), Optional.empty(), 0, id + ".log");
   }
 }

@@ -1,7 +1,9 @@
 package io.rialto.client.console.view;
 
 import com.google.protobuf.ByteString;
+import io.rialto.proto.cluster.PeerLink;
 import io.rialto.proto.cluster.PriceHealth;
+import io.rialto.proto.cluster.Role;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -110,6 +112,25 @@ public record ClusterView(long timeMillis, List<NodeView> nodes) {
       }
     }
     return List.copyOf(pairs);
+  }
+
+  /** The first voter that cannot reach the Raft port of a running one, as a sentence. */
+  Optional<String> unreachablePeer() {
+    for (NodeView node : nodes) {
+      for (PeerLink link : node.latest().getPeerLinksList()) {
+        NodeView peer = node(link.getNodeId());
+        if (node.answers() && !link.getError().isEmpty() && peer != null && runsRaft(peer)) {
+          return Optional.of(
+              "%s cannot reach the Raft port of %s at %s."
+                  .formatted(node.id(), peer.id(), link.getRaftEndpoint()));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean runsRaft(NodeView node) {
+    return isSettled(node) && node.latest().getRole() != Role.ROLE_UNSPECIFIED;
   }
 
   private static boolean isSettled(NodeView node) {

@@ -31,6 +31,8 @@ record Verdict(Level level, String text, String help) {
           "disk", "Free disk space: a node halts before its disk is full.",
           "heat", "Check the host's cooling and load.");
 
+  private static final String RUNBOOK = "Runbook: docs/operating/sick-nodes.md";
+
   /** How much it matters. */
   enum Level {
     GOOD,
@@ -57,7 +59,9 @@ record Verdict(Level level, String text, String help) {
     }
     if (cluster.leader().isEmpty()) {
       return new Verdict(
-          Level.TROUBLE, there(answering, cluster) + ". A leader election is in progress.", "");
+          Level.TROUBLE,
+          there(answering, cluster) + ". A leader election is in progress.",
+          cluster.unreachablePeer().map(peer -> peer + " " + RUNBOOK).orElse(""));
     }
     return ofServing(cluster, over, remedy);
   }
@@ -78,6 +82,11 @@ record Verdict(Level level, String text, String help) {
           Level.WARNING,
           there + ". The state hash differs on " + names(different) + ".",
           "A diverged replica halts. Keep its data, and start it on an empty directory.");
+    }
+    Optional<String> unreachable = cluster.unreachablePeer();
+    if (unreachable.isPresent()) {
+      // The number of nodes says nothing about failure tolerance then.
+      return new Verdict(Level.WARNING, there + ". " + unreachable.get(), RUNBOOK);
     }
     long mayFail = cluster.serving() - cluster.majority();
     String spare = "Failure tolerance: " + Math.max(0, mayFail) + ".";
@@ -120,11 +129,7 @@ record Verdict(Level level, String text, String help) {
                         .map(problem -> node.id() + " (" + problem.getCause() + ")"))
             .collect(Collectors.joining(", "));
     if (!sick.isEmpty()) {
-      return Optional.of(
-          new Verdict(
-              Level.WARNING,
-              "Not healthy: " + sick + ".",
-              "Runbook: docs/operating/sick-nodes.md"));
+      return Optional.of(new Verdict(Level.WARNING, "Not healthy: " + sick + ".", RUNBOOK));
     }
     Optional<Verdict> prices = new PriceView(cluster.prices()).trouble();
     if (prices.isPresent()) {

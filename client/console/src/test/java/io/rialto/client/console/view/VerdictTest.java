@@ -85,6 +85,21 @@ class VerdictTest {
   }
 
   @Test
+  void anUnreachableRaftPortOfARunningVoterTakesThePlaceOfTheFailureTolerance() {
+    var mistyped = following("n3", 5).latest().toBuilder();
+    mistyped.addPeerLinksBuilder().setNodeId("n2").setRaftEndpoint("n2:9").setError("refused");
+    NodeView third = following("n3", 5).answered(mistyped.build(), 1_000, 3);
+    var settled = following("n2", 5).latest().toBuilder().setUptimeMillis(60_000);
+    NodeView second = following("n2", 5).answered(settled.build(), 1_000, 3);
+    String sentence = "n3 cannot reach the Raft port of n2 at n2:9.";
+
+    assertThat(verdict(leading("n1", 5), second, third).text())
+        .isEqualTo("3 of 3 nodes are up. " + sentence);
+    assertThat(verdict(leading("n1", 5).silent(), second, third).help()).startsWith(sentence);
+    assertThat(verdict(leading("n1", 5), second.silent(), third).text()).endsWith("Missing: n2.");
+  }
+
+  @Test
   void whatHasBeenTooMuchForAWhileIsSaidWithWhatHelps() {
     Verdict verdict =
         verdict(

@@ -14,7 +14,8 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 
 /** Takes every entry and does nothing with it. */
-final class NoopMachine extends BaseStateMachine implements PatchContext.Owner, SnapshotSource {
+public final class NoopMachine extends BaseStateMachine
+    implements PatchContext.Owner, SnapshotSource {
   private final PatchContext context = new PatchContext(new PatchListener() {});
 
   @Override

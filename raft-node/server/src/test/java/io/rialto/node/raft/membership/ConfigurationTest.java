@@ -29,6 +29,16 @@ class ConfigurationTest {
   }
 
   @Test
+  void aRenumberedMemberKeepsItsAddressThroughAReplayOfItsJoin() {
+    Membership membership = new Membership("c1", "n1", members("n1=b:1/b:2,n2=b:3/b:4"));
+
+    read("n1=a:1/a:2", membership);
+    read("n1=a:1/a:2,n2=a:3/a:4", membership);
+
+    assertThat(membership.members()).isEqualTo(members("n1=b:1/b:2,n2=b:3/b:4"));
+  }
+
+  @Test
   void whoJoinedLaterIsWhereTheLogSays() {
     Membership membership = new Membership("c1", "n1", members("n1=a:1/a:2,n2=a:3/a:4"));
 

@@ -7,6 +7,7 @@ import io.rialto.node.FreePorts;
 import io.rialto.node.NodeCluster;
 import io.rialto.node.TestCa;
 import io.rialto.node.ops.Member;
+import io.rialto.node.raft.noop.NoopMachine;
 import io.rialto.tls.NodeCertificates;
 import io.rialto.tls.TlsFolder;
 import java.nio.file.Path;
@@ -23,7 +24,6 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
-import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,7 +71,7 @@ class PeerProbeTest {
         RaftServer.newBuilder()
             .setServerId(RaftPeerId.valueOf("n1"))
             .setGroup(group)
-            .setStateMachine(new BaseStateMachine())
+            .setStateMachine(new NoopMachine())
             .setProperties(properties)
             .build()) {
       server.start();

@@ -1,0 +1,68 @@
+package io.rialto.admin.cluster;
+
+import io.rialto.proto.cluster.Member;
+import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.PeerLink;
+import io.rialto.proto.cluster.Problem;
+import io.rialto.proto.cluster.Role;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** What shows only when the statuses of the nodes that answer are compared. */
+record PeerFindings(List<NodeStatus> statuses) {
+
+  /** A peer that is down is not this node's problem, so only those count whose Raft server runs. */
+  List<Problem> unreachableFrom(NodeStatus node) {
+    return node.getPeerLinksList().stream()
+        .filter(link -> !link.getError().isEmpty() && runs(link.getNodeId()))
+        .map(
+            link ->
+                Problem.newBuilder()
+                    .setCause("peer-unreachable")
+                    .setDetail(
+                        "cannot reach the Raft port of %s at %s: %s"
+                            .formatted(link.getNodeId(), link.getRaftEndpoint(), link.getError()))
+                    .build())
+        .toList();
+  }
+
+  private boolean runs(String id) {
+    return statuses.stream()
+        .anyMatch(node -> node.getNodeId().equals(id) && node.getRole() != Role.ROLE_UNSPECIFIED);
+  }
+
+  /** One sentence for each voter that the nodes have at different addresses. */
+  List<String> addressWarnings() {
+    Map<String, Map<String, String>> usersByVoterAndAddress = new TreeMap<>();
+    for (NodeStatus node : statuses) {
+      for (Member voter : node.getMembersList()) {
+        usersByVoterAndAddress
+            .computeIfAbsent(voter.getNodeId(), id -> new LinkedHashMap<>())
+            .merge(address(node, voter), node.getNodeId(), (a, b) -> a + ", " + b);
+      }
+    }
+    return usersByVoterAndAddress.entrySet().stream()
+        .filter(voter -> voter.getValue().size() > 1)
+        .map(voter -> warning(voter.getKey(), voter.getValue()))
+        .toList();
+  }
+
+  private static String address(NodeStatus node, Member voter) {
+    return node.getPeerLinksList().stream()
+            .filter(link -> link.getNodeId().equals(voter.getNodeId()))
+            .map(PeerLink::getRaftEndpoint)
+            .findFirst()
+            .orElse(voter.getRaftEndpoint())
+        + "/"
+        + voter.getEndpoint();
+  }
+
+  private static String warning(String voter, Map<String, String> usersByAddress) {
+    return usersByAddress.entrySet().stream()
+        .map(address -> "at " + address.getKey() + " for " + address.getValue())
+        .collect(Collectors.joining(" and ", "addresses differ: " + voter + " is ", ""));
+  }
+}
