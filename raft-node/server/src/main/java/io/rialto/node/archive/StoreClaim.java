@@ -71,7 +71,7 @@ final class StoreClaim {
     boolean isSuccessor = newest.contains(LIFE) ? !newest.contains(name()) : restoredLife != 0;
     boolean isClaimed = !stores.call(store, in -> in.list(MARKERS)).isEmpty();
     boolean isOlderThanMarkers =
-        !isClaimed && !newest.contains(LIFE) && (hasNewest || has(store, README));
+        !isClaimed && !isSuccessor && !newest.contains(LIFE) && (hasNewest || has(store, README));
     if ((hasNewest && !isSuccessor) || isOlderThanMarkers) {
       // Earlier releases left no marker, and a bucket's expiry rule deletes it.
       take(store);

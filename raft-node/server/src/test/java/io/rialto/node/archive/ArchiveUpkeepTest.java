@@ -246,6 +246,19 @@ class ArchiveUpkeepTest {
   }
 
   @Test
+  void aNewIncarnationDoesNotTakeAStoreThatIsOlderThanMarkers() throws IOException {
+    cluster = new SteppedCluster(work, 6, url -> new FolderStore(Path.of(work + url)));
+    cluster.archiveTo("/old");
+    Directories.deleteFully(work.resolve("old/clusters"));
+
+    cluster.restore();
+    cluster.deposit();
+    cluster.settle();
+
+    assertThat(work.resolve("old/clusters")).doesNotExist();
+  }
+
+  @Test
   void aStoreWithoutAMarkerIsRecognizedByItsNewestSegment() throws IOException {
     start(6);
     Directories.deleteFully(work.resolve("old/clusters"));
