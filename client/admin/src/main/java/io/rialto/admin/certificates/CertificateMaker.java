@@ -22,6 +22,7 @@ import java.util.Base64;
 import java.util.Collection;
 import java.util.Date;
 import java.util.List;
+import java.util.stream.Stream;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
@@ -75,10 +76,7 @@ public final class CertificateMaker {
   static void make(Path folder, Collection<String> hosts, Duration life) throws IOException {
     CertificateMaker maker = new CertificateMaker(folder);
     try {
-      OwnPairs.require(
-          folder.resolve(TlsFolder.NODE),
-          folder.resolve(TlsFolder.NODE_KEY),
-          old -> old.getSubjectX500Principal().getName().equals("CN=Rialto node"));
+      maker.requireOwnNode();
       Authority nodes = maker.authority(TlsFolder.NODES_AUTHORITY, "Rialto nodes");
       maker.authority(TlsFolder.CLIENTS_AUTHORITY, "Rialto clients");
       maker.node(nodes, hosts, life);
@@ -93,12 +91,17 @@ public final class CertificateMaker {
    * @throws IOException whose message is fit for users
    */
   static List<String> hosts(Path folder) throws IOException {
-    Path there = folder.resolve(TlsFolder.NODE);
+    return hostsOf(folder.resolve(TlsFolder.NODE));
+  }
+
+  static List<String> hostsOf(Path there) throws IOException {
     if (!Files.exists(there)) {
       return List.of();
     }
     try (InputStream in = Files.newInputStream(there)) {
-      return CertificateUtils.getX509Certificates(in)[0].getSubjectAlternativeNames().stream()
+      return Stream.ofNullable(
+              CertificateUtils.getX509Certificates(in)[0].getSubjectAlternativeNames())
+          .flatMap(Collection::stream)
           .map(name -> name.get(1).toString())
           .toList();
     } catch (GeneralSecurityException e) {
@@ -162,6 +165,25 @@ public final class CertificateMaker {
     } catch (GeneralSecurityException | OperatorCreationException e) {
       throw failed(e);
     }
+  }
+
+  /** Issues the nodes' certificate again for the same hosts, which takes only their CA's key. */
+  static void renewNode(Path folder) throws IOException {
+    CertificateMaker maker = new CertificateMaker(folder);
+    try {
+      maker.requireOwnNode();
+      maker.node(
+          maker.authority(TlsFolder.NODES_AUTHORITY, "Rialto nodes"), hosts(folder), LEAF_LIFE);
+    } catch (GeneralSecurityException | OperatorCreationException e) {
+      throw failed(e);
+    }
+  }
+
+  private void requireOwnNode() throws IOException {
+    OwnPairs.require(
+        folder.resolve(TlsFolder.NODE),
+        folder.resolve(TlsFolder.NODE_KEY),
+        old -> old.getSubjectX500Principal().getName().equals("CN=Rialto node"));
   }
 
   private static IOException failed(Exception why) {

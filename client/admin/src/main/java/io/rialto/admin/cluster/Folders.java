@@ -29,6 +29,16 @@ public final class Folders {
     }
   }
 
+  /** What a folder holds, by name; nothing if there is no such folder. */
+  static List<Path> list(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
+    try (Stream<Path> inside = Files.list(folder)) {
+      return inside.sorted().toList();
+    }
+  }
+
   /** Deletes a folder with all that is in it; nothing may be at work in it any more. */
   public static void delete(Path folder) throws IOException {
     empty(folder);

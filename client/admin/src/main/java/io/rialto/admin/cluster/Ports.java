@@ -1,5 +1,8 @@
 package io.rialto.admin.cluster;
 
+import io.rialto.client.cli.ClusterDirectory;
+import io.rialto.client.cli.ConsoleUrl;
+import io.rialto.client.cli.KnownClusters;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
@@ -9,8 +12,10 @@ import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -22,6 +27,9 @@ import java.util.concurrent.ThreadLocalRandom;
  * UDP socket with the same number, which keeps every other Rialto process from choosing it.
  */
 public final class Ports {
+
+  /** In a cluster directory: the console's port, which a reverse proxy has in its configuration. */
+  public static final String CONSOLE_FILE = "console-port";
 
   /** Kept, since a socket that is collected is closed. */
   private static final Queue<DatagramSocket> LEASES = new ConcurrentLinkedQueue<>();
@@ -51,12 +59,22 @@ public final class Ports {
     return ports;
   }
 
-  /** Leases the port where people look for a console first, or the next one that is free. */
-  public static int forConsole() throws ClusterException {
+  /**
+   * Leases the port where people look for a console first, or the next one that is free. A reverse
+   * proxy must not lead to it while another cluster is down.
+   */
+  public static int forConsole() throws IOException {
+    Set<String> reserved = new HashSet<>();
+    for (ClusterDirectory known : KnownClusters.all()) {
+      Path file = known.path().resolve(CONSOLE_FILE);
+      if (Files.isReadable(file) && ConsoleUrl.saved(known.path()).isPresent()) {
+        reserved.add(Files.readString(file).strip());
+      }
+    }
     for (int port = ClusterLimits.CONSOLE_PORT_FIRST;
         port <= ClusterLimits.CONSOLE_PORT_LAST;
         port++) {
-      if (lease(port)) {
+      if (!reserved.contains(Integer.toString(port)) && lease(port)) {
         return port;
       }
     }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * Where a local cluster's prices come from: the {@code --prices*} options of its quote proxy, which
@@ -76,6 +77,17 @@ public record PriceSettings(Map<String, List<String>> options) {
     Map<String, List<String>> merged = new LinkedHashMap<>(options);
     merged.putAll(changed);
     return new PriceSettings(merged);
+  }
+
+  /** The same with the files that the options name mapped. */
+  PriceSettings withFiles(UnaryOperator<Path> mapping) {
+    Map<String, List<String>> mapped = new LinkedHashMap<>(options);
+    for (String option : List.of("--prices-key-file", "--prices-ca")) {
+      mapped.computeIfPresent(
+          option,
+          (name, files) -> files.stream().map(Path::of).map(mapping).map(Path::toString).toList());
+    }
+    return new PriceSettings(mapped);
   }
 
   List<String> words() {

@@ -1,5 +1,6 @@
 package io.rialto.admin.cluster;
 
+import io.rialto.client.cli.ClusterDirectory;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.cli.Reason;
 import io.rialto.files.DurableFiles;
@@ -113,8 +114,9 @@ public final class ProcessCluster implements Cluster {
   /** Takes over a cluster that was laid out before, running or not. */
   public static ProcessCluster open(Path directory, Programs programs, Consumer<String> progress)
       throws IOException {
-    Path absolute = directory.toAbsolutePath().normalize();
-    ClusterFile file = ClusterFile.load(absolute);
+    ClusterFile file = ClusterFile.load(directory.toAbsolutePath().normalize());
+    // Of a directory's names, this is the one on its processes' command lines.
+    Path absolute = new ClusterDirectory(directory.toAbsolutePath().normalize(), file).origin();
     return new ProcessCluster(
         absolute,
         programs,
@@ -124,6 +126,16 @@ public final class ProcessCluster implements Cluster {
         new LoopbackSite(),
         file,
         ProcessLedger.load(absolute, file));
+  }
+
+  /** Whether none of the nodes of a cluster is known to run. */
+  public static boolean isDown(ClusterDirectory cluster) {
+    try {
+      ProcessLedger ledger = ProcessLedger.load(cluster.path(), cluster.stored());
+      return cluster.stored().nodes().stream().noneMatch(node -> ledger.isRunning(node.id()));
+    } catch (IOException unknown) {
+      return true;
+    }
   }
 
   @Override

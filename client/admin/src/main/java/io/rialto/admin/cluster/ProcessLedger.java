@@ -41,6 +41,7 @@ record ProcessLedger(
     Map<String, String> births) {
 
   static final String NAME = "processes.json";
+  static final String LOCK = "processes.lock";
 
   private static final ObjectMapper JSON =
       new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
@@ -139,8 +140,7 @@ record ProcessLedger(
 
   /** Excludes other processes by a file lock, and other threads by this class's monitor. */
   static synchronized void whileLocked(Path directory, Update update) throws IOException {
-    try (RandomAccessFile lock =
-        new RandomAccessFile(directory.resolve("processes.lock").toFile(), "rw")) {
+    try (RandomAccessFile lock = new RandomAccessFile(directory.resolve(LOCK).toFile(), "rw")) {
       // Unlike lock(), this works on a thread that was interrupted and is cleaning up.
       while (lock.getChannel().tryLock() == null) {
         LockSupport.parkNanos(ClusterLimits.LOOK_EVERY.toNanos());

@@ -3,7 +3,10 @@ package io.rialto.admin.cluster;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
+import io.rialto.client.cli.ClusterDirectory;
 import io.rialto.client.cli.ClusterFile;
+import io.rialto.client.cli.KnownClusters;
+import io.rialto.tls.TlsFolder;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.channels.FileChannel;
@@ -11,6 +14,7 @@ import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -47,7 +51,7 @@ public record StoredCluster(Path data, String clusterId, List<String> nodes) {
 
   /**
    * The cluster whose nodes keep their data below a folder, if a directory's own files do not lead
-   * to any data: they are gone, or the folder was moved.
+   * to any data: they are gone, or are another cluster's.
    */
   public static Optional<StoredCluster> orphaned(Path data, Path directory) throws IOException {
     boolean known =
@@ -55,12 +59,50 @@ public record StoredCluster(Path data, String clusterId, List<String> nodes) {
     return known ? Optional.empty() : below(data);
   }
 
-  /** The {@code cluster.json} beside a node's data directory, if {@code cluster up} left one. */
+  /**
+   * The {@code cluster.json} beside a node's data directory, if {@code cluster up} left one. Only
+   * for its settings: the addresses may be those of a copy's original.
+   */
   public static Optional<ClusterFile> fileOf(Path nodeData) throws IOException {
     Path directory = nodeData.toAbsolutePath().normalize().getParent();
     return directory != null && Files.exists(directory.resolve(ClusterFile.NAME))
-        ? Optional.of(ClusterFile.load(directory))
+        ? Optional.of(ClusterDirectory.read(directory)).map(found -> found.withPaths(found::here))
         : Optional.empty();
+  }
+
+  /** The data directories of one cluster's nodes below a folder, former members included. */
+  static List<Path> nodesOf(String clusterId, Path data) throws IOException {
+    List<Path> nodes = new ArrayList<>();
+    for (Path node : nodeDirectories(data)) {
+      if (identity(node).getProperty("cluster", "").equals(clusterId)) {
+        nodes.add(node);
+      }
+    }
+    return nodes;
+  }
+
+  /** The known cluster that still has the nodes of which a folder holds copies. */
+  static Optional<ClusterDirectory> originalOf(Path data) throws IOException {
+    for (Path node : nodeDirectories(data)) {
+      Properties identity = identity(node);
+      Optional<ClusterDirectory> known = KnownClusters.find(identity.getProperty("cluster", ""));
+      Optional<Path> twin =
+          known
+              .map(cluster -> Path.of(cluster.stored().dataDirectory()))
+              .filter(other -> !ClusterDirectory.isSame(other, data))
+              .map(other -> other.resolve(node.getFileName()))
+              .filter(other -> Files.exists(other.resolve(IDENTITY)));
+      if (twin.isPresent() && identity(twin.get()).entrySet().equals(identity.entrySet())) {
+        return known;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Whether it had TLS, by the certificate in its directory or by its file in another. */
+  public boolean hadTls(Path directory) {
+    return Files.exists(directory.resolve("tls").resolve(TlsFolder.NODE))
+        || KnownClusters.find(clusterId).map(known -> known.stored().tls()).isPresent();
   }
 
   /** The jar of a cluster's custom state machine, if it is still there. */
@@ -96,10 +138,7 @@ public record StoredCluster(Path data, String clusterId, List<String> nodes) {
     Set<String> found = new TreeSet<>();
     NavigableMap<Long, Set<String>> configurations = new TreeMap<>();
     for (Path directory : nodeDirectories(data)) {
-      Properties identity = new Properties();
-      try (Reader reader = Files.newBufferedReader(directory.resolve(IDENTITY))) {
-        identity.load(reader);
-      }
+      Properties identity = identity(directory);
       clusters.add(identity.getProperty("cluster", ""));
       found.add(identity.getProperty("node", ""));
       for (Path configuration : engineFiles(directory, CONFIGURATION)) {
@@ -117,6 +156,14 @@ public record StoredCluster(Path data, String clusterId, List<String> nodes) {
     Set<String> members = configurations.isEmpty() ? found : configurations.lastEntry().getValue();
     requireAll(data, members, found);
     return Optional.of(new StoredCluster(data, clusters.iterator().next(), List.copyOf(members)));
+  }
+
+  private static Properties identity(Path directory) throws IOException {
+    Properties identity = new Properties();
+    try (Reader reader = Files.newBufferedReader(directory.resolve(IDENTITY))) {
+      identity.load(reader);
+    }
+    return identity;
   }
 
   private static void requireAll(Path data, Set<String> members, Set<String> found)
@@ -137,12 +184,9 @@ public record StoredCluster(Path data, String clusterId, List<String> nodes) {
   }
 
   private static List<Path> nodeDirectories(Path data) throws IOException {
-    if (!Files.isDirectory(data)) {
-      return List.of();
-    }
-    try (Stream<Path> inside = Files.list(data)) {
-      return inside.filter(path -> Files.exists(path.resolve(IDENTITY))).sorted().toList();
-    }
+    return Folders.list(data).stream()
+        .filter(path -> Files.exists(path.resolve(IDENTITY)))
+        .toList();
   }
 
   /** Files of this name that the engine keeps, at most three folders down. */

@@ -83,13 +83,18 @@ public final class Companions {
               .filter(process -> commandLine(process).endsWith(arguments))
               .filter(process -> sees(process, directory)));
     }
+    stopStartedIn(directory, directory);
+  }
+
+  /** Ends those in the directory's file, which were started when it had the name {@code origin}. */
+  public static void stopStartedIn(Path origin, Path directory) throws IOException {
     Optional<HelperFile> file = HelperFile.load(directory);
     if (file.isEmpty()) {
       return;
     }
     end(
         Stream.of(file.get().helper(), file.get().console())
-            .filter(process -> isOf(process, directory))
+            .filter(process -> isOf(process, origin))
             .flatMap(process -> ProcessHandle.of(process).stream()));
     Files.deleteIfExists(directory.resolve(HelperFile.NAME));
   }

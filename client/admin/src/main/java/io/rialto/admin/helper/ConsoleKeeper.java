@@ -38,7 +38,7 @@ final class ConsoleKeeper {
     // A reverse proxy has the port in its configuration.
     this.port =
         ConsoleUrl.saved(directory).isPresent()
-            ? Ports.forConsole(directory.resolve("console-port"))
+            ? Ports.forConsole(directory.resolve(Ports.CONSOLE_FILE))
             : Ports.forConsole();
   }
 

@@ -20,7 +20,7 @@ class PortsTest {
   }
 
   @Test
-  void aPortIsGivenOutOnceAlthoughNobodyListensOnItYet() throws ClusterException {
+  void aPortIsGivenOutOnceAlthoughNobodyListensOnItYet() throws IOException {
     int port = Ports.free(1).get(0);
 
     assertThat(Ports.isFree(Programs.loopback(port))).isTrue();

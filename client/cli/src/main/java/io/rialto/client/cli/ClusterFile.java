@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import io.rialto.client.sdk.ClientOptions;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -194,13 +195,22 @@ public record ClusterFile(
     OutputFile.write(directory.resolve(NAME), JSON.writeValueAsString(this) + "\n");
   }
 
-  /** Reads the file of a cluster's directory; the exception's message is fit for users. */
+  /**
+   * Reads the file of a cluster's directory, unless it {@linkplain ClusterDirectory describes
+   * another directory}; the exception's message is fit for users.
+   */
   public static ClusterFile load(Path directory) throws IOException {
+    return ClusterDirectory.read(directory).requireSettled();
+  }
+
+  static ClusterFile read(Path directory) throws IOException {
     Path file = directory.resolve(NAME);
     try {
       return JSON.readValue(Files.readString(file), ClusterFile.class).relocated(Checkout.root());
     } catch (NoSuchFileException missing) {
       throw new IOException("no cluster in " + directory + ": there is no " + NAME, missing);
+    } catch (AccessDeniedException denied) {
+      throw new IOException(Reason.of(denied), denied);
     } catch (JacksonException damaged) {
       throw new IOException(
           file

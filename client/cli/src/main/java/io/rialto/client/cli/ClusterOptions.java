@@ -43,7 +43,9 @@ final class ClusterOptions {
     }
     try {
       return Connector.of(spec).connect(place.options(user).withDeadline(deadline()));
-    } catch (IOException | IllegalArgumentException fault) {
+    } catch (IOException fault) {
+      throw new NoClusterException(Reason.of(fault), fault);
+    } catch (IllegalArgumentException fault) {
       throw new NoClusterException(fault.getMessage(), fault);
     }
   }

@@ -36,11 +36,13 @@ public final class MachineVerbs {
     }
     try {
       Optional<String> directory = value("--cluster", words);
-      ClusterFile cluster =
-          directory.isPresent()
-              ? ClusterFile.load(Path.of(directory.get()))
-              : CurrentCluster.file(Checkout.root());
-      return Optional.ofNullable(cluster.machine());
+      // The subcommands of a copy must exist, to say that it has not been started.
+      ClusterDirectory cluster =
+          ClusterDirectory.read(
+              directory.isPresent()
+                  ? Path.of(directory.get())
+                  : CurrentCluster.directory(Checkout.root()));
+      return Optional.ofNullable(cluster.withPaths(cluster::here).machine());
     } catch (IOException none) {
       return Optional.empty();
     }

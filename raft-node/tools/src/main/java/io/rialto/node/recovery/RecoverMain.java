@@ -60,6 +60,11 @@ public final class RecoverMain implements Callable<Integer> {
   @Option(names = "--machine", paramLabel = "JAR", description = "A custom state machine.")
   private String machine;
 
+  @Option(
+      names = "--copy",
+      description = "The directories are copies, so a majority may be intact.")
+  private boolean isCopy;
+
   public static void main(String[] arguments) {
     Worker.run(new RecoverMain(), arguments);
   }
@@ -108,7 +113,7 @@ public final class RecoverMain implements Callable<Integer> {
     DiskChoice choice = new DiskChoice(read(work), sources().size() == 1);
     NodeDisk best = choice.best();
     List<String> members = choice.members(best);
-    if (options.at == null) {
+    if (options.at == null && !isCopy) {
       choice.requireLoss(members);
     }
     ReplicaMachine code = ReplicaMachine.of(best.history(), work, machine);

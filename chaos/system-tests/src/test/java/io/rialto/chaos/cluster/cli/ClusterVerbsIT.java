@@ -14,6 +14,7 @@ import io.rialto.admin.cluster.cli.ClusterVerb;
 import io.rialto.chaos.BuiltPrograms;
 import io.rialto.chaos.check.CheckVerb;
 import io.rialto.chaos.demo.DemoVerb;
+import io.rialto.client.cli.ClusterDirectory;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.cli.CurrentCluster;
 import io.rialto.client.sdk.CommandResult;
@@ -258,7 +259,8 @@ class ClusterVerbsIT {
   /** Its ports may be theirs by now. */
   private void aClusterThatIsDownTakesNoOthersNodesForItsOwn(Path data) throws IOException {
     Path down = root.resolve("down");
-    ClusterFile.load(data).withClusterId("another").save(down);
+    ClusterDirectory other = new ClusterDirectory(down, ClusterFile.load(data));
+    other.withPaths(other::here).withClusterId("another").save(down);
     Files.writeString(down.resolve("processes.json"), "{\"bootstrapped\":true}");
 
     Said status = run("cluster", "status", "--cluster", down.toString());

@@ -3,12 +3,15 @@ package io.rialto.admin.cluster.cli;
 import io.rialto.admin.ExitCodes;
 import io.rialto.admin.cluster.NodeStatuses;
 import io.rialto.admin.cluster.ProcessCluster;
+import io.rialto.admin.cluster.Relocation;
 import io.rialto.admin.helper.Companions;
 import io.rialto.client.cli.Checkout;
 import io.rialto.client.cli.CurrentCluster;
+import io.rialto.client.cli.KnownClusters;
 import io.rialto.client.cli.Reason;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,17 +42,32 @@ final class ClusterDownVerb implements Callable<Integer> {
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
 
+  /** A directory that was renamed while it ran still owns its processes. */
+  private void followMove(PrintWriter error) throws IOException {
+    Optional<Relocation> found = Relocation.of(choice.directory(), Optional.empty());
+    if (found.isPresent() && found.get().kind().equals(Optional.of(Relocation.Kind.MOVED))) {
+      Companions.stopStartedIn(found.get().directory().origin(), choice.directory());
+      CurrentCluster.forget(Checkout.root(), found.get().directory().origin());
+      found.get().move(line -> ClusterChoice.say(error, line));
+    }
+  }
+
   @Override
   public Integer call() throws InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter error = spec.commandLine().getErr();
     try {
+      followMove(error);
       ProcessCluster cluster = choice.open(error);
       int running = cluster.running().size();
       Companions.stop(cluster.directory());
       cluster.stop();
       NodeStatuses.requireNone(cluster.file());
       CurrentCluster.forget(Checkout.root(), cluster.directory());
+      if (running > 0) {
+        // An earlier release may have started it.
+        KnownClusters.remember(cluster.directory());
+      }
       if (json) {
         out.println("{\"stopped\":" + running + "}");
       } else {

@@ -3,6 +3,7 @@ package io.rialto.admin.cluster.cli;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.admin.ExitCodes;
+import io.rialto.admin.certificates.Renewal;
 import io.rialto.admin.cluster.ClusterAccess;
 import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.ClusterPlan;
@@ -12,11 +13,14 @@ import io.rialto.admin.cluster.Folders;
 import io.rialto.admin.cluster.HealthPorts;
 import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.Programs;
+import io.rialto.admin.cluster.Relocation;
 import io.rialto.admin.cluster.StoredCluster;
 import io.rialto.admin.helper.Companions;
 import io.rialto.client.cli.Checkout;
+import io.rialto.client.cli.ClusterDirectory;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.cli.CurrentCluster;
+import io.rialto.client.cli.KnownClusters;
 import io.rialto.client.cli.MachineChoice;
 import io.rialto.client.cli.MachineVerbs;
 import io.rialto.client.cli.PasswordOptions;
@@ -30,6 +34,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,7 +63,7 @@ import picocli.CommandLine.Spec;
       "Starts a local cluster in the background. Starts a quote simulator, a quote"
           + " proxy and the nodes, makes them the current cluster, and returns when a leader"
           + " responds.",
-      "A stopped cluster is restarted with its data, even if its cluster.json is" + " missing."
+      "A stopped cluster is restarted with its data, even if its cluster.json is missing. A moved directory keeps its settings, and a copy becomes a separate cluster."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
@@ -139,6 +144,8 @@ final class ClusterUpVerb implements Callable<Integer> {
 
   @Mixin private MachineChoice machine;
 
+  @Mixin private RelocationChoice relocation;
+
   @Option(
       names = "--recover-access",
       paramLabel = "FILE",
@@ -181,12 +188,19 @@ final class ClusterUpVerb implements Callable<Integer> {
       boolean hasSeedOrMachine = seed != null || machine.path().isPresent();
       contest.check(hasSeedOrMachine);
       prices.checkIfComplete(programs, contest.isAsked());
+      Optional<Relocation.Kind> stated = relocation.stated();
       checkBeforeWriting();
       Closeable lock = StartLock.take(Checkout.state(Checkout.root()), place());
       try (lock) {
-        ProcessCluster cluster = lay(programs, line -> ClusterChoice.say(error, line));
+        Consumer<String> progress = line -> ClusterChoice.say(error, line);
+        Optional<Relocation> relocated = Relocation.of(place(), namedData());
+        if (relocated.isPresent()) {
+          relocated.get().adopt(stated, programs, progress);
+        }
+        ProcessCluster cluster = lay(programs, progress);
+        KnownClusters.remember(cluster.directory());
         contest.begin(cluster, hasSeedOrMachine);
-        prices.applyTo(cluster, programs, line -> ClusterChoice.say(error, line));
+        prices.applyTo(cluster, programs, progress);
         prepare(new HealthPorts(cluster.directory()));
         cluster.setNodeOptions(nodeOptions());
         if (emptied != null) {
@@ -195,6 +209,9 @@ final class ClusterUpVerb implements Callable<Integer> {
         console = new ConsoleStart(cluster.directory(), !withoutConsole, error);
         startWithMachine(cluster);
         print(cluster);
+        if (directory == null && data == null) {
+          ContestChoice.nameStopped(progress);
+        }
       }
       return ExitCodes.DONE;
     } catch (IllegalArgumentException e) {
@@ -230,7 +247,7 @@ final class ClusterUpVerb implements Callable<Integer> {
 
   private ProcessCluster lay(Programs programs, Consumer<String> progress) throws IOException {
     Path place = place();
-    Path kept = data == null ? place : data.toAbsolutePath().normalize();
+    Path kept = namedData().orElse(place);
     Optional<StoredCluster> orphaned = StoredCluster.orphaned(kept, place);
     if (orphaned.isPresent()) {
       return layAround(orphaned.get(), place, programs, progress);
@@ -239,9 +256,12 @@ final class ClusterUpVerb implements Callable<Integer> {
       return ProcessCluster.create(plan(place, NODES, contest.isAsked()), programs, progress);
     }
     ProcessCluster cluster = ProcessCluster.open(place, programs, progress);
-    refuseIfUp(cluster);
+    Leftovers.refuseIfUp(cluster);
     refuseIfOther(cluster.file());
-
+    if (cluster.file().tls() != null) {
+      Renewal.renewIfDue(Path.of(cluster.file().tls()), Instant.now(), progress);
+    }
+    Leftovers.stop(cluster, progress);
     cluster.setQuotes(
         Optional.ofNullable(delayScale), Optional.ofNullable(seed), Optional.ofNullable(policy));
     progress.accept("starting the cluster in " + place + " again, on its data");
@@ -252,7 +272,12 @@ final class ClusterUpVerb implements Callable<Integer> {
       StoredCluster stored, Path place, Programs programs, Consumer<String> progress)
       throws IOException {
     refuseIfOther(stored.nodes().size());
-    ClusterPlan plan = plan(place, stored.nodes().size(), false).withMachine(stored.machine(place));
+    if (relocation.stated().equals(Optional.of(Relocation.Kind.COPIED))) {
+      throw new ClusterException(
+          "--copied needs the original's cluster.json: copy it into " + place);
+    }
+    ClusterPlan plan =
+        plan(place, stored.nodes().size(), stored.hadTls(place)).withMachine(stored.machine(place));
     ProcessCluster cluster = ProcessCluster.create(plan, stored, programs, progress);
     progress.accept(
         "starting the cluster "
@@ -272,6 +297,10 @@ final class ClusterUpVerb implements Callable<Integer> {
     }
   }
 
+  private Optional<Path> namedData() {
+    return Optional.ofNullable(data).map(named -> named.toAbsolutePath().normalize());
+  }
+
   private Path place() {
     if (directory != null) {
       return directory.toAbsolutePath().normalize();
@@ -282,7 +311,7 @@ final class ClusterUpVerb implements Callable<Integer> {
             .resolve("cluster" + machine.jar().map(jar -> "-" + jar.contract().name()).orElse(""));
   }
 
-  private ClusterPlan plan(Path place, int usualNodes, boolean isNewContest) {
+  private ClusterPlan plan(Path place, int usualNodes, boolean needsTls) {
     double usualDelayScale = contest.isAsked() ? 0 : 1;
     return new ClusterPlan(
             place,
@@ -292,23 +321,7 @@ final class ClusterUpVerb implements Callable<Integer> {
             seed == null ? SEED : seed,
             false)
         .withQuotePolicy(policy == null ? SpeedPolicy.THRIFTY : policy)
-        .withTls(secure || isNewContest);
-  }
-
-  private static void refuseIfUp(ProcessCluster cluster) throws ClusterException {
-    List<String> running = cluster.running();
-    if (!running.isEmpty()) {
-      throw new ClusterException(
-          "a cluster is up already in "
-              + cluster.directory()
-              + " (running: "
-              + String.join(", ", running)
-              + "): ./rialto cluster status --cluster "
-              + cluster.directory()
-              + ", or ./rialto cluster down --cluster "
-              + cluster.directory()
-              + " first");
-    }
+        .withTls(secure || needsTls);
   }
 
   private void refuseIfOther(ClusterFile existing) throws ClusterException {
@@ -319,7 +332,8 @@ final class ClusterUpVerb implements Callable<Integer> {
           "that cluster does not use TLS: --secure needs a new cluster, so give another --cluster");
     }
     if (data != null
-        && !data.toAbsolutePath().normalize().equals(Path.of(existing.dataDirectory()))) {
+        && !ClusterDirectory.isSame(
+            data.toAbsolutePath().normalize(), Path.of(existing.dataDirectory()))) {
       throw new ClusterException("the cluster there has its data in " + existing.dataDirectory());
     }
   }

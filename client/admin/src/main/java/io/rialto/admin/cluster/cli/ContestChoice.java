@@ -5,8 +5,10 @@ import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.Contest;
 import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.StoredCluster;
+import io.rialto.client.cli.ClusterDirectory;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.cli.ConsoleUrl;
+import io.rialto.client.cli.KnownClusters;
 import io.rialto.proto.access.Invitation;
 import io.rialto.proto.access.InvitationReply;
 import java.io.IOException;
@@ -70,6 +72,21 @@ final class ContestChoice {
         && (StoredCluster.hasData(cluster) || cluster.tls() == null)) {
       throw new ClusterException(
           "that cluster is not a contest: --contest needs a new one, so give another --cluster");
+    }
+  }
+
+  /** Whoever names no directory may have meant to continue a contest. */
+  static void nameStopped(Consumer<String> progress) throws IOException {
+    for (ClusterDirectory known : KnownClusters.all()) {
+      if (known.stored().quoteProxy() != null
+          && new Contest(known.stored()).exists()
+          && ProcessCluster.isDown(known)) {
+        progress.accept(
+            "this cluster is not the contest in "
+                + known.path()
+                + ": to continue that one, run ./rialto cluster down, then ./rialto cluster up --cluster "
+                + known.path());
+      }
     }
   }
 

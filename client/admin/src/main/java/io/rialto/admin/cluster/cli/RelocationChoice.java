@@ -1,0 +1,29 @@
+package io.rialto.admin.cluster.cli;
+
+import io.rialto.admin.cluster.Relocation.Kind;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The options of {@code cluster up} for a directory that may have been moved or copied. */
+final class RelocationChoice {
+
+  @Option(
+      names = "--moved",
+      description =
+          "The directory was moved here, as from another file system, and the original is gone:"
+              + " keep the cluster's id and ports.")
+  private boolean isMoved;
+
+  @Option(
+      names = "--copied",
+      description =
+          "The directory is a copy, though its original is not found: start a separate cluster.")
+  private boolean isCopied;
+
+  Optional<Kind> stated() {
+    if (isMoved && isCopied) {
+      throw new IllegalArgumentException("give either --moved or --copied");
+    }
+    return isMoved || isCopied ? Optional.of(isMoved ? Kind.MOVED : Kind.COPIED) : Optional.empty();
+  }
+}

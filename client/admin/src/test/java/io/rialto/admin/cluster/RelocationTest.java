@@ -1,0 +1,196 @@
+package io.rialto.admin.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rialto.admin.cluster.Relocation.Kind;
+import io.rialto.client.cli.ClusterFile;
+import io.rialto.client.cli.KnownClusters;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RelocationTest {
+  @TempDir private Path work;
+  private Path a;
+  private Path b;
+
+  @BeforeEach
+  void useOwnState() throws IOException {
+    work = work.toRealPath();
+    a = work.resolve("a");
+    b = work.resolve("b");
+    System.setProperty("rialto.state", work.resolve("state").toString());
+  }
+
+  @AfterEach
+  void forgetState() {
+    System.clearProperty("rialto.state");
+  }
+
+  @Test
+  void noSubcommandGetsTheOriginalsAddressesFromACopyOrItsCopy() throws IOException {
+    ClusterFile original = create(a);
+    Path c = copy(copy(a, b), work.resolve("c"));
+
+    for (Path copy : List.of(b, c)) {
+      assertThatThrownBy(() -> ClusterFile.load(copy))
+          .hasMessageContainingAll("is a copy of " + a, "cluster up --cluster " + copy);
+      assertThatThrownBy(() -> adopt(copy, null, Kind.MOVED))
+          .hasMessageContaining("without --moved");
+    }
+    assertThat(ClusterFile.load(a)).isEqualTo(original);
+  }
+
+  @Test
+  void aSecondNameIsNoCopy() throws IOException {
+    create(a);
+    Files.createSymbolicLink(b, a);
+
+    assertThat(Relocation.of(b, Optional.of(b))).isEmpty();
+    assertThat(ProcessCluster.open(b, null, line -> {}).directory()).isEqualTo(a);
+  }
+
+  @Test
+  void aMoveChangesOnlyPaths() throws Exception {
+    ClusterFile file = create(a).withMachine(a.resolve("shop.jar").toString());
+    file.save(a);
+    String key = Files.createFile(a.resolve("key")).toString();
+    new PriceSettings(Map.of("--prices", List.of("finnhub"), "--prices-key-file", List.of(key)))
+        .save(file);
+    String text = Files.readString(a.resolve(ClusterFile.NAME));
+    Files.move(a, b);
+
+    adopt(b, null, null);
+
+    assertThat(b.resolve(ClusterFile.NAME)).hasContent(text.replace(a.toString(), b.toString()));
+    assertThat(PriceSettings.of(ClusterFile.load(b)).words())
+        .containsExactlyInAnyOrder("--prices=finnhub", "--prices-key-file=" + b.resolve("key"));
+  }
+
+  @Test
+  void aCopyWhoseOriginalIsGoneIsNotTakenForAMove() throws Exception {
+    ClusterFile original = create(a);
+    startedAt(System.currentTimeMillis() - 60_000);
+    copy(a, b);
+    Files.move(a, work.resolve("c"));
+
+    assertThatThrownBy(() -> adopt(b, null, null)).hasMessageContainingAll("--moved", "--copied");
+
+    adopt(b, null, Kind.MOVED);
+    assertThat(ClusterFile.load(b).endpoints()).isEqualTo(original.endpoints());
+    assertThat(kind(work.resolve("c"))).contains(Kind.COPIED);
+  }
+
+  @Test
+  void aMirrorWithOldFilesIsNotTakenForAMove() throws IOException {
+    create(a);
+    Files.move(a, b);
+    Files.setLastModifiedTime(b.resolve(ProcessLedger.NAME), FileTime.fromMillis(0));
+
+    assertThat(kind(b)).isEmpty();
+  }
+
+  @Test
+  void aCopyThatIsPutBackIsTheClusterUnlessTheOriginalWentOnElsewhere() throws Exception {
+    ClusterFile original = create(a);
+    Path saved = copy(a, work.resolve("saved"));
+    Files.move(a, b);
+    Files.move(saved, a);
+    assertThat(ClusterFile.load(a)).isEqualTo(original);
+    assertThat(kind(b)).contains(Kind.COPIED);
+
+    Files.move(a, saved);
+    adopt(b, null, null);
+    Files.move(saved, a);
+    assertThatThrownBy(() -> ClusterFile.load(a)).hasMessageContaining("is a copy of " + b);
+  }
+
+  @Test
+  void separateDataFollowsAMoveAndIsNeverShared() throws Exception {
+    Path data = work.resolve("data");
+    ClusterFile original = create(data);
+    copy(a, b);
+    assertThatThrownBy(() -> adopt(b, null, null)).hasMessageContaining("is the original's");
+
+    Path moved = Files.move(data, work.resolve("moved"));
+    adopt(a, moved, null);
+    assertThat(ClusterFile.load(a).tls()).isEqualTo(original.tls());
+    assertThat(ClusterFile.load(a).node("n1").data()).isEqualTo(moved.resolve("n1").toString());
+    assertThatThrownBy(() -> adopt(b, moved, null)).hasMessageContaining("is the original's");
+    assertThat(kind(copy(moved, work.resolve("data-only")))).contains(Kind.COPIED);
+  }
+
+  @Test
+  void aCopyWithLinksIntoTheOriginalIsRefused() throws IOException {
+    create(a);
+    for (String name : List.of("n1", "tls", "quote-proxy/quote-keys.txt")) {
+      Path link = copy(a, b).resolve(name);
+      Folders.delete(link);
+      if (Files.isDirectory(a.resolve(name))) {
+        Files.createSymbolicLink(link, a.resolve(name));
+      } else {
+        Files.createLink(link, a.resolve(name));
+      }
+      assertThatThrownBy(() -> adopt(b, null, null)).hasMessageStartingWith(link + " is a link");
+      Folders.delete(b);
+    }
+  }
+
+  @Test
+  void noOtherConsoleTakesThePortBehindAReverseProxy() throws IOException {
+    create(a);
+    KnownClusters.remember(a);
+    int next = Ports.forConsole() + 1;
+    Files.writeString(a.resolve("public-url"), "https://contest.test/\n");
+    Files.writeString(a.resolve(Ports.CONSOLE_FILE), next + "\n");
+
+    assertThat(Ports.forConsole()).isNotEqualTo(next);
+  }
+
+  private ClusterFile create(Path data) throws IOException {
+    ClusterPlan plan = new ClusterPlan(a, data, 1, 1, 1, false).withTls(true);
+    ClusterFile file = ProcessCluster.create(plan, null, line -> {}).file();
+    Files.writeString(
+        Files.createDirectory(data.resolve("n1")).resolve("identity.properties"),
+        "node=n1\ncluster=" + file.clusterId());
+    Files.createDirectory(data.resolve("quote-proxy"));
+    Files.createFile(Programs.quoteKeys(file));
+    startedAt(System.currentTimeMillis());
+    return file;
+  }
+
+  private void startedAt(long millis) throws IOException {
+    ProcessLedger.load(a, ClusterFile.load(a))
+        .with("n1", new ProcessMark(Integer.MAX_VALUE, millis))
+        .save(a);
+  }
+
+  private static Optional<Kind> kind(Path place) throws IOException {
+    return Relocation.of(place, Optional.empty()).orElseThrow().kind();
+  }
+
+  private static void adopt(Path place, Path data, Kind stated) throws Exception {
+    Relocation.of(place, Optional.ofNullable(data))
+        .orElseThrow()
+        .adopt(Optional.ofNullable(stated), null, line -> {});
+  }
+
+  private static Path copy(Path from, Path to) throws IOException {
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(from.relativize(file)));
+      }
+    }
+    return to;
+  }
+}
