@@ -23,6 +23,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -48,6 +51,20 @@ public final class HttpSource implements Upstream {
   private final HttpClient client;
   private final ReplyReader reader;
   private final RequestBudget budget;
+
+  /**
+   * Has at most one write queued, and a thread only while it writes. It drops writes once closed.
+   */
+  private final ExecutorService budgetWriter =
+      new ThreadPoolExecutor(
+          0,
+          1,
+          1,
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(),
+          task -> new Thread(task, "quote-budget"),
+          new ThreadPoolExecutor.DiscardPolicy());
+
   private final FutureTimes futureTimes;
 
   private boolean isKeyRejected;
@@ -77,7 +94,8 @@ public final class HttpSource implements Upstream {
             options.api().provider().word(),
             options.perMinute(),
             options.perDay(),
-            clock);
+            clock,
+            budgetWriter);
   }
 
   @Override
@@ -228,5 +246,8 @@ public final class HttpSource implements Upstream {
 
   /** The client of JDK 17 cannot be closed; its threads are daemons. */
   @Override
-  public void close() {}
+  public void close() {
+    budgetWriter.shutdown();
+    budget.flush();
+  }
 }

@@ -2,6 +2,7 @@ package io.rialto.quoteproxy.http;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rialto.files.DurableFiles;
 import io.rialto.proto.quotes.HttpSourceStatus;
 import io.rialto.proto.shape.PriceProblems;
 import io.rialto.quoteproxy.Limits;
@@ -10,17 +11,20 @@ import io.rialto.quoteproxy.legacy.SourceException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * How many requests a provider may still get: in a sliding minute, which fits any window that the
- * provider counts in, and in the UTC day. Each request is written to a file before it is sent.
+ * provider counts in, and in the UTC day. Another thread writes each change to a file at once. No
+ * request waits for that fsync, so a crash can forget the latest ones.
  *
  * <p>Background requests (trigger refreshes, hedges, refresh-ahead) leave a quarter of each budget
  * to commands. They are also spread over the day, because otherwise one armed symbol would use the
@@ -60,6 +64,7 @@ public final class RequestBudget {
   private final int perMinute;
   private final int perDay;
   private final Clock clock;
+  private final Executor writer;
 
   private final MinuteWindow minute = new MinuteWindow();
   private final MinuteWindow scheduledMinute = new MinuteWindow();
@@ -75,17 +80,24 @@ public final class RequestBudget {
   private long backgroundToday;
   private long valuationsToday;
   private long pausedUntilMillis;
+  private boolean hasChanged = true;
+
+  /** Guards the file and {@link #isUnsaved}. It is taken before this object's lock, never after. */
+  private final Object fileLock = new Object();
+
   private boolean isUnsaved;
 
   /** Continues from the directory's file, if that is of the same source. A limit of 0 is none. */
-  RequestBudget(Path directory, String source, int perMinute, int perDay, Clock clock) {
+  RequestBudget(
+      Path directory, String source, int perMinute, int perDay, Clock clock, Executor writer) {
     this.file = directory.resolve(FILE);
     this.source = source;
     this.perMinute = perMinute;
     this.perDay = perDay;
     this.clock = clock;
+    this.writer = writer;
     load();
-    save();
+    flush();
   }
 
   /** Counts one request; throws, and counts nothing, if it may not be sent now. */
@@ -306,22 +318,43 @@ public final class RequestBudget {
     }
   }
 
-  /** A full disk does not stop prices: the counts stay in memory, and the provider has its own. */
+  /** Changes that come during a write share the next one. */
   private void save() {
+    if (!hasChanged) {
+      hasChanged = true;
+      writer.execute(this::flush);
+    }
+  }
+
+  /** Returns when all changes so far are durable, or their write has failed. */
+  void flush() {
+    synchronized (fileLock) {
+      takeChanges().ifPresent(this::write);
+    }
+  }
+
+  private synchronized Optional<Stored> takeChanges() {
+    if (!hasChanged) {
+      return Optional.empty();
+    }
+    hasChanged = false;
+    return Optional.of(
+        new Stored(
+            source,
+            day,
+            today,
+            backgroundToday,
+            valuationsToday,
+            pausedUntilMillis,
+            new TreeMap<>(minute.bySecond())));
+  }
+
+  /** A full disk does not stop prices: the counts stay in memory, and the provider has its own. */
+  private void write(Stored stored) {
     Path fresh = file.resolveSibling(FILE + ".tmp");
     try {
-      Files.write(
-          fresh,
-          JSON.writeValueAsBytes(
-              new Stored(
-                  source,
-                  day,
-                  today,
-                  backgroundToday,
-                  valuationsToday,
-                  pausedUntilMillis,
-                  minute.bySecond())));
-      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+      Files.write(fresh, JSON.writeValueAsBytes(stored));
+      DurableFiles.move(fresh, file);
       isUnsaved = false;
     } catch (IOException e) {
       if (!isUnsaved) {

@@ -22,9 +22,16 @@ class RequestBudgetTest {
 
   @TempDir Path directory;
   private final ManualTime time = new ManualTime(MIDNIGHT);
+  private final List<Runnable> writes = new ArrayList<>();
 
   private RequestBudget budget(int perMinute, int perDay) {
-    return new RequestBudget(directory, "source", perMinute, perDay, time);
+    write();
+    return new RequestBudget(directory, "source", perMinute, perDay, time, writes::add);
+  }
+
+  private void write() {
+    writes.forEach(Runnable::run);
+    writes.clear();
   }
 
   private static long waitMillis(RequestBudget budget, boolean isBackground) {
@@ -50,6 +57,23 @@ class RequestBudgetTest {
     } catch (SourceException refused) {
       return refused.lastsMillis();
     }
+  }
+
+  @Test
+  void requestsDoNotWaitForTheDiskAndShareAWrite() {
+    RequestBudget budget = budget(60, 1_000);
+    Path file = directory.resolve(RequestBudget.FILE);
+    assertThat(waitMillis(budget, false)).isZero();
+    assertThat(waitMillis(budget, false)).isZero();
+    assertThat(file).content().contains("\"today\":0,");
+    assertThat(writes).hasSize(1);
+
+    write();
+    assertThat(file).content().contains("\"today\":2,");
+
+    assertThat(waitMillis(budget, false)).isZero();
+    write();
+    assertThat(file).content().contains("\"today\":3,");
   }
 
   @Test
@@ -141,6 +165,7 @@ class RequestBudgetTest {
   void valuationsTakeNothingFromTriggers() {
     time.pass(23 * HOUR);
     RequestBudget budget = budget(8, 80);
+    write();
     assertThat(directory.resolve(RequestBudget.FILE)).content().doesNotContain("valuations");
     assertThat(useUp(budget, BudgetClaim.VALUATION, 6)).isOne();
     assertThat(useUp(budget, BudgetClaim.BACKGROUND, 6)).isEqualTo(6);

@@ -15,7 +15,13 @@ public final class NextPriceBudget {
 
   public NextPriceBudget(Path directory, int perMinute, int perDay, InstantSource time) {
     budget =
-        new RequestBudget(directory, "source", perMinute, perDay, time.withZone(ZoneOffset.UTC));
+        new RequestBudget(
+            directory,
+            "source",
+            perMinute,
+            perDay,
+            time.withZone(ZoneOffset.UTC),
+            neverWritten -> {});
   }
 
   /** Whether the request may be sent. */
