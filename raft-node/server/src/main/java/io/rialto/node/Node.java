@@ -124,7 +124,7 @@ public final class Node implements AutoCloseable {
             reason -> failStop.halt(ExitCode.DISK_FULL, reason, null));
     resources.register(diskGuard::close);
     ingress.sequencer().gate(diskGuard::refusal);
-    scrubber = new Scrubber(raft, directory.path(), config.repair(), repair, diskGuard::refusal);
+    scrubber = new Scrubber(raft, directory.path(), config.repair(), repair, diskGuard::lowSpace);
     resources.register(scrubber::closeAndWait);
     health = new HealthReporter(raft, ingress, directory, this::currentHealth);
     resources.register(health.serve(options, scrubber));

@@ -33,9 +33,17 @@ public final class DiskGuard implements AutoCloseable {
     Space space() throws IOException;
 
     static Disk of(Path directory) {
-      return () -> {
-        FileStore store = Files.getFileStore(directory);
-        return new Space(store.getUsableSpace(), store.getTotalSpace());
+      return new Disk() {
+        // Finding the store takes a file descriptor; asking it takes none.
+        private FileStore store;
+
+        @Override
+        public synchronized Space space() throws IOException {
+          if (store == null) {
+            store = Files.getFileStore(directory);
+          }
+          return new Space(store.getUsableSpace(), store.getTotalSpace());
+        }
       };
     }
   }
@@ -78,7 +86,8 @@ public final class DiskGuard implements AutoCloseable {
           });
   private Level level = Level.ENOUGH;
   private int looksToRest;
-  private volatile String refusal;
+  private volatile String lowSpace;
+  private volatile String readFailure;
 
   /**
    * @param giveWay gives leadership away, and says whether this node had it; called while less than
@@ -115,16 +124,27 @@ public final class DiskGuard implements AutoCloseable {
 
   /** Why no new commands are taken, or null if they are. Any thread. */
   public String refusal() {
-    return refusal;
+    String failure = readFailure;
+    return failure == null ? lowSpace : failure;
+  }
+
+  /** How low the disk was when it was last read, or null if it had room. Any thread. */
+  public String lowSpace() {
+    return lowSpace;
   }
 
   synchronized void look() {
     try {
       judge(disk.space());
+      if (readFailure != null) {
+        LOG.info("the disk's free space can be read again");
+        readFailure = null;
+      }
     } catch (IOException e) {
-      LOG.warn("the disk's free space cannot be read", e);
-      level = Level.LOW;
-      refusal = "the disk's free space cannot be read";
+      if (readFailure == null) {
+        LOG.warn("the disk's free space cannot be read", e);
+      }
+      readFailure = "the disk's free space cannot be read: " + e;
     }
   }
 
@@ -150,7 +170,7 @@ public final class DiskGuard implements AutoCloseable {
       looksToRest = Limits.DISK_LOOKS_PER_STEP_DOWN - 1;
     }
     level = now;
-    refusal = now == Level.ENOUGH ? null : shortage(space, "commands need", needed);
+    lowSpace = now == Level.ENOUGH ? null : shortage(space, "commands need", needed);
   }
 
   private static String shortage(Space space, String whatNeeds, long bytes) {

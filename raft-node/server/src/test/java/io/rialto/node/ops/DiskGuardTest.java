@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 class DiskGuardTest {
   private long free = 1_000;
   private boolean leading = true;
+  private boolean isUnreadable;
   private int stepDowns;
   private final List<String> halts = new ArrayList<>();
   private final Thresholds thresholds = new Thresholds(10, 5_000);
@@ -82,6 +83,17 @@ class DiskGuardTest {
   }
 
   @Test
+  void anIoErrorIsNamedAndIsNotLowSpace() {
+    isUnreadable = true;
+    assertThat(refusalWith(100)).contains("Input/output error").doesNotContain("full");
+    assertThat(guard.lowSpace()).isNull();
+
+    isUnreadable = false;
+    assertThat(refusalWith(100)).as("needs no margin, as low space would").isNull();
+    assertThat(refusalWith(99)).isNotNull().isEqualTo(guard.lowSpace());
+  }
+
+  @Test
   void aNodeHaltsWhileItsVoteCanStillBeWrittenDown() {
     refusalWith(12);
     assertThat(halts).isEmpty();
@@ -116,7 +128,10 @@ class DiskGuardTest {
     return leading;
   }
 
-  private Space space() {
+  private Space space() throws IOException {
+    if (isUnreadable) {
+      throw new IOException("Input/output error");
+    }
     return new Space(free, 1_000);
   }
 
