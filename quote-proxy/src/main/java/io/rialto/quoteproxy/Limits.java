@@ -33,6 +33,9 @@ public final class Limits {
   /** How long a proxy that was told to stop goes on with the calls it has. */
   public static final long DRAIN_MILLIS_MAX = 5_000;
 
+  /** Connections to the proxy's port, if open files and heap allow. Only nodes need one. */
+  public static final int CLIENT_CONNECTIONS_MAX = 1_024;
+
   /** Hits on the legacy source side by side, if not set otherwise. */
   public static final int CONNECTIONS_DEFAULT = 256;
 

@@ -47,7 +47,7 @@ public final class PagePort implements AutoCloseable {
   /** How long a caller may take to send its request and to read the answer. */
   public static final int CALL_MILLIS_MAX = 5_000;
 
-  /** Callers at once; for one more the oldest is cut off. */
+  /** Callers at once, if the open-file limit allows; for one more the oldest is cut off. */
   public static final int CONNECTIONS_MAX = 256;
 
   private static final Logger LOG = LoggerFactory.getLogger(PagePort.class);
@@ -57,6 +57,8 @@ public final class PagePort implements AutoCloseable {
       new MultiThreadIoEventLoopGroup(
           1, new DefaultThreadFactory("rialto-health", true), NioIoHandler.newFactory());
   private final Channel server;
+  private final ConnectionLimit limit =
+      new ConnectionLimit("health", ProcessResources.current().sideConnections(CONNECTIONS_MAX));
 
   /** In the order of their arrival; the thread's own. */
   private final Set<Channel> connections = new LinkedHashSet<>();
@@ -94,13 +96,16 @@ public final class PagePort implements AutoCloseable {
   public static PagePort of(
       InetSocketAddress listen, Supplier<List<String>> notReady, Metrics metrics)
       throws IOException {
-    return new PagePort(
-        listen,
-        Map.of(
-            "/live", () -> CompletableFuture.completedFuture(Page.verdict("live", List.of())),
-            "/ready",
-                () -> CompletableFuture.completedFuture(Page.verdict("ready", notReady.get())),
-            "/metrics", metrics::page));
+    PagePort port =
+        new PagePort(
+            listen,
+            Map.of(
+                "/live", () -> CompletableFuture.completedFuture(Page.verdict("live", List.of())),
+                "/ready",
+                    () -> CompletableFuture.completedFuture(Page.verdict("ready", notReady.get())),
+                "/metrics", metrics::page));
+    metrics.with(port.connectionLimit());
+    return port;
   }
 
   /** Sets up a caller's connection. */
@@ -119,9 +124,14 @@ public final class PagePort implements AutoCloseable {
               closed -> {
                 end.cancel(false);
                 connections.remove(connection);
+                limit.closed(connection);
               });
-      if (connections.size() > CONNECTIONS_MAX) {
+      // Each counts as a host of its own: a port that makes room needs no reserve.
+      if (!limit.admit(connection, connection)) {
         connections.iterator().next().close();
+        if (!limit.admit(connection, connection)) {
+          connection.close();
+        }
       }
     }
   }
@@ -181,6 +191,10 @@ public final class PagePort implements AutoCloseable {
         .set(HttpHeaderNames.CONTENT_LENGTH, body.readableBytes())
         .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
     return response;
+  }
+
+  public ConnectionLimit connectionLimit() {
+    return limit;
   }
 
   /** The port that was bound. */

@@ -9,8 +9,11 @@ import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.rialto.metrics.CertificateMetrics;
+import io.rialto.metrics.ConnectionLimit;
+import io.rialto.metrics.GrpcConnections;
 import io.rialto.metrics.Metrics;
 import io.rialto.metrics.PagePort;
+import io.rialto.metrics.ProcessResources;
 import io.rialto.proto.quotes.QuotesGrpc;
 import io.rialto.quoteproxy.Endpoint;
 import io.rialto.quoteproxy.Limits;
@@ -50,6 +53,11 @@ public final class QuoteProxy implements AutoCloseable {
   private final SourceFront source;
   private final CallCounts calls = new CallCounts();
   private final HealthStatusManager health = new HealthStatusManager();
+  private final ConnectionLimit connections =
+      new ConnectionLimit(
+          "client",
+          ProcessResources.current()
+              .clientConnections(Limits.CLIENT_CONNECTIONS_MAX, GrpcConnections.HEAP_BYTES_EACH));
   private final Server server;
 
   /** Starts a proxy by this machine's clock. */
@@ -130,7 +138,9 @@ public final class QuoteProxy implements AutoCloseable {
             .map(NodeCertificates::forNodes)
             .orElseGet(InsecureServerCredentials::create);
     this.server =
-        NettyServerBuilder.forAddress(options.listen().resolveToListen(), credentials)
+        GrpcConnections.limit(
+                NettyServerBuilder.forAddress(options.listen().resolveToListen(), credentials),
+                connections)
             .executor(callThreads)
             .maxInboundMessageSize(Limits.GRPC_REQUEST_BYTES_MAX)
             .maxConcurrentCallsPerConnection(Limits.CALLS_PER_CONNECTION_MAX)
@@ -182,7 +192,7 @@ public final class QuoteProxy implements AutoCloseable {
    * @throws IOException if the address cannot be bound
    */
   public int serveHealth(Endpoint listen) throws IOException {
-    Metrics metrics = new Metrics().with(new ProxyMetrics(source, calls));
+    Metrics metrics = new Metrics().with(new ProxyMetrics(source, calls)).with(connections);
     options
         .certificates()
         .ifPresent(own -> metrics.with(new CertificateMetrics(own::end, own::isReloadFailed)));

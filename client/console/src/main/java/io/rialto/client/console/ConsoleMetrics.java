@@ -22,6 +22,7 @@ final class ConsoleMetrics implements MeterBinder {
 
   @Override
   public void bindTo(MeterRegistry registry) {
+    server.connections().bindTo(registry);
     Gauge.builder("rialto.console.viewers", server, ConsoleServer::viewers)
         .description("Pages that are open now.")
         .register(registry);

@@ -42,6 +42,8 @@ import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.ReadPreference;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.machine.plugin.Contract;
+import io.rialto.metrics.ConnectionLimit;
+import io.rialto.metrics.ProcessResources;
 import io.rialto.proto.access.Role;
 import io.rialto.tls.ConsoleCertificate;
 import io.rialto.tls.TlsFolder;
@@ -80,6 +82,12 @@ public final class ConsoleServer implements AutoCloseable {
   private final ConsoleOptions options;
   private final Server server;
   private final ServerConnector connector;
+  private final ConnectionLimit connections =
+      new ConnectionLimit(
+          "client",
+          ProcessResources.current()
+              .clientConnections(
+                  ConsoleLimits.CLIENT_CONNECTIONS_MAX, ConsoleLimits.CONNECTION_HEAP_BYTES));
   private final RialtoClient nodes;
   private final NodePoller poller;
   private final Visitors visitors;
@@ -156,6 +164,9 @@ public final class ConsoleServer implements AutoCloseable {
     threads.setDaemon(true);
     server = new Server(threads);
     connector = new ServerConnector(server, 1, 1, protocols());
+    connector.getSelectorManager().addEventListener(new ConnectionGate(connections));
+    // With the default of 50, a burst's other callers would wait for their SYN to be sent again.
+    connector.setAcceptQueueSize(ConsoleLimits.CLIENT_CONNECTIONS_MAX);
     connector.setHost(options.listen().getHostString());
     connector.setPort(options.listen().getPort());
     connector.setIdleTimeout(TimeUnit.SECONDS.toMillis(options.http().idleSeconds()));
@@ -354,6 +365,10 @@ public final class ConsoleServer implements AutoCloseable {
   /** Empty without TLS. */
   public Optional<ConsoleCertificate> certificate() {
     return certificate;
+  }
+
+  ConnectionLimit connections() {
+    return connections;
   }
 
   Api api() {

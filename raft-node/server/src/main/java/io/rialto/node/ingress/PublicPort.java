@@ -6,6 +6,9 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
+import io.rialto.metrics.ConnectionLimit;
+import io.rialto.metrics.GrpcConnections;
+import io.rialto.metrics.ProcessResources;
 import io.rialto.node.ingress.auth.AccessControl;
 import io.rialto.node.ingress.batch.BatchService;
 import io.rialto.node.ingress.forwarding.Forwarding;
@@ -36,6 +39,11 @@ public final class PublicPort {
       threads("rialto-cluster", Limits.CLUSTER_CALL_THREADS);
   private final HealthStatusManager health = new HealthStatusManager();
   private final Refusals refusals = new Refusals();
+  private final ConnectionLimit connections =
+      new ConnectionLimit(
+          "client",
+          ProcessResources.current()
+              .clientConnections(Limits.CLIENT_CONNECTIONS_MAX, Limits.CONNECTION_HEAP_BYTES));
   private Server server;
 
   PublicPort(IngressOptions options) {
@@ -49,6 +57,10 @@ public final class PublicPort {
   /** What the policy has refused, since the start. Any thread. */
   public Refusals refusals() {
     return refusals;
+  }
+
+  public ConnectionLimit connections() {
+    return connections;
   }
 
   /** What health checks are told; the whole node is the service named "". */
@@ -72,9 +84,7 @@ public final class PublicPort {
             new Rights(machine),
             refusals);
     NettyServerBuilder builder =
-        options
-            .transport()
-            .serving(options.listen())
+        GrpcConnections.limit(options.transport().serving(options.listen()), connections)
             .executor(callThreads)
             .callExecutor(new TradingCalls(clusterThreads))
             .maxInboundMessageSize(Limits.MESSAGE_BYTES_RECEIVED_MAX)

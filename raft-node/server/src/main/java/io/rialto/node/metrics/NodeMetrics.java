@@ -43,6 +43,8 @@ public final class NodeMetrics {
             .with(new StoreMetrics(node))
             .with(new DiskSizes(directory))
             .with(new DiskSpace(directory))
+            .with(ingress.port().connections())
+            .with(node.connections())
             .with(new QuoteMetrics(ingress))
             .with(new SessionMetrics(node, ingress.access().logIns(), ingress.port().refusals()));
     transport

@@ -37,6 +37,7 @@ public final class HealthServer implements AutoCloseable {
                 () -> CompletableFuture.completedFuture(ready(health.get())),
                 "/metrics",
                 metrics::page));
+    metrics.with(port.connectionLimit());
   }
 
   private static Page live(Health now) {

@@ -1,5 +1,6 @@
 package io.rialto.node.ops;
 
+import io.rialto.metrics.GrpcConnections;
 import io.rialto.metrics.PagePort;
 
 /**
@@ -102,6 +103,18 @@ public final class Limits {
 
   /** Threads for questions and orders to the node as such, which may wait for the machine. */
   public static final int CLUSTER_CALL_THREADS = 2;
+
+  /** Connections to the client port, if open files and heap allow: more than there are sessions. */
+  public static final int CLIENT_CONNECTIONS_MAX = 16_384;
+
+  /** Heap that a node must have for each of those. */
+  public static final int CONNECTION_HEAP_BYTES = GrpcConnections.HEAP_BYTES_EACH;
+
+  /** How long one of those stays open without a call. */
+  public static final int CONNECTION_IDLE_SECONDS = GrpcConnections.IDLE_SECONDS;
+
+  /** Connections to the Raft port, if the open-file limit allows. A peer needs a few. */
+  public static final int RAFT_CONNECTIONS_MAX = 512;
 
   /** How long a caller of /live or /ready may take to send its request and to read the answer. */
   public static final int HEALTH_CALL_MILLIS_MAX = PagePort.CALL_MILLIS_MAX;

@@ -1,6 +1,7 @@
 package io.rialto.node.raft;
 
 import io.rialto.files.DurableFiles;
+import io.rialto.metrics.ConnectionLimit;
 import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.hosting.Takeovers;
 import io.rialto.node.machine.chassis.Entry;
@@ -70,6 +71,7 @@ public final class RaftNode implements AutoCloseable {
   private final RaftGroup group;
   private final RaftPeerId self;
   private final RaftServer server;
+  private final ConnectionLimit connections;
   private final EngineOrders orders;
   private final Membership membership;
   private final MemberChanges members;
@@ -173,7 +175,8 @@ public final class RaftNode implements AutoCloseable {
             log.getParent(), membership.self(), safety.votes(), this::division, failStop);
     RaftGroupMemberId member = RaftGroupMemberId.valueOf(self, groupId);
     peers = new PeerMonitor(member, membership, parameters);
-    port.configure(parameters, member, safety, floors, earlyElection.lines(), this::isFollower);
+    connections =
+        port.configure(parameters, member, safety, floors, earlyElection.lines(), this::isFollower);
     server =
         RaftServer.newBuilder()
             .setServerId(self)
@@ -269,6 +272,11 @@ public final class RaftNode implements AutoCloseable {
 
   public RaftMonitor monitor() {
     return monitor;
+  }
+
+  /** Those of the Raft port. */
+  public ConnectionLimit connections() {
+    return connections;
   }
 
   /** Whether this node reaches the other voters' Raft ports. Any thread. */

@@ -1,6 +1,7 @@
 package io.rialto.node.store;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.rialto.metrics.ProcessResources;
 import java.lang.management.ManagementFactory;
 
 /**
@@ -18,6 +19,7 @@ public record StoreOptions(
     int openFilesMax,
     boolean compacts) {
 
+  private static final int OPEN_FILES_MAX = 512;
   private static final int MEMORY_SHARE = 16;
   private static final long MEMTABLE_BYTES_MIN = 32L << 20;
   private static final long MEMTABLE_BYTES_MAX = 128L << 20;
@@ -50,6 +52,10 @@ public record StoreOptions(
 
   /** Memtables of so many bytes in all, in a cache with room for as much of files. */
   public static StoreOptions ofMemtables(long bytes) {
-    return new StoreOptions(Math.max(BLOCK_CACHE_BYTES_MIN, 2 * bytes), bytes, 2, 512);
+    return new StoreOptions(
+        Math.max(BLOCK_CACHE_BYTES_MIN, 2 * bytes),
+        bytes,
+        2,
+        ProcessResources.current().databaseFiles(OPEN_FILES_MAX));
   }
 }

@@ -1,5 +1,8 @@
 package io.rialto.node.raft.ratis;
 
+import io.rialto.metrics.ConnectionLimit;
+import io.rialto.metrics.ProcessResources;
+import io.rialto.node.ops.Limits;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
@@ -14,13 +17,17 @@ import org.apache.ratis.protocol.RaftGroupMemberId;
 public record RaftPort(GrpcServices.Customizer network) {
   public static final RaftPort PLAIN = new RaftPort(GrpcServices.Customizer.getDefaultInstance());
 
-  public void configure(
+  /** Installs them and the limit on connections, which it returns. */
+  public ConnectionLimit configure(
       Parameters parameters,
       RaftGroupMemberId self,
       RaftSafety safety,
       FloorGossip floors,
       LeaderLines lines,
       BooleanSupplier isFollower) {
+    ConnectionLimit limit =
+        new ConnectionLimit(
+            "raft", ProcessResources.current().sideConnections(Limits.RAFT_CONNECTIONS_MAX));
     GrpcServices.Customizer inner =
         new PeerServiceOnly(new EntriesAtOnce(new CommitIndexGuard(lines), isFollower));
     GrpcConfigKeys.Server.setServicesCustomizer(
@@ -34,6 +41,8 @@ public record RaftPort(GrpcServices.Customizer network) {
                         .intercept(floors)
                         .intercept(new AddresseeCheck(self.getPeerId())),
                     types)
-                .intercept(new IdentityReply(self)));
+                .intercept(new IdentityReply(self))
+                .channelFactory(() -> RaftAcceptor.channel(limit)));
+    return limit;
   }
 }
