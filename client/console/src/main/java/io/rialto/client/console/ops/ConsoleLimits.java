@@ -139,8 +139,8 @@ public final class ConsoleLimits {
   /** Connections, if open files and heap allow: more than all routes together have in flight. */
   public static final int CLIENT_CONNECTIONS_MAX = 16_384;
 
-  /** Heap that a console must have for each connection: several times what an idle one takes. */
-  public static final int CONNECTION_HEAP_BYTES = 32 << 10;
+  /** Heap that a console must have for each connection. A stalled TLS handshake takes over half. */
+  public static final int CONNECTION_HEAP_BYTES = 48 << 10;
 
   /** How long a client may stall while it sends a body or reads an answer. */
   public static final int STALL_MILLIS_MAX = 30_000;
