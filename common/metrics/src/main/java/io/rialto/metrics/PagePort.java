@@ -205,6 +205,7 @@ public final class PagePort implements AutoCloseable {
   @Override
   public void close() {
     server.close().awaitUninterruptibly();
-    thread.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    // The address stays bound until the selector has dropped the channel.
+    thread.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(CALL_MILLIS_MAX);
   }
 }
