@@ -13,6 +13,7 @@ import io.rialto.chaos.demo.DemoVerb;
 import io.rialto.chaos.prove.ProveVerb;
 import io.rialto.chaos.run.cli.ChaosVerb;
 import io.rialto.client.cli.MachineVerbs;
+import io.rialto.client.cli.OptionFiles;
 import io.rialto.client.cli.ShortUsageErrors;
 import io.rialto.client.cli.Subcommands;
 import io.rialto.client.cli.TradingCommands;
@@ -47,7 +48,9 @@ public final class RialtoMain implements Runnable {
 
   public static void main(String[] arguments) {
     ParentWatch.start();
-    String[] all = SavedText.withOptionFiles(arguments);
+    // Without a subcommand before it, nothing is a user's text.
+    boolean beginsWithFile = arguments.length > 0 && arguments[0].startsWith("@");
+    String[] all = beginsWithFile ? SavedText.withOptionFiles(arguments) : arguments;
     System.exit(execute(commandLineFor(all), all));
   }
 
@@ -63,15 +66,23 @@ public final class RialtoMain implements Runnable {
             || (whole.getSubcommands().containsKey(verb) && !TradingCommands.isOfTrading(verb));
     try {
       Optional<MachineJar> machine =
-          isOurs ? machineThatHas(verb, arguments) : MachineVerbs.meant(List.of(arguments));
+          isOurs ? machineThatHas(verb, arguments) : machineMeant(arguments);
       return machine.isPresent()
           ? executeOf(
               machine.get(), whole, Arrays.copyOfRange(arguments, isCall ? 1 : 0, arguments.length))
-          : (isOurs ? whole : orTypedCall(whole, verb)).execute(arguments);
+          : parseAndRun(isOurs ? whole : orTypedCall(whole, verb), arguments);
     } catch (IllegalArgumentException e) {
       whole.getErr().println(verb + ": " + e.getMessage());
       return CommandLine.ExitCode.USAGE;
     }
+  }
+
+  private static int parseAndRun(CommandLine line, String... arguments) {
+    return line.execute(OptionFiles.resolve(line, arguments));
+  }
+
+  private static Optional<MachineJar> machineMeant(String... arguments) {
+    return MachineVerbs.meant(List.of(SavedText.withOptionFiles(arguments)));
   }
 
   /** They are looked up last, so that none hides a custom state machine's method. */
@@ -95,7 +106,7 @@ public final class RialtoMain implements Runnable {
     if (!Subcommands.yields(verb)) {
       return Optional.empty();
     }
-    return MachineVerbs.meant(List.of(arguments))
+    return machineMeant(arguments)
         .filter(
             machine ->
                 MachineVerbs.of(machine).stream().anyMatch(method -> method.name().equals(verb))
@@ -106,7 +117,7 @@ public final class RialtoMain implements Runnable {
     CommandLine line =
         commandLineOf(MachineVerbs.of(machine)).setOut(whole.getOut()).setErr(whole.getErr());
     if (line.getSubcommands().containsKey(arguments[0])) {
-      return line.execute(arguments);
+      return parseAndRun(line, arguments);
     }
     return machine.tools().stream()
         .filter(tool -> tool.name().equals(arguments[0]))
@@ -118,7 +129,10 @@ public final class RialtoMain implements Runnable {
                         + machine.contract().name()
                         + ", whose subcommands are "
                         + String.join(", ", MachineVerbs.synopses(machine))))
-        .run(whole.getOut(), whole.getErr(), Arrays.copyOfRange(arguments, 1, arguments.length));
+        .run(
+            whole.getOut(),
+            whole.getErr(),
+            SavedText.withOptionFiles(Arrays.copyOfRange(arguments, 1, arguments.length)));
   }
 
   /** To read the options of all verbs takes a good part of a start. */

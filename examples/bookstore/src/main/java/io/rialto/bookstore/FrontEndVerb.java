@@ -3,6 +3,7 @@ package io.rialto.bookstore;
 import com.sun.net.httpserver.HttpServer;
 import io.rialto.client.cli.ClusterPlace;
 import io.rialto.client.cli.MachineChoice;
+import io.rialto.client.cli.OptionFiles;
 import io.rialto.client.sdk.RejectedException;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.machine.OutsideRules;
@@ -35,7 +36,7 @@ public final class FrontEndVerb implements ToolProvider, Callable<Integer> {
   @Option(names = "--port", description = "The port to listen on (default: a free port).")
   private int port;
 
-  @Option(names = "--user", description = "The customer (default: guest).")
+  @Option(names = "--user", paramLabel = "USER", description = "The customer (default: guest).")
   private String user = "guest";
 
   @Option(
@@ -50,11 +51,8 @@ public final class FrontEndVerb implements ToolProvider, Callable<Integer> {
 
   @Override
   public int run(PrintWriter out, PrintWriter error, String... arguments) {
-    return new CommandLine(this)
-        .addMixin("machine", new MachineChoice())
-        .setOut(out)
-        .setErr(error)
-        .execute(arguments);
+    CommandLine line = new CommandLine(this).addMixin("machine", new MachineChoice());
+    return line.setOut(out).setErr(error).execute(OptionFiles.resolve(line, arguments));
   }
 
   @Override

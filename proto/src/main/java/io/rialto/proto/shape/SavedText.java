@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -27,6 +28,8 @@ import java.util.Optional;
  * line ends.
  */
 public final class SavedText {
+
+  private static final int FIRST_BYTES_MAX = 64 * 1024;
 
   private SavedText() {}
 
@@ -86,6 +89,18 @@ public final class SavedText {
             : Optional.of(words(reader(bytes, charset.get())));
       }
     } catch (IOException | InvalidPathException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  /** The words in the first 64 KB of what may be an option file; empty if it cannot be read. */
+  public static Optional<List<String>> firstWords(Path file) {
+    try (InputStream in = Files.newInputStream(file)) {
+      BufferedInputStream bytes =
+          new BufferedInputStream(new ByteArrayInputStream(in.readNBytes(FIRST_BYTES_MAX)));
+      Charset charset = announced(bytes).orElse(UTF_8);
+      return Optional.of(words(new BufferedReader(new InputStreamReader(bytes, charset))));
+    } catch (IOException unreadable) {
       return Optional.empty();
     }
   }

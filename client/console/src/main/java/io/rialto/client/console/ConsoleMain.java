@@ -1,9 +1,9 @@
 package io.rialto.client.console;
 
+import io.rialto.client.cli.OptionFiles;
 import io.rialto.client.cli.ShortUsageErrors;
 import io.rialto.metrics.Build;
 import io.rialto.metrics.LogRotation;
-import io.rialto.proto.shape.SavedText;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -16,11 +16,11 @@ public final class ConsoleMain {
     LogRotation.start();
     CommandLine console = new CommandLine(new ConsoleVerb());
     console.getCommandSpec().version(Build.of(ConsoleMain.class).line());
-    System.exit(
+    CommandLine line =
         new CommandLine(CommandSpec.create().name("rialto"))
             .addSubcommand(console)
             .setCaseInsensitiveEnumValuesAllowed(true)
-            .setParameterExceptionHandler(new ShortUsageErrors())
-            .execute(SavedText.withOptionFiles(arguments)));
+            .setParameterExceptionHandler(new ShortUsageErrors());
+    System.exit(line.execute(OptionFiles.resolve(line, arguments)));
   }
 }

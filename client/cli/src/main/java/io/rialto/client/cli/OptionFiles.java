@@ -1,0 +1,139 @@
+package io.rialto.client.cli;
+
+import io.rialto.proto.shape.SavedText;
+import java.io.File;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+
+/**
+ * Tells an option file, {@code @FILE}, from a user's text that begins with {@code @}. Left alone,
+ * picocli would replace a memo or a name with the contents of a file that happens to exist.
+ */
+public final class OptionFiles {
+
+  /** The labels of users' text in an operator's subcommands. */
+  private static final Set<String> TEXTS = Set.of("USER", "NAME", "SYMBOL", "TEXT", "ID");
+
+  /** The labels of what is no text in a client's subcommands, although it is parsed as a string. */
+  private static final Set<String> VALUES = Set.of("HOST:PORT", "FILE", "AMOUNT", "PRICE");
+
+  private final String[] words;
+
+  /** The indexes of the words before any {@code --} that are neither options nor their values. */
+  private final List<Integer> positionals = new ArrayList<>();
+
+  private CommandSpec command;
+
+  private OptionFiles(CommandSpec command, String[] arguments) {
+    this.command = command;
+    this.words = arguments.clone();
+  }
+
+  /** The arguments as the command line must be given them, with users' text escaped. */
+  public static String[] resolve(CommandLine line, String... arguments) {
+    OptionFiles files = new OptionFiles(line.getCommandSpec(), arguments);
+    int firstLiteral = Math.min(files.scanOptions() + 1, arguments.length);
+    for (int i = firstLiteral; i < arguments.length; i++) {
+      files.escape(i);
+    }
+    files.scanPositionals(files.positionals.size() + arguments.length - firstLiteral);
+    return SavedText.withOptionFiles(files.words);
+  }
+
+  /** Returns the index of {@code --}, or of the end. */
+  private int scanOptions() {
+    int i = 0;
+    for (; i < words.length && !words[i].equals("--"); i++) {
+      OptionSpec option = optionOf(words[i]);
+      if (command.subcommands().containsKey(words[i])) {
+        command = command.subcommands().get(words[i]).getCommandSpec();
+        positionals.clear();
+      } else if (option == null) {
+        positionals.add(i);
+      } else if (option.arity().min() > 0 && !words[i].contains("=") && i + 1 < words.length) {
+        i++;
+        if (isText(option)) {
+          escape(i);
+        }
+      }
+    }
+    return i;
+  }
+
+  private void scanPositionals(int count) {
+    List<PositionalParamSpec> wanted = command.positionalParameters();
+    long spare =
+        count - wanted.stream().filter(each -> each.required() && each.group() == null).count();
+    if (spare < 0 || (count == 1 && wanted.size() > 1)) {
+      // Only a file can hold the missing arguments.
+      return;
+    }
+    for (int place = positionals.size() - 1; place >= 0 && spare > 0; place--) {
+      if (holdsOptions(words[positionals.get(place)])) {
+        positionals.remove(place);
+        spare--;
+      }
+    }
+    for (int place = 0; place < positionals.size(); place++) {
+      if (takesTextAt(place)) {
+        escape(positionals.get(place));
+      }
+    }
+  }
+
+  private boolean takesTextAt(int place) {
+    return command.positionalParameters().stream()
+        .anyMatch(each -> each.index().contains(place) && isText(each));
+  }
+
+  private boolean isText(ArgSpec argument) {
+    Object verb = command.userObject();
+    if (!List.of(argument.auxiliaryTypes()).contains(String.class)) {
+      return false;
+    }
+    if (verb instanceof MachineVerb && argument.isPositional()) {
+      return true;
+    }
+    return verb != null && verb.getClass().getPackageName().equals(getClass().getPackageName())
+        ? !VALUES.contains(argument.paramLabel())
+        : TEXTS.contains(argument.paramLabel());
+  }
+
+  private boolean holdsOptions(String word) {
+    if (!mayBeFile(word)) {
+      return false;
+    }
+    File file = new File(word.substring(1));
+    if (!file.isFile()) {
+      // A pipe can be read only once.
+      return file.exists() && !file.isDirectory();
+    }
+    return SavedText.firstWords(file.toPath())
+        .filter(
+            all ->
+                all.isEmpty()
+                    || all.stream().anyMatch(each -> optionOf(each) != null || mayBeFile(each)))
+        .isPresent();
+  }
+
+  private OptionSpec optionOf(String word) {
+    return command.optionsMap().get(word.split("=", 2)[0]);
+  }
+
+  private void escape(int index) {
+    if (mayBeFile(words[index])) {
+      words[index] = "@" + words[index];
+    }
+  }
+
+  /** {@code @@} is picocli's escape, which scripts may have applied already. */
+  private static boolean mayBeFile(String word) {
+    return word.length() > 1 && word.startsWith("@") && !word.startsWith("@@");
+  }
+}
