@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Reloads a server's certificate every ten seconds, and reports refusals and a near expiry. */
+/** Reloads a server's certificate every ten seconds, and reports refusals and expiry. */
 final class RenewalWatch {
   private static final long LOOK_SECONDS = 10;
   private static final Duration ALARM_AHEAD = Duration.ofDays(30);
@@ -44,14 +44,14 @@ final class RenewalWatch {
 
   /** Runs until it is stopped. */
   void start() {
-    thread.scheduleWithFixedDelay(this::look, 0, LOOK_SECONDS, TimeUnit.SECONDS);
+    thread.scheduleWithFixedDelay(() -> look(Instant.now()), 0, LOOK_SECONDS, TimeUnit.SECONDS);
   }
 
   void stop() {
     thread.shutdown();
   }
 
-  private void look() {
+  void look(Instant now) {
     try {
       reload.run();
       lastFault = "";
@@ -62,14 +62,19 @@ final class RenewalWatch {
       }
       lastFault = fault;
     }
-    Instant now = Instant.now();
-    if (now.isAfter(end.get().minus(ALARM_AHEAD)) && now.isAfter(alarmedAt.plus(ALARM_EVERY))) {
+    Instant expiry = end.get();
+    boolean isExpired = now.isAfter(expiry);
+    boolean isDue =
+        now.isAfter(alarmedAt.plus(ALARM_EVERY)) || (isExpired && !alarmedAt.isAfter(expiry));
+    if (isDue && now.isAfter(expiry.minus(ALARM_AHEAD))) {
       alarmedAt = now;
       alarm.accept(
           file
-              + " or a certificate in its chain expires on "
-              + end.get()
-              + ", after which new connections fail: renew it with ./rialto certs");
+              + " or a certificate in its chain "
+              + (isExpired
+                  ? "expired on " + expiry + ", so"
+                  : "expires on " + expiry + ", after which")
+              + " new connections fail: renew it with ./rialto certs");
     }
   }
 }

@@ -3,9 +3,11 @@ package io.rialto.workloads.cli;
 import io.rialto.client.cli.ClusterPlace;
 import io.rialto.client.cli.Terminal;
 import io.rialto.client.sdk.ClientOptions;
+import io.rialto.client.sdk.ConnectionFailure;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.workloads.MalformedLine;
+import io.rialto.workloads.ReplayListener;
 import io.rialto.workloads.ReplayOptions;
 import io.rialto.workloads.ReplayReport;
 import io.rialto.workloads.Replayer;
@@ -19,11 +21,15 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -113,7 +119,7 @@ final class ReplayVerb implements Callable<Integer> {
   private final Function<ClientOptions, RialtoClient> connector;
 
   ReplayVerb() {
-    this(RialtoClient::connect);
+    this(RialtoClient::connectFailFast);
   }
 
   ReplayVerb(Function<ClientOptions, RialtoClient> connector) {
@@ -210,11 +216,21 @@ final class ReplayVerb implements Callable<Integer> {
         error.println("malformed " + unfit.get() + System.lineSeparator() + "nothing was sent");
         return ExitCodes.USAGE;
       }
-      if (hasPriceBudget(client, nodes.endpoints())) {
+      Map<String, ConnectionFailure> failures = new LinkedHashMap<>();
+      List<NodeStatus> answers = ask(client, nodes.endpoints(), failures);
+      if (answers.stream().anyMatch(node -> node.getQuotes().getHealth().hasHttpSource())) {
         error.println(
             "replay: warning: this cluster has a real price source. The file's quotes, and the triggers"
                 + " that it leaves armed, use the traders' price budget. Ctrl-C stops the replay.");
         error.flush();
+      }
+
+      if (answers.isEmpty()) {
+        error.println("replay: " + ConnectionFailure.cannotConnect(failures));
+        error.flush();
+      }
+      if (ConnectionFailure.arePermanent(failures, nodes.endpoints())) {
+        return print(unsent(client, source));
       }
       return print(new Replayer(client, symbols.checked(source), options, view).run());
     } catch (IOException fault) {
@@ -223,12 +239,28 @@ final class ReplayVerb implements Callable<Integer> {
     }
   }
 
-  private static boolean hasPriceBudget(RialtoClient client, List<String> endpoints) {
+  /** Scripts still get their report. A closed client gives each command up at once. */
+  private ReplayReport unsent(RialtoClient client, WorkloadSource source)
+      throws IOException, InterruptedException {
+    client.close();
+    ReplayOptions impatient = new ReplayOptions(window, 0, Duration.ZERO, Optional.empty());
+    return new Replayer(client, source, impatient, ReplayListener.NONE).run();
+  }
+
+  /** The statuses of the nodes that answer; the others go into {@code failures}. */
+  private static List<NodeStatus> ask(
+      RialtoClient client, List<String> endpoints, Map<String, ConnectionFailure> failures) {
     List<CompletableFuture<NodeStatus>> asked =
         endpoints.stream().map(endpoint -> client.status(endpoint, 0)).toList();
-    return asked.stream()
-        .map(status -> status.exceptionally(silent -> NodeStatus.getDefaultInstance()).join())
-        .anyMatch(node -> node.getQuotes().getHealth().hasHttpSource());
+    List<NodeStatus> answers = new ArrayList<>();
+    for (int i = 0; i < asked.size(); i++) {
+      try {
+        answers.add(asked.get(i).join());
+      } catch (CompletionException silent) {
+        failures.put(endpoints.get(i), ConnectionFailure.of(silent));
+      }
+    }
+    return answers;
   }
 
   private int print(ReplayReport report) {

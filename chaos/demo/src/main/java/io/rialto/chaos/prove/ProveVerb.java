@@ -90,7 +90,7 @@ public final class ProveVerb implements Callable<Integer> {
             Terminal.isStandardError(),
             Charset.defaultCharset().name().startsWith("UTF"));
     Silence silence = new Silence(state -> show(state, view, out));
-    try (RialtoClient client = RialtoClient.connect(place.options(null))) {
+    try (RialtoClient client = RialtoClient.connectFailFast(place.options(null))) {
       view.workloadStarts("sending " + commands + " commands: inject faults now", commands);
       List<Claim> claims =
           new Proof(client, place.endpoints(), silence).run(commands, rate, stop::isReceived);

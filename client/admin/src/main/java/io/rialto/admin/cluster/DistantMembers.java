@@ -126,13 +126,19 @@ public final class DistantMembers {
     }
     // One that has a vote and is down again is no reason to let another go.
     try (NodeStatuses statuses = new NodeStatuses(with(newcomer))) {
-      while (statuses.of(newcomer.id()).filter(NodeStatus::getReady).isEmpty()) {
+      NodeStatuses.Round round = statuses.ask();
+      while (!round
+          .answers()
+          .getOrDefault(newcomer.id(), NodeStatus.getDefaultInstance())
+          .getReady()) {
         pause(
             deadline,
             newcomer.id()
                 + " is a member, but does not say at "
                 + newcomer.endpoint()
-                + " that it is ready");
+                + " that it is ready"
+                + round.reasons());
+        round = statuses.ask();
       }
     }
     return newcomer;
@@ -144,8 +150,9 @@ public final class DistantMembers {
     Set<String> listeners = new HashSet<>();
     try (NodeStatuses statuses = new NodeStatuses(before)) {
       while (true) {
+        NodeStatuses.Round round = statuses.ask().requireConnectable();
         NodeStatus latest =
-            statuses.all().values().stream()
+            round.answers().values().stream()
                 .max(Comparator.comparingLong(NodeStatus::getCommitLogIndex))
                 .orElse(NodeStatus.getDefaultInstance());
         for (ClusterFile.Node member : NodeStatuses.nodesOf(latest)) {
@@ -163,7 +170,8 @@ public final class DistantMembers {
             deadline,
             "the new node "
                 + (isReadReplica ? "is not a read replica" : "has no vote")
-                + "; if it runs, its log says why");
+                + "; if it runs, its log says why"
+                + round.reasons());
       }
     }
   }

@@ -1,6 +1,7 @@
 package io.rialto.client.cli;
 
 import io.rialto.client.sdk.CommandResult;
+import io.rialto.client.sdk.ConnectionFailure;
 import io.rialto.proto.shape.Money;
 import io.rialto.proto.shape.Throttling;
 import io.rialto.proto.trading.Command;
@@ -33,10 +34,12 @@ final class ReplyText {
       case RETRY -> {
         console.complain(
             verb + ": " + console.doubtful("nothing happened") + ", try again: " + why(reply));
-        console.complain(
-            Throttling.isRateLimit(reply.getCodeValue(), reply.getMessage())
-                ? "the limit frees up in " + Math.max(1, reply.getRetryAfterMillis() / 1000) + " s"
-                : "see how the nodes are: ./rialto cluster status");
+        if (Throttling.isRateLimit(reply.getCodeValue(), reply.getMessage())) {
+          console.complain(
+              "the limit frees up in " + Math.max(1, reply.getRetryAfterMillis() / 1000) + " s");
+        } else if (!reply.getMessage().startsWith(ConnectionFailure.CANNOT_CONNECT)) {
+          console.complain("see how the nodes are: ./rialto cluster status");
+        }
       }
       case UNKNOWN -> {
         console.complain(verb + ": " + console.doubtful("outcome unknown") + ", " + why(reply));

@@ -129,7 +129,7 @@ public final class ConsoleServer implements AutoCloseable {
       throws IOException {
     this.options = options;
     MachineKeys keys = MachineKeys.of(options.machineKeys());
-    nodes = RialtoClient.connect(cluster);
+    nodes = RialtoClient.connectFailFast(cluster);
     visitors = new Visitors(cluster, reads);
     access =
         new AccessCalls(

@@ -279,7 +279,7 @@ public final class ConsoleVerb implements Callable<Integer> {
               + host
               + " makes one");
     }
-    try (AccessClient client = AccessClient.connect(cluster)) {
+    try (AccessClient client = AccessClient.connectFailFast(cluster)) {
       if (!AccessCalls.whoIs(client).getIsClosed()) {
         throw new IOException(
             "anybody who opens the page could do everything: ./rialto access close first, or --open");

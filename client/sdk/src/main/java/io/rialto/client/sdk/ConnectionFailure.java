@@ -48,7 +48,9 @@ public record ConnectionFailure(Kind kind, String reason) {
     OTHER
   }
 
-  static final String CANNOT_CONNECT = "cannot connect to ";
+  /** Begins the message of a call that has failed fast. */
+  public static final String CANNOT_CONNECT = "cannot connect to ";
+
   static final String USE_CLIENT_PORT =
       "use the node's client address, which is the second in its --members";
 

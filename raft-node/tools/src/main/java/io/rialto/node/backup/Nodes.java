@@ -3,6 +3,7 @@ package io.rialto.node.backup;
 import io.grpc.StatusRuntimeException;
 import io.rialto.client.sdk.AccessClient;
 import io.rialto.client.sdk.ClientOptions;
+import io.rialto.client.sdk.ConnectionFailure;
 import io.rialto.client.sdk.Credentials;
 import io.rialto.client.sdk.NodeClient;
 import io.rialto.proto.access.AccessGrpc;
@@ -90,7 +91,7 @@ final class Nodes implements Sources, AutoCloseable {
 
   private List<Node> ask(long waitMillis) throws IOException {
     Map<String, Node> answering = new LinkedHashMap<>();
-    List<String> reasons = new ArrayList<>();
+    Map<String, ConnectionFailure> failures = new LinkedHashMap<>();
     List<String> known = new ArrayList<>(options.endpoints());
     for (int i = 0; i < known.size(); i++) {
       String endpoint = known.get(i);
@@ -102,11 +103,11 @@ final class Nodes implements Sources, AutoCloseable {
             .forEach(known::add);
         answering.putIfAbsent(status.getNodeId(), new Node(endpoint, status));
       } catch (StatusRuntimeException silent) {
-        reasons.add(endpoint + ": " + reason(silent));
+        failures.put(endpoint, ConnectionFailure.of(silent));
       }
     }
     if (answering.isEmpty()) {
-      throw new IOException("no node is ready: " + String.join("; ", reasons));
+      throw new IOException(ConnectionFailure.cannotConnect(failures));
     }
     return List.copyOf(answering.values());
   }
@@ -179,7 +180,9 @@ final class Nodes implements Sources, AutoCloseable {
   /** Why a node did not do what it was asked for, in words. */
   static String reason(StatusRuntimeException failure) {
     String description = failure.getStatus().getDescription();
-    return description == null ? failure.getStatus().getCode().toString() : description;
+    ConnectionFailure cause = ConnectionFailure.of(failure);
+    boolean isRefusal = cause.kind() == ConnectionFailure.Kind.OTHER && failure.getCause() == null;
+    return isRefusal && description != null ? description : cause.reason();
   }
 
   @Override

@@ -1,11 +1,13 @@
 package io.rialto.client.console.view;
 
 import io.rialto.client.console.ops.ConsoleLimits;
+import io.rialto.client.sdk.ConnectionFailure;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,15 +41,18 @@ public final class NodePoller implements AutoCloseable {
             return made;
           });
 
-  // On that thread; both by endpoint.
+  // On that thread; all by endpoint.
   private final Map<String, NodeView> nodes = new TreeMap<>();
   private final Map<String, Question> questions = new HashMap<>();
+  private final Map<String, ConnectionFailure> failures = new TreeMap<>();
 
   /** When the latest node came into view, in milliseconds since 1970. */
   private long newcomerMillis = System.currentTimeMillis();
 
   private volatile boolean hasReachedANode;
-  private boolean isSilenceLogged;
+
+  /** The causes that the log has given for the present silence. */
+  private final Set<ConnectionFailure.Kind> logged = EnumSet.noneOf(ConnectionFailure.Kind.class);
 
   /**
    * @param endpoints of one node at least
@@ -105,12 +110,14 @@ public final class NodePoller implements AutoCloseable {
 
   private void logSilence() {
     boolean isSilent = nodes.values().stream().noneMatch(NodeView::answers);
-    if (isSilent && !isSilenceLogged) {
-      LOG.warn("no node answers at {}: check the nodes, --endpoints and --tls", nodes.keySet());
-    } else if (!isSilent && isSilenceLogged) {
+    failures.keySet().retainAll(nodes.keySet());
+    if (isSilent
+        && logged.addAll(failures.values().stream().map(ConnectionFailure::kind).toList())) {
+      LOG.warn("no node answers at {}", ConnectionFailure.describe(failures));
+    } else if (!isSilent && !logged.isEmpty()) {
       LOG.info("a node answers now");
+      logged.clear();
     }
-    isSilenceLogged = isSilent;
   }
 
   /** Whether nodes have not had the time to answer once: to call them silent would be an alarm. */
@@ -139,11 +146,14 @@ public final class NodePoller implements AutoCloseable {
     }
     questions.remove(endpoint);
     if (question.answer().isCompletedExceptionally()) {
+      failures.put(
+          endpoint, question.answer().handle((none, why) -> ConnectionFailure.of(why)).join());
       nodes.put(endpoint, node.silent());
       return;
     }
     NodeStatus status = question.answer().join();
     hasReachedANode = true;
+    failures.remove(endpoint);
     if (status.getReadReplica()) {
       // The page judges the quorum, in which it has no part.
       nodes.remove(endpoint);
