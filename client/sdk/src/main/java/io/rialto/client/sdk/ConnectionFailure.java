@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLException;
 
 /**
  * Why a node did not answer. The JDK and Netty tell some causes apart only by their messages; one
@@ -167,8 +166,7 @@ public record ConnectionFailure(Kind kind, String reason) {
                   + said
                   + "): issue another with ./rialto certs");
     }
-    if (cause instanceof SSLException
-        && said.matches(".*Received fatal alert: (\\w*certificate\\w*|unknown_ca)")) {
+    if (said.matches(".*Received fatal alert: (\\w*certificate\\w*|unknown_ca)")) {
       return found(
           Kind.CLIENT_CERTIFICATE,
           "the port refused the client certificate: get one from this cluster with ./rialto certs"
