@@ -146,7 +146,7 @@ def test_a_symbol_is_halted_split_and_settled_and_an_account_reset(client: Clien
     assert {each.portfolio.user: each.portfolio.profit_cents for each in group.ranking().accounts}["holder"] == -cost
     reset = completed(lambda: group.reset_account("holder", client_id="a-3"))
     emptied = group.portfolio("holder")
-    assert (emptied.value_cents, emptied.return_ppm) == (0, None)
+    assert (emptied.value_cents, emptied.available_cents, emptied.return_ppm) == (0, 0, None)
     assert list(group.actions())[:3] == [reset, settlement, split]
     assert {each.action.id for each in group.events("holder") if each.action} == {split.id, settlement.id, reset.id}
 

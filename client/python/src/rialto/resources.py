@@ -181,6 +181,8 @@ class Portfolio:
     return_ppm: int | None
     positions: tuple[Position, ...]
     price_source: str
+    available_cents: int | None = None
+    """The cash that can be spent. None in a ranking, and from a node of 0.2.0."""
 
 
 @dataclass(frozen=True)

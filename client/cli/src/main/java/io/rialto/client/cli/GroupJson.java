@@ -35,6 +35,7 @@ public final class GroupJson {
 
   public static ObjectNode of(Portfolio portfolio) {
     return figures(portfolio)
+        .put("available", money(portfolio.hasAvailableCents(), portfolio.getAvailableCents()))
         .put("priceSource", text(portfolio.getPriceSource()))
         .setAll(list("positions", portfolio.getPositionsList(), GroupJson::of));
   }

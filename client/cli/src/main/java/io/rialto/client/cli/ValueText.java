@@ -32,6 +32,8 @@ record ValueText(long nowMillis) {
             + (age.isEmpty() ? "" : "   prices up to " + age + " old"));
     lines.add(figure("cash", Money.format(account.getCashCents())));
     lines.add(
+        figure("available cash", money(account.hasAvailableCents(), account.getAvailableCents())));
+    lines.add(
         figure(
             "gross deposits",
             money(account.hasGrossDepositsCents(), account.getGrossDepositsCents())));

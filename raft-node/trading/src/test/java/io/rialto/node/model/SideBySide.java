@@ -198,7 +198,11 @@ public final class SideBySide {
       Portfolio actual =
           queries.ask(
               GetPortfolioRequest.newBuilder().setUser(each.getUser()).build(), Portfolio.parser());
-      check("portfolio", each, actual.toBuilder().clearPriceSource().build());
+      long available = model.summary(each.getUser()).availableCents();
+      check(
+          "portfolio",
+          each.toBuilder().setAvailableCents(available).build(),
+          actual.toBuilder().clearPriceSource().build());
     }
     RankingPage ranking = queries.ask(GetRankingRequest.getDefaultInstance(), RankingPage.parser());
     check(

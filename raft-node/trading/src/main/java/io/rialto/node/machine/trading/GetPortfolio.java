@@ -19,7 +19,13 @@ final class GetPortfolio implements CallRule.OfQuery<GetPortfolioRequest> {
     Optional<Portfolio> portfolio = valuation.of(request.getUser(), MachineLimits.POSITIONS_MAX);
     context.wantPrices(request.getUser(), valuation.symbols());
     return portfolio
-        .map(found -> found.toBuilder().setPriceSource(valuation.priceSource()).build())
+        .map(
+            found ->
+                found.toBuilder()
+                    .setPriceSource(valuation.priceSource())
+                    .setAvailableCents(
+                        AccountReader.availableCents(context.state(), request.getUser(), 0))
+                    .build())
         .map(CallReply::done)
         .orElseGet(() -> Rejections.unknownUser(request.getUser()));
   }

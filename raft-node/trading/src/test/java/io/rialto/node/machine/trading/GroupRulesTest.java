@@ -109,6 +109,7 @@ class GroupRulesTest {
             Portfolio.newBuilder()
                 .setUser("ann")
                 .setCashCents(4_100_00)
+                .setAvailableCents(4_095_00)
                 .setValueCents(5_900_00)
                 .setPriceTimeMillis(floor.now())
                 .setGrossDepositsCents(10_000_00)
