@@ -1,4 +1,4 @@
-"""Generates the contracts' Python form and finds what it needs to run; all else is in pyproject.toml."""
+"""Generates the contracts' Python form and finds what it needs to run; see also pyproject.toml."""
 
 import re
 import subprocess
@@ -23,4 +23,4 @@ def requirements() -> list[str]:
 # A source distribution has them already, and no contracts beside it.
 if (HERE.parents[1] / "proto").is_dir():
     subprocess.run([HERE / "generate"], check=True)
-setup(install_requires=requirements())
+setup(install_requires=requirements(), license="Apache-2.0")

@@ -41,3 +41,4 @@ def test_the_package_requires_libraries_as_new_as_the_generators_of_its_contract
     (metadata,) = (name for name in wheel.namelist() if name.endswith("/METADATA"))
     required = [line for line in wheel.read(metadata).decode().splitlines() if line.startswith("Requires-Dist")]
     assert [line.rpartition(">=")[2].rstrip(")") for line in required] == ["1.80.0", "7.35.0"]
+    assert "License: Apache-2.0" in wheel.read(metadata).decode().splitlines()

@@ -64,7 +64,9 @@ class TypedCalls:
 
 
 def _call_of(request: Any) -> trading.MachineCall:
-    return trading.MachineCall(type=request.DESCRIPTOR.full_name, body=request.SerializeToString())
+    # The script generate adds the prefix.
+    name = request.DESCRIPTOR.full_name.removeprefix("rialto_client.")
+    return trading.MachineCall(type=name, body=request.SerializeToString())
 
 
 def _now_millis() -> int:
