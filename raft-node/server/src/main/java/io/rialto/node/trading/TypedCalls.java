@@ -93,7 +93,7 @@ record TypedCalls(
     Reads.require(owner.flatMap(CommandShape::checkUser).map(Refusal::invalid).orElse(null));
     Reads.require(
         declared.isForAdministrators()
-            ? asker.mayAdminister(call.getType())
+            ? asker.mayReadAsAdministrator()
             : owner.map(asker::mayRead).orElse(null));
     Reads.require(unlessUpgraded(call, declared.feature(call.getBody())));
     // The view may be from just before an upgrade.

@@ -129,6 +129,11 @@ public record Identity(Token token, LoggedIn loggedIn, Refusal refusal) {
     return refusalUnless(isAdministrator(), "call " + method + ": only administrators may");
   }
 
+  /** The same for a query, whose name means nothing to a user who asked for a file or a page. */
+  public Refusal mayReadAsAdministrator() {
+    return refusalUnless(isAdministrator(), "read this: it needs the role administrator");
+  }
+
   private boolean isAnybody() {
     return loggedIn == null;
   }

@@ -116,6 +116,8 @@ class CallsOverGrpcTest {
     Message reward = RewardRequest.getDefaultInstance();
     Message list = ListUsersRequest.getDefaultInstance();
 
+    assertThat(query(alice, list).getMessage())
+        .endsWith("alice may not read this: it needs the role administrator");
     assertThat(
             List.of(
                 execute(alice, "", topUp("bob", 9)).getCode(),
