@@ -14,6 +14,7 @@ import io.rialto.admin.certificates.CertificateMaker;
 import io.rialto.client.browser.Chromium;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.console.ConsoleServer;
+import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.console.ops.ConsoleOptions;
 import io.rialto.client.console.ops.ReverseProxy;
 import java.io.IOException;
@@ -344,8 +345,13 @@ class SecureConsoleIT {
       guests.clearCookies();
       guest.navigate(link);
       guest.reload();
-      logIn(guest, "lou", PASSWORD);
-      assertThat(guest.locator(".log-in .fault")).containsText("revoked");
+      for (int visit = 0; visit <= ConsoleLimits.ACCOUNT_FAILURES_MAX; visit++) {
+        assertThat(guest.locator(".log-in .fault")).hasText("This invitation was revoked.");
+        assertThat(guest.locator("form[name=join]")).hasCount(0);
+        guest.reload();
+      }
+      guest.navigate(link + "x");
+      assertThat(guest.locator(".log-in .fault")).containsText("copied whole");
     }
   }
 

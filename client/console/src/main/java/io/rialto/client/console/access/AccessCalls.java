@@ -8,9 +8,11 @@ import io.rialto.client.console.web.PageCalls.Answer;
 import io.rialto.client.console.web.PageCalls.Call;
 import io.rialto.client.console.web.PageCalls.Question;
 import io.rialto.client.sdk.AccessClient;
+import io.rialto.proto.access.AcceptInvitationRequest;
 import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.AccessReply;
 import io.rialto.proto.access.InvitationReply;
+import io.rialto.proto.access.InvitationsGrpc;
 import io.rialto.proto.access.LogInReply;
 import io.rialto.proto.access.LogInRequest;
 import io.rialto.proto.access.LogOutRequest;
@@ -79,6 +81,8 @@ public final class AccessCalls {
         this::signUp,
         "join",
         this::join,
+        "check-invitation",
+        this::checkInvitation,
         "password",
         this::setPassword);
   }
@@ -298,6 +302,27 @@ public final class AccessCalls {
               ? logIn(client.access(), question, password)
               : Answer.of(outcome(reply.getCode(), reply.getMessage()));
         });
+  }
+
+  private CompletableFuture<Answer> checkInvitation(Question question) {
+    AcceptInvitationRequest check =
+        AcceptInvitationRequest.newBuilder()
+            .setSecret(question.text("secret"))
+            .setCheckOnly(true)
+            .build();
+    return throttled(
+        question,
+        client ->
+            checked(client.access().call(InvitationsGrpc.getAcceptInvitationMethod(), check)));
+  }
+
+  /** Only an unknown secret is a guess: a class that opens its full link again can still log in. */
+  private static Answer checked(InvitationReply reply) {
+    ObjectNode told = InvitationJson.of(reply, "").retain("name", "message", "reason");
+    return Answer.of(
+        reply.getReason().equals("UNKNOWN_INVITATION")
+            ? told
+            : told.put("name", ResultCode.OK.name()));
   }
 
   private CompletableFuture<Answer> join(Question question) {

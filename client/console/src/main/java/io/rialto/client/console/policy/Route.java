@@ -28,7 +28,7 @@ public enum Route {
   WHO("/call/who", Caller.ANYBODY, CALL_BYTES_MAX, 256, 16, 48),
   HISTORY("/call/history", Caller.ANYBODY, CALL_BYTES_MAX, 64, 8, 16),
   LOG_IN(
-      "/call/log-in /call/sign-up /call/join /call/password /api/v1/login",
+      "/call/log-in /call/sign-up /call/join /call/check-invitation /call/password /api/v1/login",
       Caller.ANYBODY,
       CALL_BYTES_MAX,
       LOGINS_MAX,

@@ -141,11 +141,7 @@ public final class InvitationService extends InvitationsGrpc.InvitationsImplBase
   @Override
   public void acceptInvitation(
       AcceptInvitationRequest request, StreamObserver<InvitationReply> out) {
-    if (isRefused(
-        CommandShape.checkUser(request.getUser())
-            .or(() -> reserved(request.getUser()))
-            .or(() -> passwords.fault(request.getPassword())),
-        out)) {
+    if (isRefused(acceptanceFault(request), out)) {
       return;
     }
     String secret = hash(request.getSecret());
@@ -157,13 +153,24 @@ public final class InvitationService extends InvitationsGrpc.InvitationsImplBase
         out,
         KIND,
         answer -> {
-          if (answer.isRejected()) {
+          if (answer.isRejected() || request.getCheckOnly()) {
             AccessOperations.answer(
                 out, reply(answer.outcome(), answer.message(), answer.body()).build());
           } else {
             call.run(() -> signUp(secret, request, out));
           }
         });
+  }
+
+  private Optional<String> acceptanceFault(AcceptInvitationRequest request) {
+    if (request.getCheckOnly()) {
+      return request.getUser().isEmpty() && request.getPassword().isEmpty()
+          ? Optional.empty()
+          : Optional.of("a check takes neither a user nor a password");
+    }
+    return CommandShape.checkUser(request.getUser())
+        .or(() -> reserved(request.getUser()))
+        .or(() -> passwords.fault(request.getPassword()));
   }
 
   /** Names that a command line takes for an option or a file, or that the ranking leaves out. */

@@ -178,4 +178,33 @@ class InvitationsTest {
       assertThat(accept(node, secret, "admin").getCode()).isEqualTo(ResultCode.OK);
     }
   }
+
+  private static InvitationReply check(TestNode node, String secret) {
+    return stub(node.channel)
+        .acceptInvitation(
+            AcceptInvitationRequest.newBuilder().setSecret(secret).setCheckOnly(true).build());
+  }
+
+  @Test
+  void aCheckTakesNoSeatAndTellsOnlyWhyAnInvitationAdmitsNobody() {
+    try (TestNode node = new TestNode()) {
+      Channel root = new Callers(node.channel).root;
+      InvitationReply made = create(root, 1, DAY_MILLIS);
+      String secret = made.getSecret();
+      String id = made.getInvitation().getId();
+
+      assertThat(check(node, secret)).isEqualTo(InvitationReply.getDefaultInstance());
+      assertThat(check(node, id).getReason()).isEqualTo("UNKNOWN_INVITATION");
+      assertThat(
+              stub(node.channel)
+                  .acceptInvitation(
+                      acceptance(secret, "bob").toBuilder().setCheckOnly(true).build())
+                  .getCode())
+          .isEqualTo(ResultCode.INVALID_ARGUMENT);
+      assertThat(accept(node, secret, "alice").getCode()).isEqualTo(ResultCode.OK);
+      assertThat(check(node, secret).getReason()).isEqualTo("INVITATION_FULL");
+      revoke(root, id);
+      assertThat(check(node, secret).getReason()).isEqualTo("INVITATION_REVOKED");
+    }
+  }
 }

@@ -18,6 +18,9 @@ const BUSY_PAUSE_MILLIS = 1_000;
 
 let isWaiting = false;
 
+/** The invitation that was checked last. Its refusal is null until the answer. @type {{ secret: string, refusal: string | null }} */
+let checked = { secret: "", refusal: null };
+
 export const isAnonymous = () => state.who?.isClosed === true && state.who.user === "";
 
 /** The secret of an invitation link; empty for any other address. */
@@ -157,9 +160,30 @@ export function logIn() {
   </section>`;
 }
 
+/**
+ * Learns why an invitation admits nobody. If no node tells, the form is shown, and joining gives the reason.
+ *
+ * @param {string} secret
+ */
+async function checkInvitation(secret) {
+  checked = { secret, refusal: null };
+  const { reason, message } = await askInTurn("check-invitation", { secret }).catch(() => ({}));
+  if (checked.secret === secret) checked.refusal = reason ? sentence(message) : "";
+  change({});
+}
+
 export function join() {
   if (place() !== HOME) {
     return html`<p class="panel log-in">This console is unreachable. <a href="${place()}/${location.hash}">Join at another one</a>.</p>`;
+  }
+  if (checked.secret !== invitationInAddress()) checkInvitation(invitationInAddress());
+  if (checked.refusal === null) return html`<p class="empty">Checking the invitation…</p>`;
+  if (checked.refusal !== "") {
+    return html`<section class="panel log-in" aria-labelledby="log-in">
+      <h2 id="log-in">This invitation cannot be used</h2>
+      <p class="fault" role="alert">${checked.refusal}.</p>
+      <p>Ask whoever invited you for a new link. Joined already? <a href="#trade">Log in</a></p>
+    </section>`;
   }
   return html`<section class="panel log-in" aria-labelledby="log-in">
     <h2 id="log-in">You are invited to trade</h2>
