@@ -210,6 +210,7 @@ paths:
                 description: |
                   A message has an `Event` as its data and the cursor as its id. A heartbeat has only an id. A message named `error`
                   has a `ResourceFailure`, and ends the stream.
+                  A stream that cannot begin for now has the header `Retry-After`, says why in a comment, and ends. Reconnect then.
         "410":
           description: The events after the cursor are hidden, lost or undone, as `detail` says. Resume at `cursor`.
           content: {application/json: {schema: {$ref: "#/components/schemas/ResourceFailure"}}}
@@ -863,7 +864,10 @@ components:
         shares: {type: integer, format: int64, minimum: 1}
         type: {$ref: "#/components/schemas/OrderType"}
         price: {$ref: "#/components/schemas/Money"}
-        expires: {oneOf: [{type: integer, format: int64, minimum: 1}, {type: string, format: date-time}]}
+        expires:
+          description: Milliseconds since the Unix epoch, or RFC 3339 such as "2030-01-31T16:00:00Z".
+          # With `format: date-time`, openapi-generator's Java client does not compile.
+          oneOf: [{type: integer, format: int64, minimum: 1}, {type: string}]
     Order:
       description: |
         Prices are per share. `reserved` is the cash that an open buy holds, and `reason` says why the cluster rejected or canceled it.
@@ -1091,12 +1095,15 @@ components:
         unrealized: {$ref: "#/components/schemas/SignedMoneyOrNull"}
         halted: {type: boolean}
     Portfolio:
-      description: It lists the first 10,000 positions by symbol; its figures cover all.
+      description: |
+        It lists the first 10,000 positions by symbol; its figures cover all. `available` is the part of `cash` that is neither reserved
+        nor held by a pending buy. It is null if a node of 0.2.0 answers.
       allOf:
         - $ref: "#/components/schemas/AccountFigures"
         - type: object
           required: [priceSource, positions]
           properties:
+            available: {$ref: "#/components/schemas/MoneyOrNull"}
             priceSource: {$ref: "#/components/schemas/TextOrNull"}
             positions: {type: array, items: {$ref: "#/components/schemas/Position"}}
     PortfolioReply:

@@ -102,9 +102,19 @@ final class OpenApi {
   private ObjectNode field(FieldDescriptor field) {
     if (field.isMapField()) {
       return ofType("object")
-          .set("additionalProperties", value(field.getMessageType().findFieldByName("value")));
+          .set("additionalProperties", mapValue(field.getMessageType().findFieldByName("value")));
     }
     return field.isRepeated() ? ofType("array").set("items", value(field)) : value(field);
+  }
+
+  /** openapi-generator gives all unnamed enums in a message's maps the same Java name. */
+  private ObjectNode mapValue(FieldDescriptor field) {
+    if (field.getJavaType() != FieldDescriptor.JavaType.ENUM) {
+      return value(field);
+    }
+    String name = "proto." + field.getEnumType().getFullName();
+    schemas.put(name, value(field));
+    return reference("schemas/" + name);
   }
 
   /** As Protocol Buffers' JSON has it. */
