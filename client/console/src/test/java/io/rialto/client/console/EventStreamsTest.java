@@ -300,4 +300,52 @@ class EventStreamsTest {
 
     assertThat(send(to("/events")).body()).contains("\"user\":\"ann\"");
   }
+
+  private void assertAsksToReconnect(String path, String why, int seconds) throws Exception {
+    long startNanos = System.nanoTime();
+    HttpResponse<String> stream =
+        HTTP.send(
+            to(path).header("Accept", "text/event-stream").build(),
+            HttpResponse.BodyHandlers.ofString());
+
+    assertThat(stream.statusCode()).isEqualTo(200);
+    assertThat(stream.headers().firstValue("Content-Type")).hasValue("text/event-stream");
+    assertThat(stream.headers().firstValueAsLong("Retry-After")).hasValue(seconds);
+    assertThat(stream.body())
+        .matches(": waiting: \".*" + why + ".*\"\nretry: " + seconds + "000\n");
+    assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
+        .isGreaterThan(Duration.ofSeconds(1));
+  }
+
+  @Test
+  void aStreamAtARateLimitOrAtAStoppingGatewayIsAskedToReconnect() throws Exception {
+    feed(
+        asked ->
+            emptyUpTo("9")
+                .setCode(ResultCode.OVERLOADED)
+                .setMessage(Throttling.TIER + "1\nid: 9")
+                .setRetryAfterMillis(1_500)
+                .build());
+    assertAsksToReconnect("/events?user=a", "id: 9", 2);
+    assertThat(send(to("/events?user=a")).statusCode()).isEqualTo(429);
+
+    gateway.gracefulStop().drain(Duration.ZERO);
+
+    assertAsksToReconnect("/events", "stopping", 1);
+    assertThat(send(to("/events")).statusCode()).isEqualTo(503);
+    assertThat(send(to("/rules").header("Accept", "text/event-stream")).statusCode())
+        .isEqualTo(503);
+  }
+
+  @Test
+  void aFollowerWhomNoNodeCanIdentifyGetsNoEventAndIsRefusedLater() throws Exception {
+    node.guard.who = WhoAmIReply.newBuilder().setIsClosed(true).build();
+    feed(asked -> page(asked, 1));
+    assertAsksToReconnect("/events", "does not know this token", 1);
+
+    feed(asked -> QueryReply.newBuilder().setCode(ResultCode.NOT_LOGGED_IN).build());
+
+    assertThat(send(to("/events").header("Accept", "text/event-stream")).statusCode())
+        .isEqualTo(401);
+  }
 }

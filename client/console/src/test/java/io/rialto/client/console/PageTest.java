@@ -3,6 +3,7 @@ package io.rialto.client.console;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
@@ -14,12 +15,16 @@ import io.rialto.client.scripted.ScriptedLog;
 import io.rialto.client.scripted.ScriptedNode;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.proto.access.WhoAmIReply;
+import io.rialto.proto.calls.EventPage;
+import io.rialto.proto.calls.ListEventsRequest;
 import io.rialto.proto.cluster.BackupFigures;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.PriceHealth;
 import io.rialto.proto.cluster.QuoteFigures;
 import io.rialto.proto.cluster.Role;
+import io.rialto.proto.trading.QueryReply;
+import io.rialto.proto.trading.QueryRequest;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -28,6 +33,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -565,5 +571,50 @@ class PageTest {
             page.evaluate(
                 "async (typed) => (await import('/amounts.js')).parseAmount(typed).amount", typed))
         .isEqualTo(amount == null ? "" : amount);
+  }
+
+  /** A page of a feed whose cursors count its events. */
+  private static CompletableFuture<QueryReply> eventsUpTo(int last, QueryRequest query) {
+    try {
+      String after = ListEventsRequest.parseFrom(query.getCall().getBody()).getAfter();
+      EventPage.Builder events = EventPage.newBuilder().setCursor("" + last);
+      for (int n = Integer.parseInt("0" + after) + 1; n <= last; n++) {
+        events.addEventsBuilder().setCursor("" + n);
+      }
+      return CompletableFuture.completedFuture(
+          QueryReply.newBuilder().setBody(events.build().toByteString()).build());
+    } catch (InvalidProtocolBufferException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  @Test
+  void anEventSourceGetsEachEventOnceAlthoughItsGatewayRestartsWhileNoNodeAnswers()
+      throws IOException {
+    int port = URI.create(server.address()).getPort();
+    page.navigate(server.address() + "icon.svg");
+    node.queries = query -> eventsUpTo(2, query);
+    page.evaluate(
+        """
+        () => {
+          Object.assign(window, { ids: [], opens: 0, source: new EventSource("/api/v1/events") });
+          source.onopen = () => opens++;
+          source.onmessage = (event) => ids.push(event.lastEventId);
+        }
+        """);
+    page.waitForCondition(() -> page.evaluate("ids.length").equals(2));
+
+    server.close();
+    node.close();
+    server = serve(port);
+    page.waitForCondition(() -> (Boolean) page.evaluate("opens > 1 || source.readyState === 2"));
+    assertThat(page.evaluate("source.readyState")).isNotEqualTo(2);
+
+    server.close();
+    node = new ScriptedNode(new ScriptedLog());
+    node.queries = query -> eventsUpTo(5, query);
+    server = serve(port);
+    page.waitForCondition(() -> (Boolean) page.evaluate("ids.includes('5')"));
+    assertThat(page.evaluate("ids.join()")).isEqualTo("1,2,3,4,5");
   }
 }

@@ -8,6 +8,7 @@ import io.rialto.client.cli.MachineVerbs;
 import io.rialto.client.cli.TradesCsv;
 import io.rialto.client.console.access.AccessCalls;
 import io.rialto.client.console.ops.ConsoleLimits;
+import io.rialto.client.console.web.EventSources;
 import io.rialto.client.console.web.JsonAnswer;
 import io.rialto.client.console.web.PageCalls;
 import io.rialto.client.console.web.PlainText;
@@ -206,7 +207,7 @@ public final class Api implements AutoCloseable {
 
   private Request.Handler streamOr(Request.Handler page, BooleanSupplier isDraining) {
     return (request, response, callback) ->
-        EventStreams.isWantedBy(request)
+        EventSources.wantsStream(request)
             ? stream(
                 asked -> streams.serve(asked, response, isDraining), request, response, callback)
             : page.handle(request, response, callback);

@@ -2,6 +2,7 @@ package io.rialto.client.console.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rialto.client.console.ops.ConsoleLimits;
+import io.rialto.client.console.web.EventSources;
 import io.rialto.client.console.web.JsonAnswer;
 import io.rialto.proto.calls.ListEventsRequest;
 import io.rialto.proto.trading.Consistency;
@@ -14,7 +15,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
-import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Response;
@@ -28,8 +28,6 @@ import org.eclipse.jetty.util.Callback;
  * <p>Each step starts the next, so only one thread uses it at a time.
  */
 final class EventStream {
-  static final String TYPE = "text/event-stream";
-
   private static final int WAIT_MILLIS = 3_000;
   private static final int RETRY_MILLIS = 1_000;
   private static final int EMPTY_POLL_MILLIS = 250;
@@ -57,7 +55,7 @@ final class EventStream {
     this.isDraining = isDraining;
   }
 
-  /** The first page is not waited for, and decides the status. */
+  /** The first page is not waited for, and decides whether the stream begins. */
   CompletableFuture<JsonAnswer> follow(String user, String after) {
     position.setUser(user).setAfter(after).setLimit(ConsoleLimits.API_SHORT_PAGE_ITEMS);
     return calls
@@ -68,11 +66,7 @@ final class EventStream {
                 return CompletableFuture.completedFuture(ResourceOperations.events(first));
               }
               limitSendBuffer();
-              response
-                  .getHeaders()
-                  .put(HttpHeader.CONTENT_TYPE, TYPE)
-                  .put(HttpHeader.CACHE_CONTROL, "no-store")
-                  .put("X-Accel-Buffering", "no");
+              EventSources.begin(response);
               continueAfter(send(first));
               return ended;
             });
@@ -136,7 +130,7 @@ final class EventStream {
       case RETRY, UNKNOWN -> {
         isBehind = false;
         pauseMillis = RETRY_MILLIS;
-        yield write(": waiting: " + answer.body().get("message") + "\n\n");
+        yield write(EventSources.waiting(answer) + "\n");
       }
       // Without an id: a client that reconnects by itself must not skip a gap.
       case REJECTED ->

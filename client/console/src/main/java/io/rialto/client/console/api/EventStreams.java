@@ -3,15 +3,10 @@ package io.rialto.client.console.api;
 import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.console.web.JsonAnswer;
 import io.rialto.client.sdk.GatewayClient;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.eclipse.jetty.http.HttpField;
-import org.eclipse.jetty.http.HttpHeader;
-import org.eclipse.jetty.http.HttpMethod;
-import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 
 /** What a gateway's event streams share. Thread-safe. */
@@ -21,14 +16,6 @@ final class EventStreams implements AutoCloseable {
 
   EventStreams(Supplier<GatewayClient> connect) {
     connections = new PollConnections(connect);
-  }
-
-  static boolean isWantedBy(Request request) {
-    return HttpMethod.GET.is(request.getMethod())
-        && request.getHeaders().getQualityCSV(HttpHeader.ACCEPT).stream()
-            .map(type -> HttpField.stripParameters(type).toLowerCase(Locale.ROOT))
-            .takeWhile(type -> !type.equals("application/json"))
-            .anyMatch(EventStream.TYPE::equals);
   }
 
   /** Completes when the stream ends. If it never began, the answer is still to be written. */

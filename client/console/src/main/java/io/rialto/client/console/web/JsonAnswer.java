@@ -108,6 +108,10 @@ public record JsonAnswer(int status, ObjectNode body, long retryAfterSeconds) {
 
   /** Ends the response. */
   public void write(Response response, Callback callback) {
+    if (EventSources.shouldReconnect(this, response.getRequest())) {
+      EventSources.askToReconnect(this, response, callback);
+      return;
+    }
     response.setStatus(status);
     HttpFields.Mutable headers = response.getHeaders();
     headers

@@ -31,10 +31,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import org.eclipse.jetty.server.LocalConnector;
+import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Server;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -245,5 +248,51 @@ class RoutePolicyTest {
               }
             })
         .join();
+  }
+
+  @Test
+  void aStreamBeyondItsRoutesLimitIsAskedToReconnect() throws Exception {
+    Semaphore admitted = new Semaphore(0);
+    Router router =
+        new Router(
+            Map.of(
+                "/api/v1/events",
+                (request, response, callback) -> {
+                  admitted.release();
+                  return true;
+                }));
+    Server jetty = new Server();
+    LocalConnector connector = new LocalConnector(jetty);
+    jetty.addConnector(connector);
+    jetty.setHandler(new PolicyFilter(router, new OneUser(), null, new Refusals()));
+    jetty.start();
+    try {
+      String follow = "GET /api/v1/events HTTP/1.0\r\nAccept: text/event-stream\r\n\r\n";
+      for (int open = 0; open < Route.API_EVENTS.perCallerMax; open++) {
+        connector.executeRequest(follow);
+      }
+      admitted.acquire(Route.API_EVENTS.perCallerMax);
+
+      assertThat(connector.getResponse(follow)).contains(" 200 ", ": waiting: \"too many");
+    } finally {
+      jetty.stop();
+    }
+  }
+
+  private static final class OneUser implements Credentials {
+    @Override
+    public boolean isOpen() {
+      return false;
+    }
+
+    @Override
+    public Optional<String> identity(Request request) {
+      return Optional.of("ann");
+    }
+
+    @Override
+    public CompletableFuture<Boolean> satisfy(Caller caller, Request request) {
+      return CompletableFuture.completedFuture(true);
+    }
   }
 }
