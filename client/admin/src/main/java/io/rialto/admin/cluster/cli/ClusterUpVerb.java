@@ -1,13 +1,10 @@
 package io.rialto.admin.cluster.cli;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.admin.ExitCodes;
 import io.rialto.admin.certificates.Renewal;
 import io.rialto.admin.cluster.ClusterAccess;
 import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.ClusterPlan;
-import io.rialto.admin.cluster.ClusterReport;
 import io.rialto.admin.cluster.Contest;
 import io.rialto.admin.cluster.Folders;
 import io.rialto.admin.cluster.HealthPorts;
@@ -22,11 +19,9 @@ import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.cli.CurrentCluster;
 import io.rialto.client.cli.KnownClusters;
 import io.rialto.client.cli.MachineChoice;
-import io.rialto.client.cli.MachineVerbs;
 import io.rialto.client.cli.PasswordOptions;
 import io.rialto.client.cli.Reason;
 import io.rialto.files.DurableFiles;
-import io.rialto.machine.plugin.MachineJar;
 import io.rialto.proto.quotes.SpeedPolicy;
 import io.rialto.proto.shape.SymbolRules;
 import java.io.Closeable;
@@ -36,17 +31,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -208,7 +198,11 @@ final class ClusterUpVerb implements Callable<Integer> {
         }
         console = new ConsoleStart(cluster.directory(), !withoutConsole, error);
         startWithMachine(cluster);
-        print(cluster);
+        Optional<Path> password =
+            Optional.ofNullable(recoverAccess)
+                .or(() -> Optional.of(password(cluster)).filter(Files::exists));
+        new StartSummary(spec.commandLine(), json, symbols, console, contest)
+            .print(cluster, password);
         if (directory == null && data == null) {
           ContestChoice.nameStopped(progress);
         }
@@ -418,82 +412,5 @@ final class ClusterUpVerb implements Callable<Integer> {
       }
       console.cancel();
     }
-  }
-
-  /** A restored or recovered cluster has its users, but no file with a password. */
-  static String next(Optional<Path> password, boolean needsLogin, Supplier<String> verbs) {
-    if (password.isPresent()) {
-      return "./rialto login " + ClusterAccess.ADMINISTRATOR + " --password-file " + password.get();
-    }
-    return needsLogin
-        ? "./rialto login USER (authentication is enabled; users and passwords are as before)"
-        : verbs.get() + ", ./rialto cluster kill leader";
-  }
-
-  /** The cluster is up, so a missing answer may cost a hint but not the exit code. */
-  private static boolean needsLogin(ProcessCluster cluster) {
-    try {
-      return ClusterAccess.isClosed(cluster.file());
-    } catch (ClusterException unanswered) {
-      return cluster.file().tls() != null;
-    }
-  }
-
-  private static String verbs(ClusterFile cluster) {
-    if (cluster.machine() == null && cluster.quoteSimulator() == null) {
-      return "./rialto add alice 5000, ./rialto buy alice IBM 1000";
-    }
-    return cluster.machine() == null
-        ? "./rialto add alice 1000, ./rialto buy alice ABC 200"
-        : "./rialto "
-            + String.join(", ", MachineVerbs.synopses(MachineJar.load(cluster.machine())));
-  }
-
-  /** Host:port by program. */
-  private static Map<String, String> health(ProcessCluster cluster) {
-    HealthPorts ports = new HealthPorts(cluster.directory());
-    Map<String, String> all = new LinkedHashMap<>();
-    Stream.concat(cluster.members().stream(), Stream.of(Companions.CONSOLE))
-        .forEach(program -> ports.of(program).ifPresent(at -> all.put(program, at)));
-    return all;
-  }
-
-  private void print(ProcessCluster cluster) throws InterruptedException, IOException {
-    PrintWriter out = spec.commandLine().getOut();
-    console.launch();
-    ClusterReport report = ClusterReport.of(cluster);
-    SymbolRules expected =
-        symbols == null && report.quoteSimulator() == null ? SymbolRules.EXCHANGE : symbols;
-    report
-        .symbols()
-        .filter(actual -> expected != null && actual != expected)
-        .ifPresent(
-            actual ->
-                ClusterChoice.say(
-                    spec.commandLine().getErr(),
-                    "this existing cluster keeps its "
-                        + actual.word()
-                        + " symbols: see ./rialto cluster symbols --help"));
-    Optional<String> page = console.awaitAddress();
-    if (json) {
-      ObjectNode object = ClusterReportText.json(report);
-      object.put("directory", cluster.directory().toString());
-      object.put("console", page.orElse(null));
-      object.put("invitation", contest.link(cluster).orElse(null));
-      health(cluster).forEach(object.putObject("health")::put);
-      out.println(new ObjectMapper().writeValueAsString(object));
-    } else {
-      out.print(ClusterReportText.table(report));
-      health(cluster)
-          .forEach(
-              (program, at) -> out.printf(Locale.ROOT, "%-15s http://%s/metrics%n", program, at));
-      Optional<Path> password =
-          Optional.ofNullable(recoverAccess)
-              .or(() -> Optional.of(password(cluster)).filter(Files::exists));
-      out.println("Next: " + next(password, needsLogin(cluster), () -> verbs(cluster.file())));
-      page.ifPresent(address -> out.println("Or in a browser: " + address));
-      contest.print(cluster, out);
-    }
-    out.flush();
   }
 }

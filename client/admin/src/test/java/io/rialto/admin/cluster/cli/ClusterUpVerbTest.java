@@ -10,10 +10,10 @@ class ClusterUpVerbTest {
 
   @Test
   void withAuthenticationTheNextStepIsALoginAlsoWithoutAPasswordFile() {
-    assertThat(ClusterUpVerb.next(Optional.empty(), true, () -> "add"))
+    assertThat(StartSummary.next(Optional.empty(), true, () -> "add"))
         .startsWith("./rialto login USER");
-    assertThat(ClusterUpVerb.next(Optional.of(Path.of("first")), true, () -> "add"))
+    assertThat(StartSummary.next(Optional.of(Path.of("first")), true, () -> "add"))
         .isEqualTo("./rialto login root --password-file first");
-    assertThat(ClusterUpVerb.next(Optional.empty(), false, () -> "add")).startsWith("add, ");
+    assertThat(StartSummary.next(Optional.empty(), false, () -> "add")).startsWith("add, ");
   }
 }
