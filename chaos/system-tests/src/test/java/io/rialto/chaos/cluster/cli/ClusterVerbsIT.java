@@ -266,7 +266,7 @@ class ClusterVerbsIT {
     Said status = run("cluster", "status", "--cluster", down.toString());
 
     assertThat(status.exitCode()).isEqualTo(1);
-    assertThat(status.out()).contains("DOWN").contains("no leader").doesNotContain("leads");
+    assertThat(status.out()).contains("DOWN", "every node is down").doesNotContain("leads");
   }
 
   /** The one that is stopped has no process any more. */
