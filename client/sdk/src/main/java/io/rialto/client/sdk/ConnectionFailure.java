@@ -200,7 +200,8 @@ public record ConnectionFailure(Kind kind, String reason) {
     if (cause instanceof ConnectException && said.contains("refused")) {
       return found(Kind.REFUSED, "connection refused: start the node, or check the address");
     }
-    if (cause instanceof ConnectException && said.contains("timed out")) {
+    if ((cause instanceof ConnectException || cause instanceof SSLException)
+        && said.contains("timed out")) {
       return Optional.of(TIMEOUT);
     }
     boolean isClosed =
