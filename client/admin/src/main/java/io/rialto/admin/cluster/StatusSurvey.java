@@ -3,6 +3,7 @@ package io.rialto.admin.cluster;
 import com.google.protobuf.ByteString;
 import io.rialto.admin.cluster.NodeStatuses.Round;
 import io.rialto.client.sdk.ConnectionFailure;
+import io.rialto.client.sdk.ConnectionFailure.Kind;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.PeerLink;
 import io.rialto.proto.cluster.Role;
@@ -25,6 +26,9 @@ final class StatusSurvey {
   interface Rounds {
     Round ask(long hashAtLogIndex) throws InterruptedException;
   }
+
+  /** A node closes a connection whose TLS handshake takes too long. */
+  private static final Set<Kind> BUSY = Set.of(Kind.TIMEOUT, Kind.CLOSED);
 
   private final Rounds rounds;
   private final Predicate<String> mayAnswer;
@@ -117,9 +121,7 @@ final class StatusSurvey {
   }
 
   private boolean isLate(String id, Map<String, ConnectionFailure> failed) {
-    return failed.containsKey(id)
-        && failed.get(id).kind() == ConnectionFailure.Kind.TIMEOUT
-        && mayAnswer.test(id);
+    return failed.containsKey(id) && BUSY.contains(failed.get(id).kind()) && mayAnswer.test(id);
   }
 
   /** False if there is no time for another round. */

@@ -25,7 +25,8 @@ class StatusSurveyTest {
           .setHashAt(ByteString.copyFromUtf8("hash"))
           .build();
   private static final Round NOBODY = new Round(Map.of(), Map.of("n1", LATE, "n2", LATE));
-  private static final Round FIRST = new Round(Map.of("n1", NODE), Map.of("n2", LATE));
+  private static final Round FIRST =
+      new Round(Map.of("n1", NODE), Map.of("n2", new ConnectionFailure(Kind.CLOSED, "closed")));
   private static final Round SECOND = new Round(Map.of("n2", NODE), Map.of("n1", LATE));
 
   private boolean mayAnswer = true;
