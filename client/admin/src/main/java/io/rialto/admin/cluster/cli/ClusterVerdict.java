@@ -41,7 +41,7 @@ final class ClusterVerdict {
 
   private static String unanswered(ClusterReport report) {
     if (report.nodes().stream().noneMatch(ClusterReport.Node::isSilent)) {
-      return "every node is down or paused.";
+      return "no leader is ready; every node is down or paused.";
     }
     boolean isLate =
         report.nodes().stream()
