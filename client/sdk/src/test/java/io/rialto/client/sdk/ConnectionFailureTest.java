@@ -23,6 +23,8 @@ class ConnectionFailureTest {
             Kind.CLOSED,
             new ConnectException("connection timed out after 30000 ms"),
             Kind.TIMEOUT,
+            new SSLHandshakeException("handshake timed out after 10000ms"),
+            Kind.TIMEOUT,
             new SSLHandshakeException("Received fatal alert: internal_error"),
             Kind.OTHER)
         .forEach(
