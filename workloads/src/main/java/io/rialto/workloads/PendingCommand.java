@@ -18,6 +18,7 @@ final class PendingCommand {
 
   private boolean counting;
   private boolean sent;
+  private long firstSentNanos;
   private long patienceEndsNanos;
 
   /** The last result; null before the first. */
@@ -41,8 +42,13 @@ final class PendingCommand {
     countFrom(nanos);
     if (!sent) {
       sent = true;
+      firstSentNanos = nanos;
       renewPatience(nanos, patience);
     }
+  }
+
+  long firstSentNanos() {
+    return firstSentNanos;
   }
 
   /** What is unknown is worth patience of its own: it may have happened. */

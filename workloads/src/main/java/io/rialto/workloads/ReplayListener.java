@@ -11,6 +11,9 @@ public interface ReplayListener {
 
   default void malformed(MalformedLine line) {}
 
+  /** The cluster has been unavailable for too long, so nothing more is sent. */
+  default void abandoned() {}
+
   /** About ten times a second, and once at the end. */
   default void progress(ReplayProgress progress) {}
 }

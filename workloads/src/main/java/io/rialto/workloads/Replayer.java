@@ -5,6 +5,8 @@ import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -44,6 +46,7 @@ public final class Replayer {
 
   private final LinkedBlockingQueue<Landing> landings = new LinkedBlockingQueue<>();
   private final ReplayStatistics statistics = new ReplayStatistics();
+  private final Outage outage = new Outage();
   private final Map<String, UserLane> lanes = new HashMap<>();
   private final ArrayDeque<UserLane> ready = new ArrayDeque<>();
   private final PriorityQueue<Pause> paused =
@@ -59,6 +62,7 @@ public final class Replayer {
   private WorkloadCommand dumpOfEveryone;
   private long dumpLogIndex;
   private boolean dumpAsked;
+  private boolean abandoned;
 
   public Replayer(
       RialtoClient client, WorkloadSource source, ReplayOptions options, ReplayListener listener) {
@@ -76,10 +80,23 @@ public final class Replayer {
    *     itself
    */
   public ReplayReport run() throws IOException, InterruptedException {
+    return runUntilOutage(ChronoUnit.FOREVER.getDuration());
+  }
+
+  /**
+   * The same, but closes the client once the cluster has served nothing for this long. Commands
+   * that may have been applied then count as unknown, and the rest of the source as given up.
+   */
+  public ReplayReport runUntilOutage(Duration outageMax) throws IOException, InterruptedException {
     startedNanos = System.nanoTime();
     nextProgressNanos = startedNanos;
     boolean more = true;
     while (more) {
+      if (!abandoned && landings.isEmpty() && outage.hasLasted(outageMax)) {
+        abandoned = true;
+        listener.abandoned();
+        client.close();
+      }
       wakeDue();
       readAhead();
       submitReady();
@@ -131,7 +148,11 @@ public final class Replayer {
   }
 
   private boolean mayRead() {
-    return hasRoomToRead() && (options.rate() == 0 || System.nanoTime() - dueNanos() >= 0);
+    return hasRoomToRead() && (!isPaced() || System.nanoTime() - dueNanos() >= 0);
+  }
+
+  private boolean isPaced() {
+    return options.rate() != 0 && !abandoned;
   }
 
   private boolean hasRoomToRead() {
@@ -235,7 +256,7 @@ public final class Replayer {
       wait = Math.min(wait, paused.peek().untilNanos() - now);
     }
     if (hasRoomToRead()) {
-      wait = options.rate() == 0 ? 0 : Math.min(wait, dueNanos() - now);
+      wait = isPaced() ? Math.min(wait, dueNanos() - now) : 0;
     }
     return Math.max(0, wait);
   }
@@ -250,6 +271,8 @@ public final class Replayer {
           "the client failed on " + WorkloadLine.name(line.place(), line.number()),
           landing.failure());
     }
+    outage.landed(
+        landing.result().reply().getCode(), landing.pending().firstSentNanos(), landing.endNanos());
     if (landing.resolving()) {
       landResolved(lane, landing.pending(), landing.result(), landing.endNanos());
     } else {
@@ -308,7 +331,7 @@ public final class Replayer {
   }
 
   private void comeBackOrGiveUp(UserLane lane, PendingCommand pending, long nanos) {
-    if (pending.isPatienceOver(nanos)) {
+    if (abandoned || pending.isPatienceOver(nanos)) {
       finish(pending, nanos);
     } else {
       lane.cameBack(pending);
@@ -338,9 +361,11 @@ public final class Replayer {
 
   private void pause(UserLane lane, long askedMillis) {
     long pauseMillis =
-        Math.min(
-            WorkloadLimits.PAUSE_MAX.toMillis(),
-            Math.max(WorkloadLimits.PAUSE_MIN.toMillis(), askedMillis));
+        abandoned
+            ? 0
+            : Math.min(
+                WorkloadLimits.PAUSE_MAX.toMillis(),
+                Math.max(WorkloadLimits.PAUSE_MIN.toMillis(), askedMillis));
     paused.add(new Pause(lane, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pauseMillis)));
   }
 

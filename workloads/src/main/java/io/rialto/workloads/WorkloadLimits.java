@@ -50,6 +50,9 @@ public final class WorkloadLimits {
   /** The longest pause before a user's commands are sent again, whatever the cluster names. */
   static final Duration PAUSE_MAX = Duration.ofSeconds(5);
 
+  /** However short the patience, an election or a slow first connection does not end a replay. */
+  public static final Duration OUTAGE_MIN = Duration.ofSeconds(10);
+
   /** How often a listener hears of progress. */
   static final Duration PROGRESS_EVERY = Duration.ofMillis(100);
 

@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -91,7 +92,9 @@ final class ReplayVerb implements Callable<Integer> {
   @Option(
       names = "--patience",
       paramLabel = "SECONDS",
-      description = "How long to keep retrying a command that has not been applied (default: 120).")
+      description =
+          "How long to keep retrying a command that has not been applied, and how long"
+              + " to wait for an unavailable cluster (default: 120).")
   private long patienceSeconds = WorkloadLimits.PATIENCE.toSeconds();
 
   @Option(
@@ -232,7 +235,10 @@ final class ReplayVerb implements Callable<Integer> {
       if (ConnectionFailure.arePermanent(failures, nodes.endpoints())) {
         return print(unsent(client, source));
       }
-      return print(new Replayer(client, symbols.checked(source), options, view).run());
+      Replayer replayer = new Replayer(client, symbols.checked(source), options, view);
+      Duration outageMax = Collections.max(List.of(options.patience(), WorkloadLimits.OUTAGE_MIN));
+      // A pipe may never end, and its later lines must not be discarded once the cluster is back.
+      return print(total < 0 ? replayer.run() : replayer.runUntilOutage(outageMax));
     } catch (IOException fault) {
       error.println("replay: stopped reading in the middle: " + Messages.of(fault));
       return ExitCodes.INCOMPLETE;

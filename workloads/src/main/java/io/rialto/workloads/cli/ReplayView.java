@@ -79,6 +79,13 @@ final class ReplayView implements ReplayListener, AutoCloseable {
   }
 
   @Override
+  public void abandoned() {
+    error.println(
+        "replay: the cluster was unavailable for all of --patience, so the rest is not sent");
+    error.flush();
+  }
+
+  @Override
   public void progress(ReplayProgress progress) {
     switch (style) {
       case BAR -> bar.stepTo(progress.finished());
