@@ -210,7 +210,8 @@ paths:
                 description: |
                   A message has an `Event` as its data and the cursor as its id. A heartbeat has only an id. A message named `error`
                   has a `ResourceFailure`, and ends the stream.
-                  A stream that cannot begin for now has the header `Retry-After`, says why in a comment, and ends. Reconnect then.
+                  If the request has `Cache-Control: no-cache`, as that of an `EventSource` does, a stream that cannot begin for now
+                  has this status and `Retry-After`, says why in a comment, and ends. Reconnect then.
         "410":
           description: The events after the cursor are hidden, lost or undone, as `detail` says. Resume at `cursor`.
           content: {application/json: {schema: {$ref: "#/components/schemas/ResourceFailure"}}}

@@ -18,8 +18,7 @@ let turn = 0;
 async function settle<T extends { response: Response }>(send: (api: Client<paths>, signal: AbortSignal) => Promise<T>): Promise<T> {
   for (let attempt = turn; ; turn = ++attempt) {
     const answer = await send(gateways[attempt % gateways.length], AbortSignal.timeout(15_000)).catch(warn);
-    // A stream that cannot begin has the status 200, with Retry-After.
-    if (answer && answer.response.status < 500 && answer.response.status !== 429 && !answer.response.headers.has("Retry-After")) return answer;
+    if (answer && answer.response.status < 500 && answer.response.status !== 429) return answer;
     await sleep(1000 * Number(answer?.response.headers.get("Retry-After") ?? 0.2));
   }
 }

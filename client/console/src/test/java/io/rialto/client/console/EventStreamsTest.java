@@ -305,7 +305,7 @@ class EventStreamsTest {
     long startNanos = System.nanoTime();
     HttpResponse<String> stream =
         HTTP.send(
-            to(path).header("Accept", "text/event-stream").build(),
+            to(path).headers("Accept", "text/event-stream", "Cache-Control", "no-cache").build(),
             HttpResponse.BodyHandlers.ofString());
 
     assertThat(stream.statusCode()).isEqualTo(200);
@@ -327,13 +327,19 @@ class EventStreamsTest {
                 .setRetryAfterMillis(1_500)
                 .build());
     assertAsksToReconnect("/events?user=a", "id: 9", 2);
+    assertThat(send(to("/events?user=a").header("Accept", "text/event-stream")).statusCode())
+        .isEqualTo(429);
     assertThat(send(to("/events?user=a")).statusCode()).isEqualTo(429);
 
     gateway.gracefulStop().drain(Duration.ZERO);
 
     assertAsksToReconnect("/events", "stopping", 1);
+    assertThat(send(to("/events").header("Accept", "text/event-stream")).statusCode())
+        .isEqualTo(503);
     assertThat(send(to("/events")).statusCode()).isEqualTo(503);
-    assertThat(send(to("/rules").header("Accept", "text/event-stream")).statusCode())
+    assertThat(
+            send(to("/rules").headers("Accept", "text/event-stream", "Cache-Control", "no-cache"))
+                .statusCode())
         .isEqualTo(503);
   }
 

@@ -57,7 +57,15 @@ public final class EventSources {
   }
 
   static boolean shouldReconnect(JsonAnswer answer, Request request) {
-    return TRANSIENT.contains(answer.status()) && wantsStream(request);
+    return TRANSIENT.contains(answer.status()) && wantsStream(request) && isEventSource(request);
+  }
+
+  /**
+   * The standard gives its requests the cache mode "no-store", which sends this header. Other
+   * programs need the status: it tells them to wait, or to try another gateway.
+   */
+  private static boolean isEventSource(Request request) {
+    return request.getHeaders().contains(HttpHeader.CACHE_CONTROL, "no-cache");
   }
 
   static void askToReconnect(JsonAnswer failure, Response response, Callback callback) {

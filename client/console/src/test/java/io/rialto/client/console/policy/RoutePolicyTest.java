@@ -267,7 +267,8 @@ class RoutePolicyTest {
     jetty.setHandler(new PolicyFilter(router, new OneUser(), null, new Refusals()));
     jetty.start();
     try {
-      String follow = "GET /api/v1/events HTTP/1.0\r\nAccept: text/event-stream\r\n\r\n";
+      String follow =
+          "GET /api/v1/events HTTP/1.0\r\nAccept: text/event-stream\r\nCache-Control: no-cache\r\n\r\n";
       for (int open = 0; open < Route.API_EVENTS.perCallerMax; open++) {
         connector.executeRequest(follow);
       }
