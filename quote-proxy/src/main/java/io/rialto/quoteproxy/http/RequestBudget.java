@@ -1,30 +1,22 @@
 package io.rialto.quoteproxy.http;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.rialto.files.DurableFiles;
 import io.rialto.proto.quotes.HttpSourceStatus;
 import io.rialto.proto.shape.PriceProblems;
 import io.rialto.quoteproxy.Limits;
 import io.rialto.quoteproxy.legacy.FetchTerms;
 import io.rialto.quoteproxy.legacy.SourceException;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * How many requests a provider may still get: in a sliding minute, which fits any window that the
- * provider counts in, and in the UTC day. Another thread writes each change to a file at once. No
- * request waits for that fsync, so a crash can forget the latest ones.
+ * provider counts in, and in the UTC day. Each request is written to a {@link BudgetFile} before it
+ * is sent.
  *
  * <p>Background requests (trigger refreshes, hedges, refresh-ahead) leave a quarter of each budget
  * to commands. They are also spread over the day, because otherwise one armed symbol would use the
@@ -44,8 +36,6 @@ public final class RequestBudget {
   static final long MINUTE_MILLIS = 60_000;
   static final long DAY_MILLIS = 86_400_000;
 
-  private static final Logger LOG = LoggerFactory.getLogger(RequestBudget.class);
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final long SECOND_MILLIS = 1_000;
 
   /** What the file holds; {@code bySecond} counts requests by the Unix second they were sent in. */
@@ -59,12 +49,11 @@ public final class RequestBudget {
       long pausedUntilMillis,
       Map<Long, Long> bySecond) {}
 
-  private final Path file;
+  private final BudgetFile file;
   private final String source;
   private final int perMinute;
   private final int perDay;
   private final Clock clock;
-  private final Executor writer;
 
   private final MinuteWindow minute = new MinuteWindow();
   private final MinuteWindow scheduledMinute = new MinuteWindow();
@@ -80,23 +69,17 @@ public final class RequestBudget {
   private long backgroundToday;
   private long valuationsToday;
   private long pausedUntilMillis;
-  private boolean hasChanged = true;
-
-  /** Guards the file and {@link #isUnsaved}. It is taken before this object's lock, never after. */
-  private final Object fileLock = new Object();
-
-  private boolean isUnsaved;
 
   /** Continues from the directory's file, if that is of the same source. A limit of 0 is none. */
   RequestBudget(
       Path directory, String source, int perMinute, int perDay, Clock clock, Executor writer) {
-    this.file = directory.resolve(FILE);
+    this.file = new BudgetFile(directory.resolve(FILE), writer);
     this.source = source;
     this.perMinute = perMinute;
     this.perDay = perDay;
     this.clock = clock;
-    this.writer = writer;
-    load();
+    file.read().filter(stored -> source.equals(stored.source())).ifPresent(this::load);
+    save();
     flush();
   }
 
@@ -292,53 +275,18 @@ public final class RequestBudget {
     return now;
   }
 
-  private void load() {
-    if (!Files.exists(file)) {
-      return;
-    }
-    try {
-      Stored stored = JSON.readValue(file.toFile(), Stored.class);
-      if (stored == null || stored.bySecond() == null || stored.bySecond().containsValue(null)) {
-        throw new IOException("it is incomplete");
-      }
-      if (source.equals(stored.source())) {
-        day = stored.day();
-        today = stored.today();
-        backgroundToday = stored.backgroundToday();
-        pausedUntilMillis = stored.pausedUntilMillis();
-        valuationsToday = stored.valuationsToday();
-        minute.bySecond().putAll(stored.bySecond());
-        unscheduledMinute.bySecond().putAll(stored.bySecond());
-      }
-    } catch (IOException damaged) {
-      LOG.warn(
-          "{} cannot be read, so today's requests are counted from 0: {}",
-          file,
-          damaged.toString());
-    }
+  private void load(Stored stored) {
+    day = stored.day();
+    today = stored.today();
+    backgroundToday = stored.backgroundToday();
+    pausedUntilMillis = stored.pausedUntilMillis();
+    valuationsToday = stored.valuationsToday();
+    minute.bySecond().putAll(stored.bySecond());
+    unscheduledMinute.bySecond().putAll(stored.bySecond());
   }
 
-  /** Changes that come during a write share the next one. */
   private void save() {
-    if (!hasChanged) {
-      hasChanged = true;
-      writer.execute(this::flush);
-    }
-  }
-
-  /** Returns when all changes so far are durable, or their write has failed. */
-  void flush() {
-    synchronized (fileLock) {
-      takeChanges().ifPresent(this::write);
-    }
-  }
-
-  private synchronized Optional<Stored> takeChanges() {
-    if (!hasChanged) {
-      return Optional.empty();
-    }
-    hasChanged = false;
-    return Optional.of(
+    file.write(
         new Stored(
             source,
             day,
@@ -346,22 +294,11 @@ public final class RequestBudget {
             backgroundToday,
             valuationsToday,
             pausedUntilMillis,
-            new TreeMap<>(minute.bySecond())));
+            minute.bySecond()));
   }
 
-  /** A full disk does not stop prices: the counts stay in memory, and the provider has its own. */
-  private void write(Stored stored) {
-    Path fresh = file.resolveSibling(FILE + ".tmp");
-    try {
-      Files.write(fresh, JSON.writeValueAsBytes(stored));
-      DurableFiles.move(fresh, file);
-      isUnsaved = false;
-    } catch (IOException e) {
-      if (!isUnsaved) {
-        LOG.warn(
-            "{} cannot be written, so a restart would forget requests: {}", file, e.toString());
-      }
-      isUnsaved = true;
-    }
+  /** Returns when all changes so far are durable, or their write has failed. */
+  void flush() {
+    file.flush();
   }
 }

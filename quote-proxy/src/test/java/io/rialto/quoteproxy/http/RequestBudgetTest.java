@@ -6,6 +6,8 @@ import io.rialto.proto.quotes.QuotePurpose;
 import io.rialto.quoteproxy.legacy.FetchTerms;
 import io.rialto.quoteproxy.legacy.SourceException;
 import io.rialto.quoteproxy.proxy.ManualTime;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,7 +27,7 @@ class RequestBudgetTest {
   private final List<Runnable> writes = new ArrayList<>();
 
   private RequestBudget budget(int perMinute, int perDay) {
-    write();
+    writes.clear();
     return new RequestBudget(directory, "source", perMinute, perDay, time, writes::add);
   }
 
@@ -60,20 +62,31 @@ class RequestBudgetTest {
   }
 
   @Test
-  void requestsDoNotWaitForTheDiskAndShareAWrite() {
-    RequestBudget budget = budget(60, 1_000);
-    Path file = directory.resolve(RequestBudget.FILE);
-    assertThat(waitMillis(budget, false)).isZero();
-    assertThat(waitMillis(budget, false)).isZero();
-    assertThat(file).content().contains("\"today\":0,");
+  void aKillBeforeAnyFsyncForgetsNoRequest() {
+    assertThat(useUp(budget(3, 0), BudgetClaim.COMMAND, 0)).isEqualTo(3);
+
+    assertThat(useUp(budget(5, 0), BudgetClaim.COMMAND, 0)).isEqualTo(2);
+  }
+
+  @Test
+  void requestsShareAnFsyncWhichOutlastsAFileThatAPowerCutEmptied() throws IOException {
+    RequestBudget budget = budget(3, 0);
+    write();
+    assertThat(useUp(budget, BudgetClaim.COMMAND, 0)).isEqualTo(3);
     assertThat(writes).hasSize(1);
-
     write();
-    assertThat(file).content().contains("\"today\":2,");
+    Files.writeString(directory.resolve(RequestBudget.FILE), "");
 
-    assertThat(waitMillis(budget, false)).isZero();
+    assertThat(useUp(budget(5, 0), BudgetClaim.COMMAND, 0)).isEqualTo(2);
+  }
+
+  @Test
+  void deletingTheFileResetsTheCounts() throws IOException {
+    assertThat(useUp(budget(3, 0), BudgetClaim.COMMAND, 0)).isEqualTo(3);
     write();
-    assertThat(file).content().contains("\"today\":3,");
+    Files.delete(directory.resolve(RequestBudget.FILE));
+
+    assertThat(useUp(budget(3, 0), BudgetClaim.COMMAND, 0)).isEqualTo(3);
   }
 
   @Test
@@ -165,7 +178,6 @@ class RequestBudgetTest {
   void valuationsTakeNothingFromTriggers() {
     time.pass(23 * HOUR);
     RequestBudget budget = budget(8, 80);
-    write();
     assertThat(directory.resolve(RequestBudget.FILE)).content().doesNotContain("valuations");
     assertThat(useUp(budget, BudgetClaim.VALUATION, 6)).isOne();
     assertThat(useUp(budget, BudgetClaim.BACKGROUND, 6)).isEqualTo(6);
