@@ -116,6 +116,12 @@ public final class Limits {
   /** Connections to the Raft port, if the open-file limit allows. A peer needs a few. */
   public static final int RAFT_CONNECTIONS_MAX = 512;
 
+  /** The same however low that limit is: each other voter holds three. */
+  public static final int RAFT_CONNECTIONS_MIN = 40;
+
+  /** The silence after which one of those gets a ping, and the time that it has to answer. */
+  public static final int RAFT_PING_SECONDS = 30;
+
   /** How long a caller of /live or /ready may take to send its request and to read the answer. */
   public static final int HEALTH_CALL_MILLIS_MAX = PagePort.CALL_MILLIS_MAX;
 

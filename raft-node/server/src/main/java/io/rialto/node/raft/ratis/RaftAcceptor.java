@@ -1,7 +1,11 @@
 package io.rialto.node.raft.ratis;
 
 import io.rialto.metrics.ConnectionLimit;
+import io.rialto.metrics.ProcessResources;
+import io.rialto.node.ops.Limits;
 import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.netty.channel.Channel;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
@@ -13,7 +17,8 @@ import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioServerSocketCh
 /**
  * Bounds the connections of the Raft port, which runs on the Netty that Ratis shades. Idle ones
  * stay: followers need theirs for the next election, and {@link LeaderLines} takes a closed one for
- * a leader's death.
+ * a leader's death. But they must answer pings: a peer that gives one up during a partition, or
+ * loses power, cannot say so, and the connection would keep its place for hours.
  */
 final class RaftAcceptor extends ChannelInboundHandlerAdapter {
   private final ConnectionLimit limit;
@@ -22,8 +27,20 @@ final class RaftAcceptor extends ChannelInboundHandlerAdapter {
     this.limit = limit;
   }
 
+  static ConnectionLimit limit(ProcessResources resources) {
+    int share = resources.sideConnections(Limits.RAFT_CONNECTIONS_MAX);
+    return new ConnectionLimit("raft", Math.max(Limits.RAFT_CONNECTIONS_MIN, share));
+  }
+
+  static NettyServerBuilder install(
+      NettyServerBuilder port, ConnectionLimit limit, int pingSeconds) {
+    return port.channelFactory(() -> channel(limit))
+        .keepAliveTime(pingSeconds, TimeUnit.SECONDS)
+        .keepAliveTimeout(pingSeconds, TimeUnit.SECONDS);
+  }
+
   /** A listening channel of the kind that Ratis chooses for its event loops. */
-  static ServerChannel channel(ConnectionLimit limit) {
+  private static ServerChannel channel(ConnectionLimit limit) {
     ServerChannel channel =
         Epoll.isAvailable() ? new EpollServerSocketChannel() : new NioServerSocketChannel();
     channel.pipeline().addLast(new RaftAcceptor(limit));

@@ -25,9 +25,7 @@ public record RaftPort(GrpcServices.Customizer network) {
       FloorGossip floors,
       LeaderLines lines,
       BooleanSupplier isFollower) {
-    ConnectionLimit limit =
-        new ConnectionLimit(
-            "raft", ProcessResources.current().sideConnections(Limits.RAFT_CONNECTIONS_MAX));
+    ConnectionLimit limit = RaftAcceptor.limit(ProcessResources.current());
     GrpcServices.Customizer inner =
         new PeerServiceOnly(new EntriesAtOnce(new CommitIndexGuard(lines), isFollower));
     GrpcConfigKeys.Server.setServicesCustomizer(
@@ -36,13 +34,13 @@ public record RaftPort(GrpcServices.Customizer network) {
             network
                 .customize(
                     inner
-                        .customize(builder, types)
+                        .customize(
+                            RaftAcceptor.install(builder, limit, Limits.RAFT_PING_SECONDS), types)
                         .intercept(safety.replies())
                         .intercept(floors)
                         .intercept(new AddresseeCheck(self.getPeerId())),
                     types)
-                .intercept(new IdentityReply(self))
-                .channelFactory(() -> RaftAcceptor.channel(limit)));
+                .intercept(new IdentityReply(self)));
     return limit;
   }
 }
