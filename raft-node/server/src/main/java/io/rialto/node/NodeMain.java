@@ -8,6 +8,7 @@ import io.rialto.node.ops.NodeOptions;
 import io.rialto.node.plugged.MachineOption;
 import io.rialto.node.repair.ProcessRestart;
 import io.rialto.node.repair.RepairOptions;
+import io.rialto.node.store.StoreOptions;
 import io.rialto.proto.shape.SavedText;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -82,6 +83,9 @@ public final class NodeMain implements Callable<Integer> {
     options.check();
     repairOptions.check();
     NodeConfig config = new NodeConfig(options, repairOptions, machine.blueprint(), NodeHooks.NONE);
+    StartChecks.memoryShortage(
+            StoreOptions.machineBytes(), Runtime.getRuntime().maxMemory(), config.storeOptions())
+        .ifPresent(LOG::warn);
     Node node = Node.open(config, FailStop.process(), new ProcessRestart(options.dataDirectory()));
     CountDownLatch stopped = new CountDownLatch(1);
     Runnable stop =

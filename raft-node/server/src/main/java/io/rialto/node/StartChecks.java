@@ -12,16 +12,39 @@ import io.rialto.node.ops.Identity.ForeignDirectoryException;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.NodeOptions;
 import io.rialto.node.store.NativeLibrary;
+import io.rialto.node.store.StoreOptions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** What keeps a node from starting on a data directory. */
 final class StartChecks {
+  /** What a node's JVM takes beside its heap (docs/operating/capacity.md). */
+  private static final long JVM_MEGABYTES = 200;
+
   private StartChecks() {}
+
+  /** A warning, since the kernel's kill leaves no line in the log. A light load may still fit. */
+  static Optional<String> memoryShortage(long memoryBytes, long heapBytes, StoreOptions store) {
+    long heap = heapBytes >> 20;
+    long caches = store.blockCacheBytes() >> 20;
+    if (heap + caches + JVM_MEGABYTES <= memoryBytes >> 20) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        String.format(
+            Locale.ROOT,
+            "too little memory: %d MB, for a heap of %d MB, %d MB of RocksDB's caches and about %d MB of the JVM's own."
+                + " Under load the kernel may kill this node (exit code 137): add memory, or lower -Xmx",
+            memoryBytes >> 20,
+            heap,
+            caches,
+            JVM_MEGABYTES));
+  }
 
   static void refuseIfDiverged(Path directory) throws IOException, DivergedException {
     String reason = DirectoryMark.diverged(directory).reason();
