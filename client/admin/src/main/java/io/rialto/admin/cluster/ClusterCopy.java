@@ -77,6 +77,8 @@ final class ClusterCopy {
     if (!Files.exists(directory.resolve(ClusterFile.NAME))) {
       // Only the data was copied. This file lets the next start resume.
       DurableFiles.createPrivateDirectory(directory);
+      // Without a ledger, the directory would pass for a folder for the original's clients.
+      forgetProcesses();
       relocation.directory().stored().save(directory);
     }
     replaceNodes(next);

@@ -115,8 +115,14 @@ public final class ProcessCluster implements Cluster {
   public static ProcessCluster open(Path directory, Programs programs, Consumer<String> progress)
       throws IOException {
     ClusterFile file = ClusterFile.load(directory.toAbsolutePath().normalize());
-    // Of a directory's names, this is the one on its processes' command lines.
-    Path absolute = new ClusterDirectory(directory.toAbsolutePath().normalize(), file).origin();
+    ClusterDirectory named = new ClusterDirectory(directory.toAbsolutePath().normalize(), file);
+    Optional<ClusterDirectory> original = named.original().filter(ClusterDirectory::isSettled);
+    if (original.isPresent()) {
+      // A folder for clients, whose file may be outdated.
+      return open(original.get().path(), programs, progress);
+    }
+    // Of a directory's names, the origin is the one on its processes' command lines.
+    Path absolute = named.isSettled() ? named.origin() : named.path();
     return new ProcessCluster(
         absolute,
         programs,
@@ -413,6 +419,11 @@ public final class ProcessCluster implements Cluster {
     requireMember(member);
     if (stopped) {
       throw new ClusterException("the cluster is being stopped");
+    }
+    Path origin = new ClusterDirectory(directory, file).origin();
+    if (!ClusterDirectory.isSame(origin, directory)) {
+      throw new ClusterException(
+          "this cluster was started in " + origin + ": start " + member + " from there");
     }
     if (isRunning(member)) {
       throw new ClusterException(member + " is running already");

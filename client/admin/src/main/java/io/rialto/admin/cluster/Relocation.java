@@ -159,6 +159,11 @@ public record Relocation(ClusterDirectory directory, Path data) {
         throw lacksData();
       }
     }
+    if (!StoredCluster.hasData(file())
+        && !Files.exists(directory.path().resolve(ProcessLedger.NAME))) {
+      // An empty cluster would start under the id of the real one.
+      throw lacksData();
+    }
     KnownClusters.remember(directory.path());
     save(file());
     progress.accept("the cluster's files have moved; it keeps its ports and settings");

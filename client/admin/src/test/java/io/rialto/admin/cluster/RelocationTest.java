@@ -7,6 +7,7 @@ import io.rialto.admin.cluster.Relocation.Kind;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.cli.KnownClusters;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -49,6 +50,36 @@ class RelocationTest {
           .hasMessageContaining("without --moved");
     }
     assertThat(ClusterFile.load(a)).isEqualTo(original);
+  }
+
+  @Test
+  void aFolderWithOnlyTheFileLeadsToTheClusterAndNeverReplacesIt() throws IOException {
+    ClusterFile original = create(a);
+    original.save(b);
+    copy(a.resolve("tls"), b.resolve("tls"));
+
+    assertThat(ClusterFile.load(b)).isEqualTo(original);
+    assertThat(ProcessCluster.open(b, null, line -> {}).directory()).isEqualTo(a);
+    assertThatThrownBy(() -> adopt(b, null, null)).hasMessageContaining("holds no node");
+
+    Files.move(a, work.resolve("out-of-sight"));
+    assertThat(ClusterFile.load(b)).isEqualTo(original);
+    assertThatThrownBy(() -> ProcessCluster.open(b, null, line -> {}).launch("n1"))
+        .hasMessageContaining("was started in " + a);
+    assertThatThrownBy(() -> adopt(b, null, Kind.MOVED)).hasMessageContaining("holds no node");
+  }
+
+  @Test
+  void aRunningClustersDirectoryServesClientsUnderAnyName() throws IOException {
+    ClusterFile original = create(a);
+    Files.move(a, b);
+    Path group = Files.createDirectories(b.resolve("n1/raft/group"));
+
+    try (RandomAccessFile lock = new RandomAccessFile(group + "/in_use.lock", "rw")) {
+      assertThatThrownBy(() -> ClusterFile.load(b)).hasMessageContaining("moved or copied");
+      lock.getChannel().lock();
+      assertThat(ClusterFile.load(b)).isEqualTo(original);
+    }
   }
 
   @Test

@@ -1,6 +1,9 @@
 package io.rialto.client.cli;
 
+import java.io.File;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -13,9 +16,9 @@ import java.util.stream.Stream;
 /**
  * A directory with a {@code cluster.json}, which may have been written for another directory. The
  * paths, ports and process ids in such a file may be those of a cluster that still exists, so
- * {@link ClusterFile#load} refuses it until {@code cluster up} has adopted the directory.
+ * {@link ClusterFile#load} refuses a copy until {@code cluster up} has adopted the directory.
  *
- * @param stored as it is on disk; nothing in it may be contacted unless {@link #isSettled}
+ * @param stored as it is on disk; contact only what {@link ClusterFile#load} returns
  */
 public record ClusterDirectory(Path path, ClusterFile stored) {
 
@@ -75,8 +78,49 @@ public record ClusterDirectory(Path path, ClusterFile stored) {
     return isSame(origin(), path) && original().isEmpty();
   }
 
-  ClusterFile requireSettled() throws IOException {
-    if (isSettled()) {
+  /**
+   * Whether it only leads clients to a cluster: a folder into which the file was put for them, or a
+   * running cluster's own directory under another name, as in a container.
+   */
+  private boolean leadsElsewhere() throws IOException {
+    List<Path> nodeFiles =
+        withPaths(this::here).nodes().stream()
+            .flatMap(node -> Stream.of(node.id(), node.log(), node.data()))
+            .filter(Objects::nonNull)
+            .map(path::resolve)
+            .filter(file -> file.startsWith(path) && Files.exists(file))
+            .toList();
+    if (original().isPresent()) {
+      return nodeFiles.isEmpty() && !Files.exists(path.resolve("processes.json"));
+    }
+    for (Path node : nodeFiles) {
+      if (isInUse(node)) {
+        return true;
+      }
+    }
+    return nodeFiles.isEmpty();
+  }
+
+  /** The nodes of every release hold Ratis's lock, which shows through mounts but not in copies. */
+  private static boolean isInUse(Path node) throws IOException {
+    File[] groups = node.resolve("raft").toFile().listFiles();
+    for (File group : groups == null ? new File[0] : groups) {
+      Path lock = group.toPath().resolve("in_use.lock");
+      if (Files.isReadable(lock)) {
+        try (FileChannel channel = FileChannel.open(lock)) {
+          if (channel.tryLock(0, Long.MAX_VALUE, true) == null) {
+            return true;
+          }
+        } catch (OverlappingFileLockException byThisProcess) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  ClusterFile requireNoCopy() throws IOException {
+    if (isSettled() || leadsElsewhere()) {
       return stored;
     }
     throw new IOException(

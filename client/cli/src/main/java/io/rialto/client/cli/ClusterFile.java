@@ -196,11 +196,11 @@ public record ClusterFile(
   }
 
   /**
-   * Reads the file of a cluster's directory, unless it {@linkplain ClusterDirectory describes
-   * another directory}; the exception's message is fit for users.
+   * Reads the file of a cluster's directory, unless it {@linkplain ClusterDirectory may be a copy};
+   * the exception's message is fit for users.
    */
   public static ClusterFile load(Path directory) throws IOException {
-    return ClusterDirectory.read(directory).requireSettled();
+    return ClusterDirectory.read(directory).requireNoCopy();
   }
 
   static ClusterFile read(Path directory) throws IOException {

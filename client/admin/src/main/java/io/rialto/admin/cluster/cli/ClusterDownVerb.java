@@ -6,6 +6,7 @@ import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.Relocation;
 import io.rialto.admin.helper.Companions;
 import io.rialto.client.cli.Checkout;
+import io.rialto.client.cli.ClusterDirectory;
 import io.rialto.client.cli.CurrentCluster;
 import io.rialto.client.cli.KnownClusters;
 import io.rialto.client.cli.Reason;
@@ -64,7 +65,7 @@ final class ClusterDownVerb implements Callable<Integer> {
       cluster.stop();
       NodeStatuses.requireNone(cluster.file());
       CurrentCluster.forget(Checkout.root(), cluster.directory());
-      if (running > 0) {
+      if (running > 0 && ClusterDirectory.read(cluster.directory()).isSettled()) {
         // An earlier release may have started it.
         KnownClusters.remember(cluster.directory());
       }
