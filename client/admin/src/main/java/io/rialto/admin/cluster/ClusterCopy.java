@@ -7,6 +7,7 @@ import io.rialto.client.cli.KnownClusters;
 import io.rialto.files.DurableFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.RandomAccessFile;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +54,42 @@ final class ClusterCopy {
   void separate(Programs programs, Consumer<String> progress)
       throws IOException, InterruptedException {
     requireOwnData();
+    if (!Files.isDirectory(data)) {
+      throw relocation.lacksData();
+    }
+    // The lock of cluster up does not exclude other users and installations.
+    try (RandomAccessFile lock =
+        new RandomAccessFile(data.resolve(ProcessLedger.LOCK).toFile(), "rw")) {
+      if (lock.getChannel().tryLock() == null || isAdopted()) {
+        throw new ClusterException(
+            "another cluster up is starting " + directory + ": wait for it to end");
+      }
+      requireNoOtherCluster();
+      separateAlone(programs, progress);
+    }
+  }
+
+  private boolean isAdopted() {
+    return ClusterDirectory.find(directory)
+        .filter(now -> !now.stored().clusterId().equals(copied.clusterId()))
+        .isPresent();
+  }
+
+  /** Only what an interrupted adoption has made may be replaced, and that has no database yet. */
+  private void requireNoOtherCluster() throws IOException {
+    List<Path> own = StoredCluster.nodesOf(copied.clusterId(), data);
+    for (Path node : StoredCluster.nodeDirectories(data)) {
+      boolean isReplaced = Files.exists(aside.resolve(node.getFileName()));
+      if (isReplaced && !own.contains(node) && Files.exists(node.resolve("live"))) {
+        throw new ClusterException(
+            "%s has run in another cluster than %s describes: move that file away to start this data, or copy the original into a new directory"
+                .formatted(node, directory.resolve(ClusterFile.NAME)));
+      }
+    }
+  }
+
+  private void separateAlone(Programs programs, Consumer<String> progress)
+      throws IOException, InterruptedException {
     List<Path> sources = new ArrayList<>(StoredCluster.nodesOf(copied.clusterId(), data));
     if (sources.stream().anyMatch(node -> Files.exists(aside.resolve(node.getFileName())))) {
       throw new ClusterException(
@@ -91,7 +128,7 @@ final class ClusterCopy {
     relocation.save(file);
     progress.accept(
         "the copy has its own id and ports, and none of the original's logins, API keys,"
-            + " invitations, read replicas or public URL; you can delete "
+            + " invitations, read replicas or public URL; the data as it was copied is in "
             + aside);
   }
 
@@ -171,6 +208,7 @@ final class ClusterCopy {
 
   private void replaceNodes(StoredCluster next) throws IOException {
     DurableFiles.createPrivateDirectory(aside);
+    relocation.directory().stored().save(aside);
     for (Path node : StoredCluster.nodesOf(copied.clusterId(), data)) {
       DurableFiles.move(node, aside.resolve(node.getFileName()));
     }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -55,10 +56,17 @@ public record Relocation(ClusterDirectory directory, Path data) {
     return named.filter(data -> hasDataMoved).map(data -> new Relocation(directory, data));
   }
 
-  /** Empty if the original is not to be found, and yet these may not be its files. */
+  /** Empty if the original's data is not to be found, and yet these may not be its files. */
   public Optional<Kind> kind() throws IOException {
-    if (directory.original().isPresent() || new ClusterCopy(this).hasBegun()) {
+    if (new ClusterCopy(this).hasBegun()) {
       return Optional.of(Kind.COPIED);
+    }
+    Optional<ClusterDirectory> original = directory.original();
+    if (original.isPresent()) {
+      // If the original has no data, this may be all that there is.
+      return original
+          .filter(other -> StoredCluster.hasData(other.withPaths(other::here)))
+          .map(other -> Kind.COPIED);
     }
     return directory.owner().isPresent() || wasRenamed()
         ? Optional.of(Kind.MOVED)
@@ -116,6 +124,9 @@ public record Relocation(ClusterDirectory directory, Path data) {
               + ", and may be a copy: add --moved if the original exists nowhere any more, or"
               + " --copied to start a separate cluster");
     }
+    if (stated.isEmpty() && directory.original().isPresent()) {
+      refuseIfStartedAfter(directory.original().orElseThrow());
+    }
     if (stated.or(() -> found).orElseThrow() == Kind.COPIED) {
       new ClusterCopy(this).separate(programs, progress);
     } else if (found.equals(Optional.of(Kind.COPIED))) {
@@ -127,6 +138,26 @@ public record Relocation(ClusterDirectory directory, Path data) {
     } else {
       requireStopped(found.isPresent());
       move(progress);
+    }
+  }
+
+  /** Up to 0.2.0 a copy ran on the original's data, so its own lacks what it acknowledged. */
+  private void refuseIfStartedAfter(ClusterDirectory original) throws IOException {
+    Map<String, ProcessMark> theirs =
+        ProcessLedger.load(original.path(), original.stored()).processes();
+    Map<String, ProcessMark> own =
+        ProcessLedger.load(directory.path(), directory.stored()).processes();
+    for (Map.Entry<String, ProcessMark> member : own.entrySet()) {
+      ProcessMark mark = member.getValue();
+      ProcessMark other = theirs.getOrDefault(member.getKey(), mark);
+      if (mark.processId() != other.processId()
+          && mark.startedAtMillis() > other.startedAtMillis()) {
+        requireStopped(false);
+        throw new ClusterException(
+            "%s was last started on the data in %s: go on with --cluster %s, or add --copied to start a separate cluster from the data in %s"
+                .formatted(
+                    directory.path(), directory.stored().dataDirectory(), original.path(), data));
+      }
     }
   }
 

@@ -183,7 +183,7 @@ public record StoredCluster(Path data, String clusterId, List<String> nodes) {
     }
   }
 
-  private static List<Path> nodeDirectories(Path data) throws IOException {
+  static List<Path> nodeDirectories(Path data) throws IOException {
     return Folders.list(data).stream()
         .filter(path -> Files.exists(path.resolve(IDENTITY)))
         .toList();

@@ -83,6 +83,52 @@ class RelocationTest {
   }
 
   @Test
+  void theOnlyDataIsNotTakenForACopy() throws Exception {
+    ClusterFile original = create(a);
+    copy(a, b);
+    Folders.delete(a.resolve("n1"));
+
+    assertThatThrownBy(() -> adopt(b, null, null)).hasMessageContainingAll("--moved", "--copied");
+    adopt(b, null, Kind.MOVED);
+
+    assertThat(ClusterFile.load(b).clusterId()).isEqualTo(original.clusterId());
+  }
+
+  @Test
+  void aCopyThatRanOnTheOriginalsDataDoesNotSilentlyGoBackToItsOwn() throws IOException {
+    ClusterFile original = create(a);
+    ProcessLedger.load(copy(a, b), original)
+        .with("n1", new ProcessMark(Integer.MAX_VALUE - 1, System.currentTimeMillis() + 60_000))
+        .save(b);
+
+    assertThatThrownBy(() -> adopt(b, null, null))
+        .hasMessageContaining("was last started on the data in " + a);
+  }
+
+  @Test
+  void aCopyThatHasRunKeepsItsDataWhenTheOriginalsFileIsCopiedAgain() throws IOException {
+    ClusterFile original = create(a);
+    Path aside = Files.createDirectory(copy(a, b).resolve("copied-from-" + original.clusterId()));
+    copy(a.resolve("n1"), aside.resolve("n1"));
+    Files.writeString(b.resolve("n1/identity.properties"), "node=n1\ncluster=adopted");
+    Path database = Files.createDirectory(b.resolve("n1/live"));
+
+    assertThatThrownBy(() -> adopt(b, null, null))
+        .hasMessageContaining("has run in another cluster");
+    assertThat(database).exists();
+  }
+
+  @Test
+  void theSlowerOfTwoStartsDoesNotAdoptAgain() throws IOException {
+    ClusterFile original = create(a);
+    Relocation slower = Relocation.of(copy(a, b), Optional.empty()).orElseThrow();
+    original.withClusterId("adopted").save(b);
+
+    assertThatThrownBy(() -> slower.adopt(Optional.empty(), null, line -> {}))
+        .hasMessageContaining("another cluster up");
+  }
+
+  @Test
   void aSecondNameIsNoCopy() throws IOException {
     create(a);
     Files.createSymbolicLink(b, a);
