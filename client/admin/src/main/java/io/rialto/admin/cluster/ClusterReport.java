@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param term the highest that a node knows
  * @param hashes what the answering nodes hold, at one log index
  * @param quoteFigures what the quote proxy says of itself; empty if it does not answer
+ * @param fullDisk a sentence, if a disk of a local cluster is full
  */
 public record ClusterReport(
     String clusterId,
@@ -34,7 +35,30 @@ public record ClusterReport(
     List<Node> nodes,
     Service quoteProxy,
     Service quoteSimulator,
-    Optional<QuoteProxyStatus> quoteFigures) {
+    Optional<QuoteProxyStatus> quoteFigures,
+    Optional<String> fullDisk) {
+
+  /** Of a cluster whose disks are not known to be full. */
+  public ClusterReport(
+      String clusterId,
+      Optional<String> leader,
+      long term,
+      HashComparison hashes,
+      List<Node> nodes,
+      Service quoteProxy,
+      Service quoteSimulator,
+      Optional<QuoteProxyStatus> quoteFigures) {
+    this(
+        clusterId,
+        leader,
+        term,
+        hashes,
+        nodes,
+        quoteProxy,
+        quoteSimulator,
+        quoteFigures,
+        Optional.empty());
+  }
 
   /**
    * One node.
@@ -130,9 +154,9 @@ public record ClusterReport(
         .toList();
   }
 
-  /** What may be a mistake, but leaves the cluster healthy. */
+  /** What may be a mistake, but does not by itself make the cluster unhealthy. */
   public List<String> warnings() {
-    return peers().addressWarnings();
+    return Stream.concat(fullDisk.stream(), peers().addressWarnings().stream()).toList();
   }
 
   private PeerFindings peers() {
@@ -226,7 +250,8 @@ public record ClusterReport(
           nodes,
           service(file.quoteProxy(), ProcessCluster.QUOTE_PROXY, cluster),
           service(file.quoteSimulator(), ProcessCluster.QUOTE_SIMULATOR, cluster),
-          cluster.flatMap(ClusterReport::quoteFigures));
+          cluster.flatMap(ClusterReport::quoteFigures),
+          cluster.flatMap(FullDisk::of));
     }
   }
 

@@ -2,6 +2,7 @@ package io.rialto.admin.cluster;
 
 import io.rialto.client.sdk.ConnectionFailure;
 import io.rialto.proto.cluster.NodeStatus;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Waits for what members bring about, as long as those run that it takes. */
 public final class MemberWait {
@@ -151,14 +153,14 @@ public final class MemberWait {
   }
 
   private ClusterException ended(String member, String awaited) throws ClusterException {
+    Path log = cluster.log(member).toAbsolutePath();
     return new ClusterException(
         member
             + " ended while waiting for "
             + awaited
             + cluster.exitCode(member).map(code -> " (exit code " + code + ")").orElse("")
-            + "; its log "
-            + cluster.log(member)
-            + " ends with:"
-            + LogTail.of(cluster.log(member)));
+            + "; "
+            + FullDisk.among(Stream.of(log.getParent().toFile()))
+                .orElseGet(() -> "its log " + log + " ends with:" + LogTail.of(log)));
   }
 }

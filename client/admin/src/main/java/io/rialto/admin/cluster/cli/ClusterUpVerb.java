@@ -7,6 +7,7 @@ import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.ClusterPlan;
 import io.rialto.admin.cluster.Contest;
 import io.rialto.admin.cluster.Folders;
+import io.rialto.admin.cluster.FullDisk;
 import io.rialto.admin.cluster.HealthPorts;
 import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.cluster.Programs;
@@ -32,11 +33,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -211,7 +214,12 @@ final class ClusterUpVerb implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), e.getMessage(), e);
     } catch (IOException e) {
-      error.println("cluster up: " + Reason.of(e));
+      String reason = Reason.of(e);
+      error.println("cluster up: " + reason);
+      Path state = Checkout.state(Checkout.root());
+      FullDisk.among(Stream.of(directory, data, state).filter(Objects::nonNull).map(Path::toFile))
+          .filter(sentence -> !reason.contains(" is full"))
+          .ifPresent(error::println);
       return ExitCodes.FAILED;
     }
   }
