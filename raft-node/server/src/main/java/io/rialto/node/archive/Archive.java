@@ -8,6 +8,7 @@ import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.objects.ObjectStore;
 import io.rialto.node.objects.StoreAddress;
+import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Problem;
 import io.rialto.node.raft.NotOpenException;
@@ -71,7 +72,9 @@ public final class Archive implements AutoCloseable {
     this.stores = stores;
     this.dataDirectory = dataDirectory;
     Scratch scratch = new Scratch(dataDirectory.resolve("archive-cache"));
-    claim = new StoreClaim(machine, stores, scratch, restoredLife);
+    claim =
+        new StoreClaim(
+            machine, stores, scratch, restoredLife, DirectoryMark.ofCopiedCluster(dataDirectory));
     SegmentRepair repair = new SegmentRepair(machine, peers, stores, claim, scratch);
     scrubber = new ArchiveScrubber(machine, peers, repair, claim, stores);
     pruner = new Pruner(machine, repair, claim, stores);

@@ -5,6 +5,7 @@ import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Segment;
 import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.objects.ObjectStore;
+import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import java.io.IOException;
@@ -28,16 +29,23 @@ final class StoreClaim {
   private final ArchiveStores stores;
   private final Scratch scratch;
   private final long restoredLife;
+  private final DirectoryMark copy;
 
   /**
    * @param restoredLife the incarnation that a restore began, or 0. The rows name the predecessor
    *     until its first entry.
    */
-  StoreClaim(ReplicatedMachine machine, ArchiveStores stores, Scratch scratch, long restoredLife) {
+  StoreClaim(
+      ReplicatedMachine machine,
+      ArchiveStores stores,
+      Scratch scratch,
+      long restoredLife,
+      DirectoryMark copy) {
     this.machine = machine;
     this.stores = stores;
     this.scratch = scratch;
     this.restoredLife = restoredLife;
+    this.copy = copy;
   }
 
   /** As a restored cluster's id ends. */
@@ -70,8 +78,12 @@ final class StoreClaim {
     boolean hasNewest = segment.isPresent() && hasOriginal(state, segment.get());
     boolean isSuccessor = newest.contains(LIFE) ? !newest.contains(name()) : restoredLife != 0;
     boolean isClaimed = !stores.call(store, in -> in.list(MARKERS)).isEmpty();
+    // A cluster that was restored before markers existed has been writing there ever since.
     boolean isOlderThanMarkers =
-        !isClaimed && !isSuccessor && !newest.contains(LIFE) && (hasNewest || has(store, README));
+        !isClaimed
+            && copy.reason() == null
+            && !newest.contains(LIFE)
+            && (hasNewest || has(store, README));
     if ((hasNewest && !isSuccessor) || isOlderThanMarkers) {
       // Earlier releases left no marker, and a bucket's expiry rule deletes it.
       take(store);

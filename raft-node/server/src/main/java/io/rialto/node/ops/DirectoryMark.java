@@ -45,6 +45,11 @@ public final class DirectoryMark {
     return new DirectoryMark(dataDirectory.resolve("JOINING"));
   }
 
+  /** Of a node made from a copied cluster directory. It starts, but takes no unmarked archive. */
+  public static DirectoryMark ofCopiedCluster(Path dataDirectory) {
+    return new DirectoryMark(dataDirectory.resolve("CLUSTER_COPIED"));
+  }
+
   public void clear() throws IOException {
     DurableFiles.delete(file);
   }

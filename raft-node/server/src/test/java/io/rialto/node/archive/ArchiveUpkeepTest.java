@@ -14,6 +14,7 @@ import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.objects.FolderStore;
 import io.rialto.node.objects.ObjectStore;
 import io.rialto.node.objects.StoreAddress;
+import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.store.Directories;
 import java.io.IOException;
@@ -245,17 +246,23 @@ class ArchiveUpkeepTest {
         .containsExactlyInAnyOrderElementsOf(listed);
   }
 
-  @Test
-  void aNewIncarnationDoesNotTakeAStoreThatIsOlderThanMarkers() throws IOException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aStoreOlderThanMarkersStaysWithARestoredClusterButNotWithACopy(boolean isCopy)
+      throws IOException {
     cluster = new SteppedCluster(work, 6, url -> new FolderStore(Path.of(work + url)));
     cluster.archiveTo("/old");
     Directories.deleteFully(work.resolve("old/clusters"));
+    if (isCopy) {
+      SteppedCluster.NODES.forEach(
+          node -> DirectoryMark.ofCopiedCluster(work.resolve(node)).set("copied"));
+    }
 
     cluster.restore();
     cluster.deposit();
     cluster.settle();
 
-    assertThat(work.resolve("old/clusters")).doesNotExist();
+    assertThat(Files.exists(work.resolve("old/clusters"))).isEqualTo(!isCopy);
   }
 
   @Test

@@ -89,6 +89,13 @@ record DiskChoice(List<NodeDisk> disks, boolean isNamed) {
     return named.isEmpty() ? List.of("n1") : named;
   }
 
+  /** Whether enough intact disks are here for the best to hold all that was acknowledged. */
+  boolean hasMajority(List<String> members) {
+    Set<String> intact =
+        disks.stream().filter(DiskChoice::canStart).map(NodeDisk::name).collect(Collectors.toSet());
+    return members.stream().filter(intact::contains).count() > members.size() / 2;
+  }
+
   /** A majority that can start needs no new cluster: it holds all that was acknowledged. */
   void requireLoss(List<String> members) throws IOException {
     List<String> startable =

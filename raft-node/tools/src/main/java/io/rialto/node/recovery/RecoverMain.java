@@ -5,6 +5,7 @@ import io.rialto.node.offline.History;
 import io.rialto.node.offline.NodeDisk;
 import io.rialto.node.offline.ReplicaMachine;
 import io.rialto.node.offline.Scratch;
+import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.NodeFiles;
 import io.rialto.node.ops.Reasons;
 import io.rialto.node.raft.ratis.StoredLog;
@@ -14,6 +15,7 @@ import io.rialto.node.store.StoreException;
 import io.rialto.node.worker.Worker;
 import io.rialto.subprocess.RecoverOptions;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,7 +81,11 @@ public final class RecoverMain implements Callable<Integer> {
       return DONE;
     } catch (AccessDeniedException denied) {
       return fail("permission denied: " + denied.getFile());
-    } catch (IOException | StoreException | IllegalStateException | IllegalArgumentException e) {
+    } catch (IOException
+        | UncheckedIOException
+        | StoreException
+        | IllegalStateException
+        | IllegalArgumentException e) {
       return fail(Reasons.of(e));
     }
   }
@@ -121,6 +127,18 @@ public final class RecoverMain implements Callable<Integer> {
     String next =
         new Recovery(best, code, last, work, this::say)
             .into(options.to, members, Optional.ofNullable(clusterId));
+    if (isCopy) {
+      members.forEach(
+          member ->
+              DirectoryMark.ofCopiedCluster(options.to.resolve(member))
+                  .set("from " + best.directory()));
+      if (!choice.hasMajority(members)) {
+        say(
+            "WARNING: the copy has no intact majority of "
+                + String.join(", ", members)
+                + ", so it may lack acknowledged commands");
+      }
+    }
     say(
         "all nodes go on from "
             + best.name()

@@ -134,6 +134,17 @@ class RecoverTest {
   }
 
   @Test
+  void aCopyIsMarkedAndWarnsIfItLacksAMajority() throws IOException {
+    Path n1 = sixAdds("n1").directory;
+    assertThat(recovered("--copy", n1)).contains("WARNING: the copy has no intact majority");
+    assertThat(DirectoryMark.ofCopiedCluster(to.resolve("n3")).reason()).isNotNull();
+
+    to = work.resolve("of-two");
+    assertThat(recovered("--copy", n1, sixAdds("n2").directory)).doesNotContain("WARNING");
+    assertCash(63);
+  }
+
+  @Test
   void ofANodeInARebuildTheOldFilesCountIfTheirLogIsLater() throws IOException {
     Path directory = inARebuild("n1");
 
