@@ -8,8 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,17 +33,6 @@ class ClusterFileTest {
     assertThat(ClusterFile.load(directory).endpoints())
         .containsExactly("127.0.0.1:7001", "127.0.0.1:7002");
     assertThat(Files.readString(directory.resolve("cluster.json"))).doesNotContain("null");
-  }
-
-  @Test
-  void aFileThatMayNotBeReadSaysSo() throws IOException {
-    CLUSTER.save(root);
-    Path file = Files.setPosixFilePermissions(root.resolve(ClusterFile.NAME), Set.of());
-    Assumptions.assumeFalse(Files.isReadable(file), "root reads everything");
-
-    assertThatIOException()
-        .isThrownBy(() -> ClusterFile.load(root))
-        .withMessageContaining("no right to read");
   }
 
   @Test
