@@ -39,6 +39,17 @@ public final class Replayer {
 
   private record Pause(UserLane lane, long untilNanos) {}
 
+  private static final CommandResult NOT_SENT =
+      new CommandResult(
+          CommandResult.Kind.RETRY,
+          Reply.newBuilder()
+              .setCode(ResultCode.UNAVAILABLE)
+              .setMessage("the replay has given up; it was not applied")
+              .build(),
+          0,
+          0,
+          0);
+
   private final RialtoClient client;
   private final WorkloadSource source;
   private final ReplayOptions options;
@@ -217,7 +228,13 @@ public final class Replayer {
   private void submit(UserLane lane, PendingCommand pending) {
     pending.sent(System.nanoTime(), options.patience());
     inFlight++;
-    await(lane, pending, false, client.submit(pending.line.command()));
+    await(
+        lane,
+        pending,
+        false,
+        abandoned
+            ? CompletableFuture.completedFuture(NOT_SENT)
+            : client.submit(pending.line.command()));
   }
 
   private void resolve(UserLane lane, PendingCommand pending) {
