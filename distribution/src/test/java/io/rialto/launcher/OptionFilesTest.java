@@ -34,6 +34,7 @@ class OptionFilesTest {
     Files.writeString(folder.resolve("options"), "# mine\n--endpoints a:1\n");
     Files.writeString(folder.resolve("wide"), "--endpoints a:1\r\n", UTF_16);
     Files.writeString(folder.resolve("deposit"), "alice 5\n");
+    Files.writeString(folder.resolve("call"), "bob --endpoints a:1\n");
     Files.writeString(folder.resolve("empty"), "# nothing\n");
   }
 
@@ -46,6 +47,7 @@ class OptionFilesTest {
         "make-transfer id deposit 5 @~options",
         "keys create @~word --scope read",
         "users add @~options",
+        "users add -- @~call",
         "price @~word",
         "add @~word 5",
         "quote alice @~word",
@@ -71,6 +73,8 @@ class OptionFilesTest {
     "add @~deposit, add alice 5",
     "transfers deposit @~deposit, transfers deposit alice 5",
     "events @~options, events --endpoints a:1",
+    "users add @~call, users add bob --endpoints a:1",
+    "commit-buy @~call, commit-buy bob --endpoints a:1",
     "events @~empty, events",
     "summary --all @~options, summary --all --endpoints a:1",
     "price @~options -- ABC, price --endpoints a:1 -- ABC",

@@ -74,6 +74,9 @@ public final class OptionFiles {
       // Only a file can hold the missing arguments.
       return;
     }
+    if (count == 1 && positionals.size() == 1 && holdsWholeCall(words[positionals.get(0)])) {
+      return;
+    }
     for (int place = positionals.size() - 1; place >= 0 && spare > 0; place--) {
       if (holdsOptions(words[positionals.get(place)])) {
         positionals.remove(place);
@@ -120,6 +123,17 @@ public final class OptionFiles {
                 all.isEmpty()
                     || all.stream().anyMatch(each -> optionOf(each) != null || mayBeFile(each)))
         .isPresent();
+  }
+
+  /** Whether it names a file with the subcommand's one argument, and with options besides. */
+  private boolean holdsWholeCall(String word) {
+    if (!mayBeFile(word) || !new File(word.substring(1)).isFile()) {
+      return false;
+    }
+    List<String> all = SavedText.firstWords(new File(word.substring(1)).toPath()).orElse(List.of());
+    OptionFiles inside = new OptionFiles(command, all.toArray(String[]::new));
+    int literals = Math.max(0, all.size() - inside.scanOptions() - 1);
+    return all.size() > 1 && inside.positionals.size() + literals == 1;
   }
 
   private OptionSpec optionOf(String word) {
