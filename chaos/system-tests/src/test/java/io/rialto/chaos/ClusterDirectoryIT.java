@@ -104,6 +104,7 @@ class ClusterDirectoryIT {
     ok(a, "login root", "--password-file=" + a.resolve("root-password"));
     ClusterFile before = ClusterFile.load(a);
     ok(a, "cluster down");
+    assertThat(run(a, "cluster up --copied").words()).contains("rename the directory");
     Files.move(a, b);
 
     assertThat(cli.ok("cluster", "up", "--no-console", "--data=" + b))

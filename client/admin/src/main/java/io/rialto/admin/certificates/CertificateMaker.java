@@ -179,6 +179,15 @@ public final class CertificateMaker {
     }
   }
 
+  /** Nobody would accept what an expired CA signs. */
+  static void requireUnexpired(Path ca, Instant end, Instant now) throws IOException {
+    if (end.isBefore(now)) {
+      throw new IOException(
+          "the CA %s expired on %s: move %s away, run ./rialto certs %s, and give clients the new CA"
+              .formatted(ca, end, ca.getParent(), ca.getParent()));
+    }
+  }
+
   private void requireOwnNode() throws IOException {
     OwnPairs.require(
         folder.resolve(TlsFolder.NODE),
@@ -197,9 +206,9 @@ public final class CertificateMaker {
     if (Files.exists(certificate) && Files.exists(key)) {
       try (InputStream ofCertificate = Files.newInputStream(certificate);
           InputStream ofKey = Files.newInputStream(key)) {
-        return new Authority(
-            CertificateUtils.getX509Certificates(ofCertificate)[0],
-            CertificateUtils.getPrivateKey(ofKey));
+        X509Certificate ca = CertificateUtils.getX509Certificates(ofCertificate)[0];
+        requireUnexpired(certificate, ca.getNotAfter().toInstant(), Instant.now());
+        return new Authority(ca, CertificateUtils.getPrivateKey(ofKey));
       }
     }
     if (Files.exists(certificate)) {

@@ -31,12 +31,7 @@ public final class Renewal {
   public static void renewIfDue(Path folder, Instant now, Consumer<String> progress)
       throws IOException {
     Path ca = folder.resolve(TlsFolder.NODES_AUTHORITY);
-    Instant caEnd = Collections.max(ends(ca));
-    if (caEnd.isBefore(now)) {
-      throw new IOException(
-          "the CA %s expired on %s: move %s away, run ./rialto certs %s, and give clients the new CA"
-              .formatted(ca, caEnd, folder, folder));
-    }
+    CertificateMaker.requireUnexpired(ca, Collections.max(ends(ca)), now);
     Path node = folder.resolve(TlsFolder.NODE);
     Instant end = ends(node).get(0);
     if (end.isBefore(now.plus(AHEAD))) {

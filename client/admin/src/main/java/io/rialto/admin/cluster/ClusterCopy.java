@@ -193,6 +193,9 @@ final class ClusterCopy {
       if (Files.exists(made)) {
         Folders.delete(made);
       }
+      if (error.toString().contains("No space left on device")) {
+        throw new ClusterException("the disk of " + data + " is full: free space, and repeat this");
+      }
       throw new ClusterException(
           "the copy's data cannot be used ("
               + error.toString().strip().lines().reduce("", (earlier, later) -> later)

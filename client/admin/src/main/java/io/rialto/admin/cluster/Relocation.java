@@ -205,7 +205,7 @@ public record Relocation(ClusterDirectory directory, Path data) {
         data
             + " holds no node of the cluster in "
             + directory.path()
-            + ": name its data with --data");
+            + ": name its data with --data, or put back the nodes' identity.properties");
   }
 
   /** The stored file with today's paths. */

@@ -60,4 +60,15 @@ class RenewalTest {
     assertThatThrownBy(() -> startInDays(3_651))
         .hasMessageContainingAll("nodes-ca.crt expired", remedy);
   }
+
+  @Test
+  void anExpiredCaSignsNothing() throws IOException {
+    CertificateMaker.make(folder, HOSTS, Duration.ofMinutes(1));
+    String expired = Files.readString(folder.resolve("node.crt"));
+    Files.writeString(folder.resolve("nodes-ca.crt"), expired);
+
+    assertThatThrownBy(() -> CertificateMaker.make(folder, HOSTS))
+        .hasMessageContaining("nodes-ca.crt expired on");
+    assertThat(folder.resolve("node.crt")).hasContent(expired);
+  }
 }

@@ -103,7 +103,7 @@ public final class OptionFiles {
     if (verb instanceof MachineVerb && argument.isPositional()) {
       return true;
     }
-    return verb != null && verb.getClass().getPackageName().equals(getClass().getPackageName())
+    return (verb != null && verb.getClass().getPackageName().equals(getClass().getPackageName()))
         ? !VALUES.contains(argument.paramLabel())
         : TEXTS.contains(argument.paramLabel());
   }

@@ -53,7 +53,9 @@ final class ClusterReportText {
               width,
               node.id(),
               node.role(),
-              node.isSilent() ? "-" : node.ready() ? "yes" : "no",
+              node.isSilent()
+                  ? "-"
+                  : node.ready() && node.notReadyReasons().isEmpty() ? "yes" : "no",
               node.status().map(status -> Long.toString(status.getTerm())).orElse("-"),
               node.status().map(s -> Long.toString(s.getAppliedLogIndex())).orElse("-"),
               node.status().isPresent() ? Long.toString(node.lag()) : "-",

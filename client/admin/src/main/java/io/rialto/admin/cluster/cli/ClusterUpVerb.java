@@ -189,6 +189,8 @@ final class ClusterUpVerb implements Callable<Integer> {
         Optional<Relocation> relocated = Relocation.of(place(), namedData());
         if (relocated.isPresent()) {
           relocated.get().adopt(stated, programs, progress);
+        } else if (Files.exists(place().resolve(ClusterFile.NAME))) {
+          relocation.refuseCopiedInPlace(place());
         }
         ProcessCluster cluster = lay(programs, progress);
         KnownClusters.remember(cluster.directory());
@@ -259,6 +261,7 @@ final class ClusterUpVerb implements Callable<Integer> {
     }
     ProcessCluster cluster = ProcessCluster.open(place, programs, progress);
     Leftovers.refuseIfUp(cluster);
+
     refuseIfOther(cluster.file());
     if (cluster.file().tls() != null) {
       Renewal.renewIfDue(Path.of(cluster.file().tls()), Instant.now(), progress);

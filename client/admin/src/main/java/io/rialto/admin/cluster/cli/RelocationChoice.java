@@ -1,6 +1,8 @@
 package io.rialto.admin.cluster.cli;
 
+import io.rialto.admin.cluster.ClusterException;
 import io.rialto.admin.cluster.Relocation.Kind;
+import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -25,5 +27,17 @@ final class RelocationChoice {
       throw new IllegalArgumentException("give either --moved or --copied");
     }
     return isMoved || isCopied ? Optional.of(isMoved ? Kind.MOVED : Kind.COPIED) : Optional.empty();
+  }
+
+  /**
+   * Starting it would ignore the option, and separating it could cost a real cluster its API keys.
+   */
+  void refuseCopiedInPlace(Path place) throws ClusterException {
+    if (isCopied) {
+      throw new ClusterException(
+          place
+              + " is at the path of the cluster that it describes. If it is that cluster, omit --copied;"
+              + " if it is a copy, rename the directory, and start it there with --copied");
+    }
   }
 }

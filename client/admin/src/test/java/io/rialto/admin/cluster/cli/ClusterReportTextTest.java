@@ -138,6 +138,15 @@ class ClusterReportTextTest {
   }
 
   @Test
+  void aNodeWithAReasonIsNotShownAsReady() {
+    NodeStatus status =
+        voter("n1").setReady(true).addNotReadyReasons("the disk is nearly full").build();
+
+    assertThat(ClusterReportText.table(report(Optional.empty(), node("n1", status))))
+        .containsPattern("n1 +\\w+ +no ");
+  }
+
+  @Test
   void silenceIsNoVerdictOnTheLeaderOrTheHashes() {
     HashComparison none = new HashComparison(0, Map.of());
     ClusterReport late = report(Optional.empty(), none, silent(Kind.TIMEOUT));
