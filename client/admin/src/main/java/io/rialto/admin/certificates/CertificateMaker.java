@@ -22,6 +22,7 @@ import java.util.Base64;
 import java.util.Collection;
 import java.util.Date;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
@@ -183,8 +184,13 @@ public final class CertificateMaker {
   static void requireUnexpired(Path ca, Instant end, Instant now) throws IOException {
     if (end.isBefore(now)) {
       throw new IOException(
-          "the CA %s expired on %s: move %s away, run ./rialto certs %s, and give clients the new CA"
-              .formatted(ca, end, ca.getParent(), ca.getParent()));
+          String.format(
+              Locale.ROOT,
+              "the CA %s expired on %s: move %s away, run ./rialto certs %s, and give clients the new CA",
+              ca,
+              end,
+              ca.getParent(),
+              ca.getParent()));
     }
   }
 

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -40,13 +41,14 @@ public final class Renewal {
         progress.accept("renewed " + node + ", which was valid until " + end);
       } catch (IOException failure) {
         String sentence =
-            "%s %s on %s and cannot be renewed (%s): replace it, or run ./rialto certs %s with the CAs' keys in place"
-                .formatted(
-                    node,
-                    end.isBefore(now) ? "expired" : "expires",
-                    end,
-                    Reason.of(failure),
-                    folder);
+            String.format(
+                Locale.ROOT,
+                "%s %s on %s and cannot be renewed (%s): replace it, or run ./rialto certs %s with the CAs' keys in place",
+                node,
+                end.isBefore(now) ? "expired" : "expires",
+                end,
+                Reason.of(failure),
+                folder);
         if (end.isBefore(now)) {
           throw new IOException(sentence, failure);
         }

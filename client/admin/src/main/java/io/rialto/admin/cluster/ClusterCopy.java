@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -82,8 +83,11 @@ final class ClusterCopy {
       boolean isReplaced = Files.exists(aside.resolve(node.getFileName()));
       if (isReplaced && !own.contains(node) && Files.exists(node.resolve("live"))) {
         throw new ClusterException(
-            "%s has run in another cluster than %s describes: move that file away to start this data, or copy the original into a new directory"
-                .formatted(node, directory.resolve(ClusterFile.NAME)));
+            String.format(
+                Locale.ROOT,
+                "%s has run in another cluster than %s describes: move that file away to start this data, or copy the original into a new directory",
+                node,
+                directory.resolve(ClusterFile.NAME)));
       }
     }
   }

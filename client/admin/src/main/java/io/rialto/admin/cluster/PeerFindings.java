@@ -7,6 +7,7 @@ import io.rialto.proto.cluster.Problem;
 import io.rialto.proto.cluster.Role;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -23,8 +24,12 @@ record PeerFindings(List<NodeStatus> statuses) {
                 Problem.newBuilder()
                     .setCause("peer-unreachable")
                     .setDetail(
-                        "cannot reach the Raft port of %s at %s: %s"
-                            .formatted(link.getNodeId(), link.getRaftEndpoint(), link.getError()))
+                        String.format(
+                            Locale.ROOT,
+                            "cannot reach the Raft port of %s at %s: %s",
+                            link.getNodeId(),
+                            link.getRaftEndpoint(),
+                            link.getError()))
                     .build())
         .toList();
   }

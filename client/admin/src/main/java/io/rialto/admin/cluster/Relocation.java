@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -154,9 +155,13 @@ public record Relocation(ClusterDirectory directory, Path data) {
           && mark.startedAtMillis() > other.startedAtMillis()) {
         requireStopped(false);
         throw new ClusterException(
-            "%s was last started on the data in %s: go on with --cluster %s, or add --copied to start a separate cluster from the data in %s"
-                .formatted(
-                    directory.path(), directory.stored().dataDirectory(), original.path(), data));
+            String.format(
+                Locale.ROOT,
+                "%s was last started on the data in %s: go on with --cluster %s, or add --copied to start a separate cluster from the data in %s",
+                directory.path(),
+                directory.stored().dataDirectory(),
+                original.path(),
+                data));
       }
     }
   }

@@ -5,6 +5,7 @@ import io.rialto.admin.cluster.ProcessCluster;
 import io.rialto.admin.helper.Companions;
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 
 /** What {@code cluster up} does about processes that still run in its directory. */
@@ -18,14 +19,15 @@ final class Leftovers {
     List<String> down = cluster.nodes().stream().filter(node -> !running.contains(node)).toList();
     if (down.size() < cluster.nodes().size()) {
       throw new ClusterException(
-          "a cluster is %s in %s (running: %s): ./rialto cluster %s --cluster %s, or ./rialto cluster down --cluster %s first"
-              .formatted(
-                  down.isEmpty() ? "up already" : "partly up",
-                  cluster.directory(),
-                  String.join(", ", running),
-                  down.isEmpty() ? "status" : "restart " + down.get(0),
-                  cluster.directory(),
-                  cluster.directory()));
+          String.format(
+              Locale.ROOT,
+              "a cluster is %s in %s (running: %s): ./rialto cluster %s --cluster %s, or ./rialto cluster down --cluster %s first",
+              down.isEmpty() ? "up already" : "partly up",
+              cluster.directory(),
+              String.join(", ", running),
+              down.isEmpty() ? "status" : "restart " + down.get(0),
+              cluster.directory(),
+              cluster.directory()));
     }
   }
 

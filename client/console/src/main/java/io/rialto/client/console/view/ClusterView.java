@@ -6,6 +6,7 @@ import io.rialto.proto.cluster.PriceHealth;
 import io.rialto.proto.cluster.Role;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -121,8 +122,12 @@ public record ClusterView(long timeMillis, List<NodeView> nodes) {
         NodeView peer = node(link.getNodeId());
         if (node.answers() && !link.getError().isEmpty() && peer != null && runsRaft(peer)) {
           return Optional.of(
-              "%s cannot reach the Raft port of %s at %s."
-                  .formatted(node.id(), peer.id(), link.getRaftEndpoint()));
+              String.format(
+                  Locale.ROOT,
+                  "%s cannot reach the Raft port of %s at %s.",
+                  node.id(),
+                  peer.id(),
+                  link.getRaftEndpoint()));
         }
       }
     }
