@@ -49,7 +49,20 @@ public record FiguresPage(Path docs) {
       new PartResults(provenance, runs).write(partial);
     }
     Files.move(partial, partial.resolveSibling(name + ".json"), StandardCopyOption.ATOMIC_MOVE);
+    addMarkers(part);
     render();
+  }
+
+  /** A part that the page has not shown so far goes at its end. */
+  private void addMarkers(FigurePart part) throws IOException {
+    String page = Files.readString(file());
+    if (!page.contains(begin(part))) {
+      OutputFile.write(file(), page + "\n" + begin(part) + "\n" + END + "\n");
+    }
+  }
+
+  private static String begin(FigurePart part) {
+    return "<!-- figures: " + part + " -->";
   }
 
   /** The saved runs with which these commands begin. */
@@ -78,7 +91,9 @@ public record FiguresPage(Path docs) {
     node.forEach(FiguresPage::dropPerSecond);
   }
 
-  /** Rewrites the tables and charts from the stored results. A part without any stays empty. */
+  /**
+   * Rewrites the tables and charts from the stored results. A part without any needs no markers.
+   */
   public void render() throws IOException {
     String old = Files.readString(file());
     if (old.contains("[Raw results](") && !Files.isDirectory(docs.resolve(FOLDER))) {
@@ -86,14 +101,18 @@ public record FiguresPage(Path docs) {
     }
     StringBuilder page = new StringBuilder(old.replace("\r\n", "\n"));
     for (FigurePart part : FigurePart.values()) {
-      String begin = "<!-- figures: " + part + " -->\n";
+      String begin = begin(part) + "\n";
+      List<PartResults> stored = PartResults.read(docs.resolve(FOLDER), part);
+      if (page.indexOf(begin) < 0 && stored.isEmpty()) {
+        continue;
+      }
       int from = page.indexOf(begin);
       int to = page.indexOf("<!-- ", from + begin.length());
       if (from < 0 || to < 0 || page.indexOf(END, to) != to) {
         throw new IOException(file() + " lacks " + begin.strip() + " followed by " + END);
       }
       StringBuilder sections = new StringBuilder();
-      for (PartResults results : PartResults.read(docs.resolve(FOLDER), part)) {
+      for (PartResults results : stored) {
         sections.append(section(part, results));
       }
       page.replace(from + begin.length(), to, sections.toString());

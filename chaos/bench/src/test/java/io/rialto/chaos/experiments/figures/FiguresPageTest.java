@@ -206,4 +206,15 @@ class FiguresPageTest {
 
     assertThat(page.file()).as("after ./rialto bench figures --render").hasContent(published);
   }
+
+  @Test
+  void aPartNeedsNoMarkersUntilItIsMeasured() throws Exception {
+    Files.writeString(page.file(), "# Performance\n");
+
+    page.render();
+    assertThat(page.file()).hasContent("# Performance\n");
+
+    assertThat(measure(FigurePart.UNARY, 25, LoadOutcomes.json()))
+        .containsSubsequence("# Performance", "<!-- figures: unary -->", "on JDK 25");
+  }
 }
