@@ -39,7 +39,10 @@ class VocabularyTest {
   @Test
   void noJavaMessageHasAPrivateTerm() throws IOException {
     List<String> found = new ArrayList<>();
-    for (Path source : DocumentsTest.files("src/main/java", ".java")) {
+    List<Path> sources = new ArrayList<>(DocumentsTest.files("src/main/java", ".java"));
+    // `rialto simulate` prints these.
+    sources.addAll(DocumentsTest.files("src/test/java/io/rialto/node/simulation", ".java"));
+    for (Path source : sources) {
       TOKEN
           .matcher(LINE_JOIN.matcher(Files.readString(source)).replaceAll(""))
           .results()

@@ -121,7 +121,8 @@ final class Faults {
     boolean clientsToo = !peers || world.chance().percent(30);
     world.met(Happening.CUT_OFF);
     world.event(
-        node.id(), "is cut off from " + (peers ? "nodes " : "") + (clientsToo ? "clients" : ""));
+        node.id(),
+        "is partitioned from " + (peers ? "nodes " : "") + (clientsToo ? "clients" : ""));
     node.member.cutOffFromPeers |= peers;
     node.cutOffFromClients(clientsToo);
     later(

@@ -30,7 +30,7 @@ final class SeedRuns {
     @Override
     public String toString() {
       return String.format(
-          "seeds %d to %d: no promise was broken; %d log entries, %.1f s, %.0f runs a minute%n%s",
+          "seeds %d to %d: every guarantee held; %d log entries, %.1f s, %.0f runs a minute%n%s",
           firstSeed, firstSeed + seeds - 1, logEntries, seconds, seeds * 60 / seconds, coverage);
     }
   }

@@ -54,7 +54,7 @@ final class SimulateMain implements Callable<Integer> {
       if (seed != null) {
         Simulation.Outcome outcome = runs.run(seed, System.out::println);
         System.out.printf(
-            "seed %d: no promise was broken; %d events, %d log entries, trace %016x%n",
+            "seed %d: every guarantee held; %d events, %d log entries, trace %016x%n",
             seed, outcome.events(), outcome.logIndex(), outcome.traceHash());
       } else {
         System.out.print(runs.runAll(firstSeed, seeds));

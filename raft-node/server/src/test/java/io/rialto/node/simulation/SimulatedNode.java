@@ -389,7 +389,7 @@ final class SimulatedNode implements ReplicatedMachine, RaftMember.Host, NodeClo
     if (!world.weather().faultsOver() && world.chance().percent(2)) {
       process.after(
           world.chance().between(1, 40) * VirtualTime.MILLIS,
-          () -> fail(logged, "the engine's answer is lost"));
+          () -> fail(logged, "Ratis's answer is lost"));
     }
     return result;
   }
