@@ -1,5 +1,5 @@
 # Three nodes, a simulated price source with its proxy, the console, gateways behind HAProxy, and Prometheus with its dashboard,
-# on one machine (docs/operating/install.md). Ports are published to this machine alone: everybody who reaches them may do everything.
+# on one machine (docs/operating/containers.md). Ports are published to this machine alone: everybody who reaches them may do everything.
 
 x-image: &image ${RIALTO_IMAGE:-rialto}
 

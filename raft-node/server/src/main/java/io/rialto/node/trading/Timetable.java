@@ -14,7 +14,7 @@ import java.util.function.LongUnaryOperator;
 
 /**
  * Books scheduled fetches ahead, in evenly spaced slots that the quote proxy's budget has room for
- * (docs/concepts/quotes.md, "The timetable").
+ * (docs/concepts/next-price.md, "The timetable").
  *
  * <p>Invariant: as far ahead as a trader could know a stock's prices, its bookings are firm. None
  * is moved or dropped there, and none is added either, because a trader could prevent an extra
