@@ -50,6 +50,7 @@ class ArrowsTest {
             not(
                 resideInAnyPackage(
                     "java..",
+                    "javax.net.ssl..",
                     "io.rialto.client.sdk..",
                     "io.rialto.proto..",
                     "io.rialto.tls..",
