@@ -1,8 +1,10 @@
 package io.rialto.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -62,9 +64,15 @@ class ClosedClusterIT {
     assertThat(cli.run("add", "alice", "1", "--as", "alice").words()).contains("NOT_LOGGED_IN");
     assertThat(cli.run("login", "alice", "--password-file", password).words())
         .contains("WRONG_PASSWORD");
+    // The leader gathers wrong passwords for a second before it logs them.
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .pollInSameThread()
+        .untilAsserted(
+            () -> assertThat(cli.ok("users", "log")).contains("1 wrong passwords for alice"));
     cluster.nodes().start("n2");
     cluster.nodes().awaitReady();
-    assertThat(cli.ok("users", "log")).contains("1 wrong passwords for alice");
+
     cli.ok("cluster", "status");
   }
 }
