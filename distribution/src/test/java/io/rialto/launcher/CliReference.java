@@ -137,7 +137,9 @@ final class CliReference {
   }
 
   private static String syntax(ArgSpec argument) {
-    String value = argument.paramLabel() + (argument.isMultiValue() ? "..." : "");
+    String value =
+        argument.paramLabel()
+            + (argument.isMultiValue() && !argument.paramLabel().endsWith("...") ? "..." : "");
     value = argument.arity().min() == 0 ? "[" + value + "]" : value;
     if (argument instanceof OptionSpec option) {
       boolean isRequired = option.required() && option.group() == null;

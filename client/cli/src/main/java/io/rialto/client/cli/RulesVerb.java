@@ -99,7 +99,8 @@ final class RulesVerb {
         paramLabel = "TIME",
         converter = Millis.class,
         description =
-            "The longest that a cancel or an expiry is pending, the price interval to 7d.")
+            "How long a cancel, an expiry or a closing waits for a later price, from the price"
+                + " interval to 7d.")
     private Long sourceDelayMillis;
 
     @Option(
