@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rialto.admin.cluster.Relocation.Kind;
+import io.rialto.client.cli.ClusterDirectory;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.cli.KnownClusters;
 import java.io.IOException;
@@ -126,6 +127,19 @@ class RelocationTest {
 
     assertThatThrownBy(() -> slower.adopt(Optional.empty(), null, line -> {}))
         .hasMessageContaining("another cluster up");
+  }
+
+  @Test
+  void onlyTheEntriesOfClustersThatAreGoneAreDeleted() throws IOException {
+    create(a);
+    Path folder = Files.createDirectories(work.resolve("state/directory-of-mine"));
+    Path gone = Files.writeString(work.resolve("state/directory-of-gone"), b.toString());
+
+    KnownClusters.remember(a);
+
+    assertThat(folder).exists();
+    assertThat(gone).doesNotExist();
+    assertThat(KnownClusters.all()).extracting(ClusterDirectory::path).containsExactly(a);
   }
 
   @Test

@@ -49,6 +49,7 @@ public final class KnownClusters {
     try (Stream<Path> files = Files.list(folder())) {
       return files
           .filter(file -> file.getFileName().toString().startsWith(PREFIX))
+          .filter(Files::isRegularFile)
           .sorted()
           .toList();
     }

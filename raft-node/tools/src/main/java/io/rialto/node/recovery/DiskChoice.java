@@ -91,25 +91,25 @@ record DiskChoice(List<NodeDisk> disks, boolean isNamed) {
 
   /** Whether enough intact disks are here for the best to hold all that was acknowledged. */
   boolean hasMajority(List<String> members) {
-    Set<String> intact =
-        disks.stream().filter(DiskChoice::canStart).map(NodeDisk::name).collect(Collectors.toSet());
-    return members.stream().filter(intact::contains).count() > members.size() / 2;
+    return startable(members).size() > members.size() / 2;
+  }
+
+  private List<String> startable(List<String> members) {
+    return disks.stream()
+        .filter(DiskChoice::canStart)
+        .map(NodeDisk::name)
+        .filter(members::contains)
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /** A majority that can start needs no new cluster: it holds all that was acknowledged. */
   void requireLoss(List<String> members) throws IOException {
-    List<String> startable =
-        disks.stream()
-            .filter(DiskChoice::canStart)
-            .map(NodeDisk::name)
-            .filter(members::contains)
-            .distinct()
-            .sorted()
-            .toList();
-    if (startable.size() > members.size() / 2) {
+    if (hasMajority(members)) {
       throw new IOException(
           "a majority is here ("
-              + String.join(", ", startable)
+              + String.join(", ", startable(members))
               + " of "
               + String.join(", ", members)
               + ") and holds all that was acknowledged: start it. If its nodes halt again, keep"
