@@ -61,7 +61,6 @@ class FinalRankingIT {
   void prepare() throws Exception {
     checkout = LinkedCheckout.make();
     checkout.setVariable("FINNHUB_API_KEY", "k3y0fTheImitation");
-    checkout.setVariable("RIALTO_DEVELOPMENT_FORMAT", "8");
     cli = new InProcessCli(checkout);
     directory = checkout.path("contest");
     market = new ImitatedMarket();

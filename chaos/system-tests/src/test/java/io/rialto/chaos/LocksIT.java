@@ -33,7 +33,6 @@ class LocksIT {
   @BeforeEach
   void selectTheFormat() throws Exception {
     checkout = LinkedCheckout.make();
-    checkout.setVariable("RIALTO_DEVELOPMENT_FORMAT", "8");
     contract = BuiltPrograms.find().machine("locks").contract();
   }
 

@@ -41,7 +41,7 @@ public final class RialtoCluster implements BeforeAllCallback, AfterAllCallback 
   private final int nodes;
   private SymbolRules symbols = SymbolRules.COURSE;
   private Path machine;
-  private boolean needsDevelopmentFormat;
+
   private int classes;
   private Path launcher;
   private Path directory;
@@ -68,8 +68,7 @@ public final class RialtoCluster implements BeforeAllCallback, AfterAllCallback 
   }
 
   /**
-   * Makes the cluster run a custom state machine instead of trading. For a jar of API level 2, the
-   * cluster gets the development storage format.
+   * Makes the cluster run a custom state machine instead of trading.
    *
    * @param jar must exist when the cluster starts; Maven packages it after the unit tests
    */
@@ -100,7 +99,9 @@ public final class RialtoCluster implements BeforeAllCallback, AfterAllCallback 
       throw new IllegalStateException(
           "withExchangeSymbols() is for trading, not for withMachine()");
     }
-    needsDevelopmentFormat = machine != null && isLevel2(machine);
+    if (machine != null) {
+      requireJar(machine);
+    }
     launcher = Programs.folder().resolve("rialto");
     directory = Files.createTempDirectory("rialto-junit-");
     guard =
@@ -122,13 +123,13 @@ public final class RialtoCluster implements BeforeAllCallback, AfterAllCallback 
     client = RialtoClient.connect(ClientOptions.of(endpoints));
   }
 
-  private static boolean isLevel2(Path jar) throws IOException {
+  private static void requireJar(Path jar) throws IOException {
     if (!Files.isRegularFile(jar)) {
       throw new IOException(
           "there is no jar " + jar + ": end the test's name with IT, and run `mvn verify`");
     }
-    try (ZipFile zip = new ZipFile(jar.toFile())) {
-      return zip.getEntry("META-INF/services/io.rialto.machine.ServiceV2") != null;
+    try {
+      new ZipFile(jar.toFile()).close();
     } catch (ZipException e) {
       throw new IOException(jar + " is not a jar", e);
     }
@@ -208,9 +209,7 @@ public final class RialtoCluster implements BeforeAllCallback, AfterAllCallback 
     ProcessBuilder builder = new ProcessBuilder(words);
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder.environment().put("XDG_STATE_HOME", directory.resolve("state").toString());
-    if (needsDevelopmentFormat) {
-      builder.environment().put("RIALTO_DEVELOPMENT_FORMAT", "8");
-    }
+
     return builder;
   }
 }

@@ -2,7 +2,7 @@ package io.rialto.node;
 
 import io.rialto.node.bootstrap.JoinRecord;
 import io.rialto.node.hosting.HostedMachine;
-import io.rialto.node.hosting.TargetFormat;
+import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.offline.JarAdoption;
 import io.rialto.node.ops.AddressException;
 import io.rialto.node.ops.Advice;
@@ -105,7 +105,7 @@ final class StartChecks {
     }
     Optional<String> unfit =
         kind instanceof StartKind.New
-            ? machine.whyUnfitFor(machine.mark(), TargetFormat.of(0))
+            ? machine.whyUnfitFor(machine.mark(), Chassis.NEWEST_FORM)
             : Optional.empty();
     if (unfit.isPresent()) {
       throw new IllegalArgumentException("--machine: " + unfit.get());

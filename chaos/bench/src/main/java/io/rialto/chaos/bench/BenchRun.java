@@ -9,13 +9,10 @@ import io.rialto.chaos.bench.outcome.LoadFigures;
 import io.rialto.chaos.bench.plan.BenchPlan;
 import io.rialto.chaos.cluster.Cleanup;
 import io.rialto.chaos.terminal.ProgressScreen;
-import io.rialto.machine.ServiceV2;
-import io.rialto.machine.plugin.MachineJar;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -155,7 +152,7 @@ public final class BenchRun {
       if (hasMetrics) {
         new HealthPorts(folder).open();
       }
-      allowApiLevel2(cluster);
+
       T outcome;
       try {
         cluster.start();
@@ -170,16 +167,6 @@ public final class BenchRun {
                   ? "; their data is in " + folder
                   : " and deleting their data"));
       return outcome;
-    }
-  }
-
-  /** The data is thrown away, so its format may be one that is still in development. */
-  private static void allowApiLevel2(ProcessCluster cluster) throws IOException {
-    String jar = cluster.file().machine();
-    if (jar != null && MachineJar.load(jar).service() instanceof ServiceV2) {
-      for (String member : cluster.members()) {
-        cluster.setEnvironment(member, Map.of("RIALTO_DEVELOPMENT_FORMAT", "8"));
-      }
     }
   }
 

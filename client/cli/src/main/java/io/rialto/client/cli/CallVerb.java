@@ -85,8 +85,8 @@ abstract class CallVerb implements Callable<Integer> {
     }
     if (FormatRefusal.needsFormat8(reply.getCodeValue(), reply.getMessage())) {
       complain(
-          "this needs storage format 8, which the cluster does not have; docs/start/contest.md"
-              + " says how to select it");
+          "this needs storage format 8, which the cluster does not have: upgrade all nodes, then"
+              + " run ./rialto cluster upgrade");
     } else if (reply.getCode() == ResultCode.INVALID_ARGUMENT
         && reply.getMessage().contains("has fields or values that")) {
       complain("the cluster's nodes are too old for this; see docs/operating/upgrade.md");

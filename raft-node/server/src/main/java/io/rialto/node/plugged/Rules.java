@@ -6,7 +6,6 @@ import io.rialto.machine.ServiceV2;
 import io.rialto.machine.plugin.Contract;
 import io.rialto.machine.plugin.MachineJar;
 import io.rialto.machine.plugin.RuleLimits;
-import io.rialto.node.hosting.TargetFormat;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Feature;
 import io.rialto.node.machine.chassis.MachineMark;
@@ -53,9 +52,8 @@ public record Rules(Service service, Contract contract) {
   Optional<String> whyUnfitFor(int format) {
     return isLevel2() && !Feature.API_LEVEL_2.isIn(format)
         ? Optional.of(
-            "a jar of API level 2 needs storage format 8, which a cluster gets only when it is created or upgraded with "
-                + TargetFormat.VARIABLE
-                + "=8 on every node (docs/reference/machines.md)")
+            "a jar of API level 2 needs storage format 8, which `cluster upgrade` gives a running"
+                + " cluster (docs/reference/machines.md)")
         : Optional.empty();
   }
 

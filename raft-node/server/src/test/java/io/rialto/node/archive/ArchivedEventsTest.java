@@ -15,7 +15,6 @@ import io.rialto.node.machine.chassis.Segment;
 import io.rialto.node.machine.chassis.User;
 import io.rialto.node.machine.trading.Call;
 import io.rialto.node.objects.FolderStore;
-import io.rialto.node.plugged.DevelopmentFormat;
 import io.rialto.proto.calls.Event;
 import io.rialto.proto.calls.EventPage;
 import io.rialto.proto.calls.HaltSymbolRequest;
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The event feed over three archived deposits and one that is still in the rows. */
@@ -139,7 +137,6 @@ class ArchivedEventsTest {
   }
 
   @Test
-  @ExtendWith(DevelopmentFormat.class)
   void theArchiveKeepsTheClustersOwnRecordsOutOfATradersHistory() throws IOException {
     cluster.close();
     cluster =

@@ -4,6 +4,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.rialto.node.Adapters;
 import io.rialto.node.hosting.HostedMachine;
+import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.ops.NodeClock;
 import io.rialto.node.raft.LocalMachine;
 import io.rialto.node.trading.TradingOptions;
@@ -196,5 +197,23 @@ public final class TestNode implements AutoCloseable {
   /** The first entry of a cluster of 7d54067. */
   public static List<LogEntry> formatSixLog() {
     return List.of(formatFiveLog().get(0).toBuilder().setFormatVersion(3).setRowForm(6).build());
+  }
+
+  /** The first entry of a cluster of 0.2.0. */
+  public static List<LogEntry> formatSevenLog() {
+    return inFormatSeven(formatSixLog());
+  }
+
+  /** As 0.2.0 would have written it. */
+  public static List<LogEntry> inFormatSeven(List<LogEntry> log) {
+    return log.stream()
+        .map(
+            entry ->
+                entry.toBuilder()
+                    .setFormatVersion(4)
+                    .setFormatRevision(Rows.REVISION)
+                    .setRowForm(entry.getRowForm() == 0 ? 0 : 7)
+                    .build())
+        .toList();
   }
 }

@@ -55,47 +55,31 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Where a jar of API level 2 may run, and what only such a jar gets. */
-@ExtendWith(DevelopmentFormat.class)
 class ApiLevelTest {
   private static final Code FIRST = Edition.jar(Edition.Fixed.class, 0);
   private static final Code SECOND = Edition.jar(Mailbox.class, 600_000);
 
   @Test
-  void onlyAnUpgradeWithTheOptionPutsItInForce() {
-    DevelopmentFormat.select(false);
+  void inFormat7OnlyAnUpgradePutsItInForce() {
     List<LogEntry> log;
     try (TestNode node = new TestNode(Plugged.of(FIRST), List.of())) {
       node.execute(pin("a"));
-      assertThat(node.ingress.upgradeRows().join()).isZero();
-      log = node.machine.log();
+      log = TestNode.inFormatSeven(node.machine.log());
     }
     try (TestNode node = new TestNode(Plugged.of(SECOND), log)) {
-      assertThatThrownBy(() -> node.ingress.upgradeRows().join())
-          .hasMessageContaining("API level 2 needs storage format 8");
-      DevelopmentFormat.select(true);
+
       assertThat(node.execute(parcel(3_000)).getMessage()).contains("cluster upgrade");
       node.execute(pin("b"));
       assertThat(node.machine.log()).extracting(LogEntry::getFormatVersion).containsOnly(4);
 
       assertThat(node.ingress.upgradeRows().join()).isPositive();
 
-      DevelopmentFormat.select(false);
       assertThat(node.execute(parcel(3_000)).getCode()).isEqualTo(ResultCode.OK);
       assertThat(node.ingress.upgradeRows().join()).isZero();
       assertThat(node.machine.standing().rowForm()).isEqualTo(8);
-    }
-  }
-
-  @Test
-  void aNewClusterDoesNotStartWithoutTheOption(@TempDir Path directory) {
-    DevelopmentFormat.select(false);
-    try (NodeCluster cluster = new NodeCluster(directory, "n1")) {
-      assertThatThrownBy(() -> cluster.start("n1", Plugged.of(SECOND)))
-          .hasStackTraceContaining("RIALTO_DEVELOPMENT_FORMAT=8");
     }
   }
 

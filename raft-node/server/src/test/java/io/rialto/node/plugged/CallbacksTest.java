@@ -30,13 +30,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Outages, restores and deadlines. The state is opened again before each entry, as after a
  * snapshot.
  */
-@ExtendWith(DevelopmentFormat.class)
 class CallbacksTest {
   private static final ClusterLife RESTORED =
       new ClusterLife(8, ClusterLife.FIRST_SESSION_MIN, true);

@@ -22,12 +22,10 @@ import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A unit test sees what a node's client sees. */
-@ExtendWith(DevelopmentFormat.class)
 class MachineInMemoryTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})

@@ -19,7 +19,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A command that one jar has applied is repeated when another finds it invalid. */
 class RetryAfterJarChangeTest {
@@ -40,7 +39,6 @@ class RetryAfterJarChangeTest {
           });
 
   @Test
-  @ExtendWith(DevelopmentFormat.class)
   void aLargeRequestHasItsReplyAfterTheReturnToLevel1() {
     ExecuteRequest parcel = request("id", "parcel".repeat(1_000));
     Reply first;
@@ -59,12 +57,7 @@ class RetryAfterJarChangeTest {
 
   @Test
   void onlyTheSameRequestGetsTheReplyAndNoneIsLoggedInFormat5() {
-    LogEntry start =
-        TestNode.formatFiveLog().get(0).toBuilder()
-            .setMachine("board")
-            .setMachineVersion(1)
-            .build();
-    try (TestNode node = new TestNode(changing, List.of(start))) {
+    try (TestNode node = new TestNode(changing, ofBoard(TestNode.formatFiveLog()))) {
       Reply first = node.calls().execute(request("id", "a"));
       isChanged = true;
 
@@ -78,7 +71,7 @@ class RetryAfterJarChangeTest {
 
   @Test
   void aSessionGetsItsReplyAndExecutesNothingInvalid() {
-    try (TestNode node = new TestNode(changing, List.of())) {
+    try (TestNode node = new TestNode(changing, ofBoard(TestNode.formatSevenLog()))) {
       TestStream stream = node.openStream();
       stream.send(1, 0, pin("a"));
       Reply first = stream.reply(1);
@@ -148,6 +141,10 @@ class RetryAfterJarChangeTest {
           .map(Reply::getCode)
           .containsOnly(ResultCode.NOT_LEADER);
     }
+  }
+
+  private static List<LogEntry> ofBoard(List<LogEntry> start) {
+    return List.of(start.get(0).toBuilder().setMachine("board").setMachineVersion(1).build());
   }
 
   private static void assertRepeats(Reply first, Reply again) {

@@ -38,11 +38,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Queries that wait, from the SDK to the rules. */
-@ExtendWith(DevelopmentFormat.class)
 class WaitForRowsTest {
   private final Deque<ManagedChannel> channels = new ArrayDeque<>();
   private final Semaphore asked = new Semaphore(0);

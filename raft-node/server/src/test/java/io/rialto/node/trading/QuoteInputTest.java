@@ -8,11 +8,11 @@ import io.grpc.Status;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.machine.trading.ClusterNames;
 import io.rialto.node.ops.NodeClock;
-import io.rialto.node.plugged.DevelopmentFormat;
 import io.rialto.proto.calls.GetPortfolioRequest;
 import io.rialto.proto.calls.GetRankingRequest;
 import io.rialto.proto.calls.PlaceOrderRequest;
 import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.log.LogEntry;
 import io.rialto.proto.log.MissingQuote;
 import io.rialto.proto.quotes.QuoteFailure;
 import io.rialto.proto.quotes.QuotePurpose;
@@ -34,7 +34,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -58,7 +57,11 @@ class QuoteInputTest {
 
   @BeforeEach
   void open() {
-    node = new TestNode("n1", new ConcurrentHashMap<>(), clock);
+    open(List.of());
+  }
+
+  private void open(List<LogEntry> log) {
+    node = new TestNode("n1", new ConcurrentHashMap<>(), clock, log);
     node.proxy.beforeSigning(
         quote ->
             quote.toBuilder()
@@ -231,6 +234,9 @@ class QuoteInputTest {
 
   @Test
   void beforeFormatEightOnlyCommandsLogAFinalAnswer() {
+    close();
+    open(
+        List.of(TestNode.formatSevenLog().get(0).toBuilder().setStampMillis(millis.get()).build()));
     refuseFetchesWithoutACommand(true);
     assertThat(loggedAsMissing()).isEmpty();
     assertThat(node.proxy.requests())
@@ -240,7 +246,6 @@ class QuoteInputTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  @ExtendWith(DevelopmentFormat.class)
   void aFinalAnswerIsLoggedOnceWithoutACommand(boolean isNextPrice) {
     refuseFetchesWithoutACommand(isNextPrice);
     await()
@@ -250,7 +255,6 @@ class QuoteInputTest {
   }
 
   @Test
-  @ExtendWith(DevelopmentFormat.class)
   void aStockIsFetchedOnlyUnderTheSpellingThatTheSourceHasPriced() {
     node.ingress.adapter().switchToExchangeSymbols(node.ingress.sequencer()).join();
     done(quote("BRK-B"));
@@ -274,7 +278,6 @@ class QuoteInputTest {
   }
 
   @Test
-  @ExtendWith(DevelopmentFormat.class)
   void anOutdatedQuoteIsNotFetchedAgainWithinItsMinute() {
     done(quote("KO"));
     long weekAgo = millis.addAndGet(61_000) - TimeUnit.DAYS.toMillis(7);
@@ -292,7 +295,6 @@ class QuoteInputTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  @ExtendWith(DevelopmentFormat.class)
   void aClosingIsFetchedUnderANameThatNoLookupHas(boolean isNextPrice) {
     done(buy("KO", 0));
     done(node.execute(TestNode.add(ClusterNames.SCHEDULE, 1)));
@@ -334,7 +336,6 @@ class QuoteInputTest {
   }
 
   @Test
-  @ExtendWith(DevelopmentFormat.class)
   void anotherSpellingOfAScheduledStockIsLookedUpOnceTheSourceHasDroppedIt() {
     node.ingress.adapter().switchToExchangeSymbols(node.ingress.sequencer()).join();
     fillAtNextPrice();

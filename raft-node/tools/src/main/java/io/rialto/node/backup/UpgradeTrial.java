@@ -3,14 +3,12 @@ package io.rialto.node.backup;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.rialto.machine.plugin.RuleLimits;
 import io.rialto.node.hosting.HostedMachine;
-import io.rialto.node.hosting.TargetFormat;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.MachineMark;
-import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.offline.Scratch;
 import io.rialto.node.offline.Watchdog;
 import io.rialto.node.offline.Watchdog.RuleFailure;
@@ -108,8 +106,7 @@ final class UpgradeTrial {
   private Entry upgradeOf(ReplayedState state) throws IOException {
     try (StateView rows = state.view()) {
       MachineMark mark = MachineMark.in(rows);
-      int format = TargetFormat.of((int) Rows.formOf(rows));
-      Optional<String> refusal = refusal(mark, format);
+      Optional<String> refusal = refusal(mark);
       if (refusal.isPresent()) {
         throw new IOException("the upgrade would be refused: " + refusal.get());
       }
@@ -129,7 +126,7 @@ final class UpgradeTrial {
           state.index() + 1,
           last.term(),
           null,
-          format,
+          Chassis.NEWEST_FORM,
           jar.mark(),
           code.part(0, code.bytes().length),
           "",
@@ -139,7 +136,7 @@ final class UpgradeTrial {
     }
   }
 
-  private Optional<String> refusal(MachineMark rows, int format) {
+  private Optional<String> refusal(MachineMark rows) {
     if (!rows.name().equals(jar.mark().name())) {
       return Optional.of(
           "the backup is of the state machine "
@@ -147,8 +144,7 @@ final class UpgradeTrial {
               + ", and the jar holds "
               + jar.mark().name());
     }
-    return jar.whyUnfitFor(rows, Chassis.DEVELOPMENT_FORM)
-        .or(() -> jar.whyUnfitFor(rows, format).map(why -> why + ". Set it for the trial too"));
+    return jar.whyUnfitFor(rows, Chassis.NEWEST_FORM);
   }
 
   private void convertAndClose(MachineState state, Entry upgrade) throws IOException {

@@ -10,7 +10,6 @@ import io.rialto.machine.RowReader;
 import io.rialto.machine.RowWriter;
 import io.rialto.machine.ServiceV2;
 import io.rialto.node.NodeCluster;
-import io.rialto.node.hosting.TargetFormat;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.offline.History;
 import io.rialto.node.offline.TestDisk;
@@ -32,15 +31,12 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
-/** Jars are tried on one backup of a board of version 2, in storage format 7. */
+/** Jars are tried on one backup of a board of version 2. */
 @Tag("full")
-@Isolated("a system property selects the storage format")
 class UpgradeTrialTest {
   @TempDir static Path directory;
 
@@ -115,14 +111,8 @@ class UpgradeTrialTest {
     fingerprint = TestDisk.fingerprint(backup);
   }
 
-  @BeforeEach
-  void allowApiLevel2() {
-    System.setProperty(TargetFormat.PROPERTY, "8");
-  }
-
   @AfterEach
   void nothingIsChangedOrLeft() throws IOException {
-    System.clearProperty(TargetFormat.PROPERTY);
     assertThat(TestDisk.fingerprint(backup)).isEqualTo(fingerprint);
     assertThat(temporary).isEmptyDirectory();
   }
@@ -188,8 +178,6 @@ class UpgradeTrialTest {
     assertThatThrownBy(() -> run(Edition.First.class, History.WATCHDOG, 0))
         .hasMessageContaining("the rows have version 2");
     assertRefused(backup, jar(AtOnce.class, 32 << 20), "over the limit");
-    System.clearProperty(TargetFormat.PROPERTY);
-    assertRefused(backup, jar(InSteps.class, 0), "needs storage format 8");
   }
 
   @Test

@@ -8,7 +8,6 @@ import io.rialto.machine.RowWriter;
 import io.rialto.machine.ServiceV2;
 import io.rialto.node.NodeCluster;
 import io.rialto.node.backup.BackupMain;
-import io.rialto.node.hosting.TargetFormat;
 import io.rialto.node.inspect.InspectMain;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.offline.TestDisk;
@@ -23,11 +22,9 @@ import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
-/** The tools on storage format 8. Only the bootstrap has the development option. */
+/** The tools on storage format 8. */
 @Tag("full")
-@Isolated("a system property selects the storage format")
 class RestoredCallbackTest {
   private static final Code JAR = Edition.jar(Counting.class, 0);
 
@@ -46,12 +43,7 @@ class RestoredCallbackTest {
   void restoredIsCalledOnceForARestoreAndOnceForARecovery() throws Exception {
     Path backup = directory.resolve("backup");
     try (NodeCluster cluster = new NodeCluster(directory.resolve("first"), "n1")) {
-      System.setProperty(TargetFormat.PROPERTY, "8");
-      try {
-        assertThat(callsAfterAStart(cluster)).isZero();
-      } finally {
-        System.clearProperty(TargetFormat.PROPERTY);
-      }
+      assertThat(callsAfterAStart(cluster)).isZero();
       cluster.awaitReady();
       run(backups(), "backup", backup, "--endpoints", cluster.endpoint("n1"));
       cluster.execute(pin("in the log"));

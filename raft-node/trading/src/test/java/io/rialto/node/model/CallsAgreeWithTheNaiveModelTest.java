@@ -35,7 +35,7 @@ class CallsAgreeWithTheNaiveModelTest {
     Set<String> met = new TreeSet<>();
     for (int seed = 0; seed < SEEDS; seed++) {
       try {
-        run(new Random(seed), seed % 4 == 1, seed % 12 < 8 ? 7 : Chassis.DEVELOPMENT_FORM, met);
+        run(new Random(seed), seed % 4 == 1, seed % 12 < 8 ? 7 : Chassis.NEWEST_FORM, met);
       } catch (AssertionError | RuntimeException e) {
         throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
       }

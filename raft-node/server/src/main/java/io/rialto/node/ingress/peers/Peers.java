@@ -1,7 +1,7 @@
 package io.rialto.node.ingress.peers;
 
-import io.rialto.node.hosting.TargetFormat;
 import io.rialto.node.ingress.IngressOptions;
+import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.sequencer.Leaders;
@@ -47,10 +47,7 @@ public record Peers(
   private CompletableFuture<Void> refuseIfAny(List<String> objections) {
     List<String> lacking = new ArrayList<>(objections);
     Standing state = machine.standing();
-    machine
-        .blueprint()
-        .whyUnfitFor(state.machine(), TargetFormat.of(state.rowForm()))
-        .ifPresent(lacking::add);
+    machine.blueprint().whyUnfitFor(state.machine(), Chassis.NEWEST_FORM).ifPresent(lacking::add);
     return lacking.isEmpty()
         ? CompletableFuture.completedFuture(null)
         : CompletableFuture.failedFuture(

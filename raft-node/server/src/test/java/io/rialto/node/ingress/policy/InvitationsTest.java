@@ -10,7 +10,6 @@ import io.rialto.client.sdk.Commands;
 import io.rialto.node.ingress.TestNode;
 import io.rialto.node.machine.trading.TestCallRules;
 import io.rialto.node.ops.NodeClock;
-import io.rialto.node.plugged.DevelopmentFormat;
 import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.access.AcceptInvitationRequest;
 import io.rialto.proto.access.CreateInvitationRequest;
@@ -29,7 +28,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 class InvitationsTest {
   private static final long DAY_MILLIS = TimeUnit.DAYS.toMillis(1);
@@ -140,8 +138,10 @@ class InvitationsTest {
   }
 
   @Test
-  void nobodyChoosesANameUnderWhichTheClusterAuditsButAUserWhoHasOneKeepsIt() {
-    try (TestNode node = new TestNode()) {
+  void inFormatSevenNobodyChoosesANameUnderWhichTheClusterAuditsButAUserWhoHasOneKeepsIt() {
+    try (TestNode node =
+        new TestNode(
+            "n1", new ConcurrentHashMap<>(), NodeClock.SYSTEM, TestNode.formatSevenLog())) {
       Callers callers = new Callers(node.channel);
       String secret = create(callers.root, 5, DAY_MILLIS).getSecret();
       Callers.access(callers.root)
@@ -167,7 +167,6 @@ class InvitationsTest {
   }
 
   @Test
-  @ExtendWith(DevelopmentFormat.class)
   void inFormatEightSuchANameIsFreeUnlessTheAuditLogHasIt() {
     try (TestNode node = new TestNode()) {
       node.execute(TestNode.quote("ranking", "ABC"));

@@ -17,7 +17,6 @@ import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
 import io.rialto.node.machine.trading.AuditEvent;
 import io.rialto.node.machine.trading.ClusterNames;
-import io.rialto.node.plugged.DevelopmentFormat;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.trading.TradingXml;
 import io.rialto.proto.log.LogEntry;
@@ -40,7 +39,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The audit log as XML. */
 @Tag("full")
@@ -300,7 +298,6 @@ class AuditDumpTest {
   }
 
   @Test
-  @ExtendWith(DevelopmentFormat.class)
   void inFormatEightTheClustersQuotesCostATradersHistoryNothing() throws Exception {
     depositBeforeQuotesFor(ClusterNames.SCHEDULE);
     List<byte[]> read = new ArrayList<>();

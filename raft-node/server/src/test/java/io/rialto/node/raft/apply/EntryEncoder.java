@@ -37,7 +37,9 @@ public final class EntryEncoder {
             .setRowForm(entry.rowForm())
             .setServer(entry.server())
             .setStampMillis(entry.stampMillis());
-    if (rowForm >= 7) {
+    if (rowForm >= 8) {
+      logged.setFormatVersion(5);
+    } else if (rowForm == 7) {
       logged.setFormatVersion(4).setFormatRevision(Rows.REVISION);
     }
     if (entry.life() != null) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import io.rialto.machine.Messages;
-import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.Fact;
@@ -48,16 +47,7 @@ final class GroupFloor {
     ClusterLife life = new ClusterLife(1, ClusterLife.FIRST_SESSION_MIN, true);
     floor.apply(
         new Entry(
-            floor.index() + 1,
-            1,
-            life,
-            Chassis.NEWEST_FORM,
-            null,
-            null,
-            "n1",
-            floor.now(),
-            List.of(),
-            List.of()));
+            floor.index() + 1, 1, life, 7, null, null, "n1", floor.now(), List.of(), List.of()));
     floor.add("ann", 10_000_00);
     assertThat(call("root", rules).reason()).isEmpty();
   }

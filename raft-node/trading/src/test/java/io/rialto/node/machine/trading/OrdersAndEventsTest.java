@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
 import io.rialto.machine.Messages;
-import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.Operation;
@@ -50,16 +49,7 @@ class OrdersAndEventsTest {
     ClusterLife life = new ClusterLife(incarnation, ClusterLife.FIRST_SESSION_MIN, true);
     floor.apply(
         new Entry(
-            floor.index() + 3,
-            1,
-            life,
-            Chassis.NEWEST_FORM,
-            null,
-            null,
-            "n1",
-            floor.now(),
-            List.of(),
-            List.of()));
+            floor.index() + 3, 1, life, 7, null, null, "n1", floor.now(), List.of(), List.of()));
   }
 
   private CallReply call(Message request) {
