@@ -1,12 +1,29 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Run by the root pom's install phase, from its folder. Projects that name 0.1.0-SNAPSHOT then get this version. -->
-<project name="former-version" default="install">
-  <property name="former" value="0.1.0-SNAPSHOT"/>
+<!-- Run by the root pom's install phase, from its folder. Projects that name a former version then get this one. -->
+<project name="former-version" default="install" xmlns:unless="ant:unless">
+  <target name="install">
+    <antcall target="redirect">
+      <param name="former" value="0.1.0-SNAPSHOT"/>
+    </antcall>
+    <antcall target="redirect">
+      <param name="former" value="0.2.0"/>
+    </antcall>
+  </target>
 
   <macrodef name="relocate">
     <attribute name="artifact"/>
     <sequential>
-      <echo file="${repository}/io/rialto/@{artifact}/${former}/@{artifact}-${former}.pom" encoding="UTF-8"><![CDATA[<project>
+      <property name="@{artifact}.file" location="${repository}/io/rialto/@{artifact}/${former}/@{artifact}-${former}"/>
+      <!-- Unlike a snapshot, a release that is installed must not change. -->
+      <condition property="@{artifact}.isReleased">
+        <and>
+          <available file="${@{artifact}.file}.jar"/>
+          <not>
+            <contains string="${former}" substring="SNAPSHOT"/>
+          </not>
+        </and>
+      </condition>
+      <echo unless:set="@{artifact}.isReleased" file="${@{artifact}.file}.pom" encoding="UTF-8"><![CDATA[<project>
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.rialto</groupId>
   <artifactId>@{artifact}</artifactId>
@@ -21,7 +38,7 @@
     </sequential>
   </macrodef>
 
-  <target name="install">
+  <target name="redirect">
     <relocate artifact="cli"/>
     <relocate artifact="client"/>
     <relocate artifact="junit"/>
@@ -31,7 +48,8 @@
     <relocate artifact="tls"/>
     <relocate artifact="workloads"/>
     <!-- Maven follows no relocation to a parent, so this one is a copy. -->
-    <copy file="common/machine-parent/pom.xml" tofile="${repository}/io/rialto/machine-parent/${former}/machine-parent-${former}.pom"
+    <property name="parent.folder" location="${repository}/io/rialto/machine-parent/${former}"/>
+    <copy unless:set="machine.isReleased" file="common/machine-parent/pom.xml" tofile="${parent.folder}/machine-parent-${former}.pom"
           overwrite="true" encoding="UTF-8">
       <filterchain>
         <replacestring from="&lt;packaging&gt;" to="&lt;version&gt;${former}&lt;/version&gt;&lt;packaging&gt;"/>
