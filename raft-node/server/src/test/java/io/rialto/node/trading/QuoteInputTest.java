@@ -232,11 +232,40 @@ class QuoteInputTest {
     passUntil(() -> node.proxy.requestsFor("PEP") > 3 && node.proxy.requestsFor("KO") > 1);
   }
 
-  @Test
-  void beforeFormatEightOnlyCommandsLogAFinalAnswer() {
+  private void reopenInFormatSeven() {
     close();
     open(
         List.of(TestNode.formatSevenLog().get(0).toBuilder().setStampMillis(millis.get()).build()));
+  }
+
+  private List<String> scheduledFor(String user) {
+    return node.proxy.requests().stream()
+        .filter(request -> request.getPurpose() == QuotePurpose.SCHEDULE)
+        .filter(request -> request.getUser().equals(user))
+        .map(QuoteRequest::getSymbol)
+        .toList();
+  }
+
+  @Test
+  void theScheduleFetchesEachSpellingInFormatSevenAndOneAfterTheUpgrade() {
+    reopenInFormatSeven();
+    node.ingress.adapter().switchToExchangeSymbols(node.ingress.sequencer()).join();
+    fillAtNextPrice();
+    List<String> spellings = List.of("BRK-B", "BRK/B");
+    spellings.forEach(spelling -> done(buy(spelling, 1_00)));
+    passUntil(() -> scheduledFor("alice").containsAll(spellings));
+
+    node.ingress.upgradeRows().join();
+
+    passUntil(() -> scheduledFor(ClusterNames.SCHEDULE).size() >= 5);
+    // Fetches that were in flight at the upgrade can still change the spelling.
+    List<String> later = scheduledFor(ClusterNames.SCHEDULE).subList(3, 5);
+    assertThat(later).isSubsetOf(spellings).containsOnly(later.get(0));
+  }
+
+  @Test
+  void beforeFormatEightOnlyCommandsLogAFinalAnswer() {
+    reopenInFormatSeven();
     refuseFetchesWithoutACommand(true);
     assertThat(loggedAsMissing()).isEmpty();
     assertThat(node.proxy.requests())

@@ -14,6 +14,13 @@ import io.rialto.node.ingress.TestStream;
 import io.rialto.node.machine.trading.TestCallRules;
 import io.rialto.node.trading.HostedTrading;
 import io.rialto.proto.access.Role;
+import io.rialto.proto.calls.GetClosingRequest;
+import io.rialto.proto.calls.GetRankingRequest;
+import io.rialto.proto.calls.ListValuesRequest;
+import io.rialto.proto.calls.SetClosingPriceRequest;
+import io.rialto.proto.calls.SetRulesRequest;
+import io.rialto.proto.log.LogEntry;
+import io.rialto.proto.shape.FormatRefusal;
 import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.testcalls.Cash;
 import io.rialto.proto.testcalls.ListUsersRequest;
@@ -32,6 +39,7 @@ import io.rialto.proto.trading.ResultCode;
 import java.io.File;
 import java.io.StringReader;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.xml.transform.stream.StreamSource;
 import javax.xml.validation.SchemaFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -177,6 +185,35 @@ class CallsOverGrpcTest {
       existing.ingress.upgradeRows().join();
 
       assertThat(existing.execute(topUp("ann", 9)).getCode()).isEqualTo(ResultCode.OK);
+    }
+  }
+
+  /** In the log, such a command would halt a member of 0.2.0, or make it diverge. */
+  @Test
+  void formatSevenRefusesWhatConcernsClosings() {
+    try (TestNode existing = new TestNode(HostedTrading.forThisHeap(), TestNode.formatSevenLog())) {
+      Message released = SetRulesRequest.newBuilder().setMinimumPriceCents(1).build();
+      assertThat(existing.execute(Commands.call("ann", released)).getCode())
+          .isEqualTo(ResultCode.OK);
+      assertThat(query(existing.channel, GetRankingRequest.getDefaultInstance()).getCode())
+          .isEqualTo(ResultCode.OK);
+
+      assertThat(
+              Stream.<Message>of(
+                  SetRulesRequest.newBuilder().setOpensMillis(0).build(),
+                  SetRulesRequest.newBuilder().setClosesMillis(-1).build(),
+                  SetRulesRequest.newBuilder().setDailyClosing("off").build(),
+                  SetClosingPriceRequest.newBuilder().setSymbol("KO").setPriceCents(1).build()))
+          .map(request -> existing.execute(Commands.call("ann", request)))
+          .allMatch(reply -> FormatRefusal.needsFormat8(reply.getCodeValue(), reply.getMessage()));
+      assertThat(
+              Stream.<Message>of(
+                  GetClosingRequest.getDefaultInstance(),
+                  GetRankingRequest.newBuilder().setFinal(true).build(),
+                  ListValuesRequest.newBuilder().setUser("ann").build()))
+          .map(request -> query(existing.channel, request))
+          .allMatch(reply -> FormatRefusal.needsFormat8(reply.getCodeValue(), reply.getMessage()));
+      assertThat(existing.machine.log()).flatMap(LogEntry::getOperationsList).hasSize(1);
     }
   }
 }
