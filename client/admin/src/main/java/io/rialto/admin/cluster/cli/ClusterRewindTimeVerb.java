@@ -20,7 +20,8 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     description = {
       "Sets log time back to the nodes' clocks, after wrong clocks have moved it ahead.",
-      "Correct the clocks first. All acknowledged commands are kept. Needs storage format 7."
+      "Correct the clocks first. All acknowledged commands are kept. Needs storage format 7"
+          + " or later."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
