@@ -4,6 +4,7 @@ import io.rialto.proto.calls.Action;
 import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.Rules;
 import io.rialto.proto.shape.SymbolSpelling;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,21 +82,27 @@ final class ReplayedHalts {
     return cents == 0 && quote != null ? quote.priceCents() : cents;
   }
 
-  /** Storage format 8 has begun: each stock keeps the quote that was fetched last. */
+  /** Storage format 8 has begun: each stock keeps its last quote that is not outdated. */
   void mergeSpellings() {
-    Map<String, AuditEvent.QuoteServer> newest = new HashMap<>();
-    fetched.keySet().stream()
-        .sorted(ReplayedEffects.SPELLING_ORDER)
-        .forEach(
-            spelling ->
-                newest.merge(
-                    SymbolSpelling.canonical(spelling),
-                    fetched.get(spelling),
-                    (one, other) -> other.timestampMillis() > one.timestampMillis() ? other : one));
+    List<AuditEvent.QuoteServer> oldestFirst =
+        fetched.values().stream()
+            .sorted(
+                Comparator.comparingLong(AuditEvent.QuoteServer::timestampMillis)
+                    .thenComparing(AuditEvent.QuoteServer::symbol, ReplayedEffects.SPELLING_ORDER))
+            .toList();
     fetched.clear();
-    newest.forEach(
+    for (AuditEvent.QuoteServer quote : oldestFirst) {
+      String stock = SymbolSpelling.canonical(quote.symbol());
+      AuditEvent.QuoteServer before = fetched.get(stock);
+      if (before == null
+          || (quote.timestampMillis() > before.timestampMillis() && !isOutdated(stock, quote))) {
+        fetched.remove(stock);
+        knownMillis.remove(stock);
+        remember(stock, quote);
+      }
+    }
+    fetched.forEach(
         (stock, quote) -> {
-          remember(stock, quote);
           if (latest.containsKey(quote.symbol())) {
             latest.put(stock, quote);
             quotes.promote(quote.symbol());

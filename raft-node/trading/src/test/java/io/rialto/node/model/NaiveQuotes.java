@@ -52,19 +52,20 @@ final class NaiveQuotes {
 
   private boolean isByStock;
 
-  /** Each stock keeps the quote that was fetched last. */
+  /** Each stock keeps the quote that was fetched last, unless that is outdated. */
   void mergeSpellings() {
     isByStock = true;
     List<Held> all = new ArrayList<>(held.values());
-    all.sort(Comparator.comparing(Held::symbol, NaiveRules.SPELLING_ORDER));
+    all.sort(
+        Comparator.comparingLong(Held::timeMillis)
+            .thenComparing(Held::symbol, NaiveRules.SPELLING_ORDER));
     held.clear();
-    all.forEach(
-        quote ->
-            held.merge(
-                key(quote.symbol),
-                quote,
-                (one, other) -> other.timeMillis > one.timeMillis ? other : one));
-    held.values().forEach(this::beginAgainWith);
+    for (Held quote : all) {
+      Held before = fetchedLast(quote.symbol);
+      if (before == null || (quote.timeMillis > before.timeMillis && !isOutdated(quote))) {
+        beginAgainWith(quote);
+      }
+    }
   }
 
   private void beginAgainWith(Held quote) {

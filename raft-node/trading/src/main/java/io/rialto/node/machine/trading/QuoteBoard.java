@@ -6,6 +6,7 @@ import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.machine.rows.Table;
 import io.rialto.proto.shape.SymbolSpelling;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -44,26 +45,46 @@ final class QuoteBoard {
     QuoteRow.forEach(rows, this::hold);
   }
 
-  /**
-   * In the entry that brings storage format 8, each stock keeps the newest quote of its spellings.
-   */
+  /** In the entry that brings storage format 8, each stock keeps one quote of its spellings. */
   void beginEntry() {
     missing.clear();
     if (isByStock || !rows.has(Feature.STOCK_PRICES)) {
       return;
     }
     isByStock = true;
+    Map<String, HeldQuote> kept = latestByStock();
     for (HeldQuote quote : List.copyOf(oldestFirst)) {
       String stock = keyOf(quote.symbol());
       if (!stock.equals(quote.symbol())) {
         QuoteRow row = newest.remove(quote.symbol());
         oldestFirst.remove(quote);
         rows.delete(Table.QUOTES, TradingKeys.quote(quote.symbol()));
-        if (isNewer(quote)) {
+        if (quote.equals(kept.get(stock))) {
           store(row.with(quote.as(stock)));
         }
       }
     }
+  }
+
+  /**
+   * A later fetch replaces an earlier one unless it is outdated. The canonical spelling wins a tie.
+   */
+  private Map<String, HeldQuote> latestByStock() {
+    List<HeldQuote> quotes = new ArrayList<>(oldestFirst);
+    quotes.sort(
+        Comparator.comparingLong(HeldQuote::timeMillis)
+            .thenComparing(quote -> !keyOf(quote.symbol()).equals(quote.symbol())));
+    Map<String, HeldQuote> latest = new TreeMap<>();
+    for (HeldQuote quote : quotes) {
+      latest.merge(
+          keyOf(quote.symbol()),
+          quote,
+          (held, next) ->
+              next.timeMillis() > held.timeMillis() && !QuoteNotes.of(held).outdate(held, next)
+                  ? next
+                  : held);
+    }
+    return latest;
   }
 
   /** The same for all symbols that share their prices. */

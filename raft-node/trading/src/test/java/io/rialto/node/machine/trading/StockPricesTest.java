@@ -48,6 +48,21 @@ class StockPricesTest {
   }
 
   @Test
+  void theUpgradeDoesNotSpreadAnOutdatedPriceToOtherSpellings() {
+    group.apply(7, new SymbolSetting.SwitchToExchange());
+    own("BF-B", 40_00);
+    own("BRK.B", 30_00);
+    group.scheduled("BF.B", 35_00, EIGHT_DAYS);
+    group.scheduled("BRK-B", 27_32, EIGHT_DAYS);
+    group.upgraded();
+    assertThat(positions()).containsExactly("10 BF-B at 4000", "10 BRK.B at 3000");
+    assertThat(group.place("buy", 1, "BRK.B").getFillPriceCents()).isEqualTo(30_00);
+    assertThat(ChangeReader.quotes(floor.state))
+        .extracting(WatchedQuote::symbol)
+        .containsExactly("BF-B", "BRK.B");
+  }
+
+  @Test
   void beforeTheUpgradeTheLatestFetchCounts() {
     own("X", 30_00);
     group.scheduled("X", 27_32, EIGHT_DAYS);
