@@ -12,13 +12,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** What a state must be like, as a file of figures by name. */
 public record Expectation(Map<String, String> figures) {
-  /** Whose rows stay as they are; earlier forms did not say which they were. */
-  private static final Set<String> LASTING_FORMS = Set.of("4", "5", "6", "7");
+  /** From this storage format on, rows stay as they are. Earlier ones are converted. */
+  private static final int FIRST_LASTING_FORMAT = 4;
 
   /** How much an entry settled. Earlier fixtures do not say it: none of theirs has as much. */
   private static final String SETTLED_PER_ENTRY_MAX = "settledPerEntryMax";
@@ -67,10 +66,15 @@ public record Expectation(Map<String, String> figures) {
     Map<String, String> comparable = new TreeMap<>(figures);
     comparable.remove(SETTLED_PER_ENTRY_MAX);
     comparable.remove(REQUESTS_MAX);
-    if (!LASTING_FORMS.contains(figures.getOrDefault("form", ""))) {
+    if (format() < FIRST_LASTING_FORMAT) {
       comparable.keySet().removeAll(List.of("form", "hash", "rows"));
     }
     return comparable;
+  }
+
+  /** 0 in the oldest fixtures, which do not say it. */
+  int format() {
+    return Integer.parseInt(figures.getOrDefault("form", "0"));
   }
 
   long number(String name) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.rialto.node.machine.chassis.AccessReader;
 import io.rialto.node.machine.chassis.ArchiveNote;
 import io.rialto.node.machine.chassis.ArchiveState;
+import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Fact;
 import io.rialto.node.machine.chassis.Keys;
@@ -56,6 +57,11 @@ final class FeatureScript {
   interface Log {
     EntryResult append(long stampMillis, List<Fact> facts, List<Operation> operations)
         throws Exception;
+
+    static Log of(InProcessCluster node) {
+      return (stamp, facts, operations) ->
+          node.submit(new Entry(0, 0, InProcessCluster.LONE_ID, stamp, facts, operations));
+    }
   }
 
   private final Log log;

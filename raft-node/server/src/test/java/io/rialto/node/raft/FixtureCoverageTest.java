@@ -11,6 +11,7 @@ import io.rialto.node.machine.chassis.Outcome;
 import io.rialto.node.machine.rows.Table;
 import io.rialto.node.machine.trading.Call;
 import io.rialto.node.machine.trading.CallRules;
+import io.rialto.node.machine.trading.RowVariants;
 import io.rialto.node.raft.apply.MachineState;
 import io.rialto.node.store.LiveDirectory;
 import io.rialto.node.store.StoreOptions;
@@ -21,6 +22,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,12 +35,14 @@ class FixtureCoverageTest {
   private static final Set<Table> TABLES = EnumSet.noneOf(Table.class);
   private static final Set<String> SINGLE_ROWS = new HashSet<>();
   private static final Set<String> CALLS = new HashSet<>();
+  private static final RowVariants VARIANTS = new RowVariants();
+  private static int ordersAtUpgrades;
 
   @BeforeAll
   static void replay(@TempDir Path work) throws Exception {
     for (Path log : FixturesTest.logs()) {
       Expectation expected = FixturesTest.expected(log);
-      if (!Integer.toString(Chassis.NEWEST_FORM).equals(expected.figures().get("form"))) {
+      if (expected.format() != Chassis.NEWEST_FORM) {
         continue;
       }
       try (MachineState state =
@@ -48,19 +52,28 @@ class FixtureCoverageTest {
               StoreOptions.standard(),
               new HostedTrading(expected.limits()),
               failure -> {})) {
-        LogFile.read(log).forEach(entry -> note(entry, state.apply(entry, false)));
+        for (Entry entry : LogFile.read(log)) {
+          EntryResult result = state.apply(entry, false);
+          try (StateView view = state.view()) {
+            note(entry, result, view);
+          }
+        }
       }
     }
   }
 
-  private static void note(Entry entry, EntryResult result) {
+  private static void note(Entry entry, EntryResult result, StateView view) {
     if (result.rowForm() != Chassis.NEWEST_FORM) {
       return;
+    }
+    if (entry.rowForm() == Chassis.NEWEST_FORM) {
+      view.scan(Table.OPEN_ORDERS, new byte[0], null, (key, row) -> ++ordersAtUpgrades > 0);
     }
     result
         .changes()
         .forEach(
             (table, key, value) -> {
+              VARIANTS.note(view, table, key, value);
               if (value != null) {
                 TABLES.add(table);
                 SINGLE_ROWS.add(table == Table.META ? Arrays.toString(key) : "");
@@ -75,25 +88,15 @@ class FixtureCoverageTest {
     }
   }
 
-  /**
-   * Formats 1 to 3 wrote two of the rest. The others are a custom state machine's, or of format 8.
-   */
+  /** Formats 1 to 3 wrote two of the rest. The others are a custom state machine's. */
   @Test
   void everyTableOfTradingIsWritten() {
     assertThat(EnumSet.complementOf(EnumSet.copyOf(TABLES)))
         .containsExactly(
-            Table.EXPIRIES,
-            Table.AUDIT_BY_USER,
-            Table.PLUGGED,
-            Table.FACTS,
-            Table.CODE,
-            Table.CLOSINGS);
+            Table.EXPIRIES, Table.AUDIT_BY_USER, Table.PLUGGED, Table.FACTS, Table.CODE);
   }
 
-  /**
-   * The rest are written by conversions from older formats, for a custom state machine, or in
-   * format 8.
-   */
+  /** The rest are written by conversions from older formats, or for a custom state machine. */
   @Test
   void everySingleRowOfTradingIsWritten() throws IllegalAccessException {
     Set<String> unwritten = new HashSet<>();
@@ -105,13 +108,37 @@ class FixtureCoverageTest {
     }
     assertThat(unwritten)
         .containsExactlyInAnyOrder(
-            "UPGRADE_TO_SECOND",
-            "UPGRADE",
-            "SLOTTED",
-            "MACHINE",
-            "CODE",
-            "INTERRUPTION",
-            "CLOSING");
+            "UPGRADE_TO_SECOND", "UPGRADE", "SLOTTED", "MACHINE", "CODE", "INTERRUPTION");
+  }
+
+  @Test
+  void everyVariantOfAClosingsRowsIsWritten() {
+    assertWritten("daily ", "pricing", "valuing", "stored", "dropped");
+    assertWritten("final ", "pricing", "valuing", "stored", "dropped");
+    assertWritten(
+        "phase ", "FINDING_STOCKS", "ENDING_ORDERS", "AWAITING_PRICES", "VALUING", "none");
+    assertWritten("price ", "waiting", "fetched", "decided", "latest");
+    assertWritten("problem ", "SYMBOL_HALTED", "SPLIT", "UNKNOWN_SYMBOL", "STALE_PRICE");
+    assertWritten("fetch ", "ON_SCHEDULE", "AFTER_DELAY", "NO_MORE");
+    assertWritten("account ", "valued", "left out");
+  }
+
+  @Test
+  void whatFormat8AddsToOlderRowsIsWritten() {
+    assertWritten("", "opens_millis", "closes_millis", "daily_closing");
+    assertWritten("", "firm fill", "expired CONTEST_CLOSED", "quote of another spelling");
+    assertWritten("refusal ", "NONE", "UNKNOWN_SYMBOL", "STALE_PRICE");
+    assertWritten("cluster ", "@schedule", "@valuation", "bob");
+  }
+
+  @Test
+  void aLogIsUpgradedWithOpenOrdersAndPrices() {
+    assertThat(ordersAtUpgrades).isPositive();
+    assertWritten("quote ", "moved by the upgrade");
+  }
+
+  private static void assertWritten(String kind, String... variants) {
+    assertThat(VARIANTS.names()).containsAll(Arrays.stream(variants).map(kind::concat).toList());
   }
 
   @Test
@@ -127,9 +154,7 @@ class FixtureCoverageTest {
   /** A node of 0.2.0 halts at any other command, so that one must declare a later feature. */
   @Test
   void format7AdmitsOnlyTheCommandsThatItWasReleasedWith() {
-    assertThat(CallRules.STANDARD.commands())
-        .filteredOn(type -> CallRules.STANDARD.command(type).feature().isIn(7))
-        .map(type -> type.substring(type.lastIndexOf('.') + 1))
+    assertThat(commandsSince(7))
         .containsExactlyInAnyOrder(
             "PlaceOrderRequest",
             "CancelOrderRequest",
@@ -140,5 +165,17 @@ class FixtureCoverageTest {
             "SettleSymbolRequest",
             "HaltSymbolRequest",
             "ResumeSymbolRequest");
+  }
+
+  /** The same holds for a node of 0.3.0. */
+  @Test
+  void format8AddsOnlyTheCommandThatItWasReleasedWith() {
+    assertThat(commandsSince(8)).containsExactly("SetClosingPriceRequest");
+  }
+
+  private static Stream<String> commandsSince(int format) {
+    return CallRules.STANDARD.commands().stream()
+        .filter(type -> CallRules.STANDARD.command(type).feature().firstFormat() == format)
+        .map(type -> type.substring(type.lastIndexOf('.') + 1));
   }
 }

@@ -11,7 +11,7 @@ import io.rialto.node.machine.chassis.Rows;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.machine.trading.MachineLimits;
-import io.rialto.node.model.RandomGroupLog;
+import io.rialto.node.model.RandomContestLog;
 import io.rialto.node.model.SampleLog;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.raft.apply.MachineState;
@@ -34,8 +34,11 @@ class FixtureWriter {
   private static final Path FIXTURES = Path.of("src/test/resources/fixtures");
   private static final int ENTRIES_EACH = 600;
   private static final int ENTRIES_IN_DIRECTORY = 60;
-  private static final int GROUP_LOGS = 6;
-  private static final List<Integer> STEPS_PER_ENTRY = List.of(1_000, 1, 3);
+
+  /** Between them they reach the rare states of a closing. Even seeds stay longer in format 7. */
+  private static final List<Integer> CONTEST_SEEDS = List.of(1, 19, 23, 35, 41, 54, 72, 86, 148);
+
+  private static final List<Integer> STEPS_PER_ENTRY = List.of(1_000, 2, 5, 1_000, 1);
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int UNPROTECTED = 7;
 
@@ -53,18 +56,15 @@ class FixtureWriter {
       boolean withScripts = log.seed() == logs.get(0).seed();
       writeLog(fixture.resolve("log-" + log.seed()), log.entries(), SampleLog.LIMITS, withScripts);
     }
-    for (int seed = 0; seed < GROUP_LOGS; seed++) {
-      MachineLimits limits = groupLimits(STEPS_PER_ENTRY.get(seed % STEPS_PER_ENTRY.size()));
+    for (int seed : CONTEST_SEEDS) {
+      MachineLimits limits = contestLimits(STEPS_PER_ENTRY.get(seed % STEPS_PER_ENTRY.size()));
       writeLog(
-          fixture.resolve("group-" + seed),
-          RandomGroupLog.ofShippedCalls(seed, limits),
-          limits,
-          false);
+          fixture.resolve("contest-" + seed), RandomContestLog.of(seed, limits), limits, false);
     }
     writeDirectory(fixture, logs.get(0));
   }
 
-  private static MachineLimits groupLimits(int stepsPerEntry) {
+  private static MachineLimits contestLimits(int stepsPerEntry) {
     MachineLimits small = SampleLog.LIMITS;
     return new MachineLimits(
         small.sessionsMax(),
@@ -131,14 +131,14 @@ class FixtureWriter {
       for (Entry entry : entries) {
         node.submit(entry);
       }
-      FeatureScript.Log append =
-          (stamp, facts, operations) ->
-              node.submit(new Entry(0, 0, InProcessCluster.LONE_ID, stamp, facts, operations));
+      FeatureScript.Log append = FeatureScript.Log.of(node);
       FeatureScript script = new FeatureScript(append, Format7Script.prepare(append));
       Format7Script later = new Format7Script(append, script.beforeSnapshot().logTimeMillis());
-      fillUntilSnapshotHas(node, later.beforeSnapshot());
+      Format8Script contest = new Format8Script(append, later.beforeSnapshot().logTimeMillis());
+      fillUntilSnapshotHas(node, contest.beforeSnapshot());
       EntryResult replayed = script.afterSnapshot();
       later.afterSnapshot();
+      contest.afterSnapshot();
       expected = trade(node, replayed.logTimeMillis());
       assertThat(node.only().monitor().status().snapshotIndex()).isLessThan(replayed.index());
       Archive.copy(directory.resolve("raft"), killed.resolve("raft"));
@@ -173,6 +173,7 @@ class FixtureWriter {
     try (StateView view = node.viewAt(last.index())) {
       FeatureScript.assertStored(view);
       Format7Script.assertStored(view);
+      Format8Script.assertStored(view);
       Expectation expected = Expectation.of(view);
       expected.figures().put("session", Long.toString(session));
       expected.figures().put("stampMillis", Long.toString(now));

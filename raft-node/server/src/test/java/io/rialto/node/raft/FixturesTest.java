@@ -138,8 +138,9 @@ class FixturesTest {
 
   /** Nothing is lost, nothing is applied again, a retry finds its reply, and the next is taken. */
   private void assertGoesOn(Expectation expected) throws Exception {
-    boolean hasScript = expected.figures().containsKey("form") && expected.number("form") >= 6;
-    boolean hasFormat7 = hasScript && expected.number("form") >= 7;
+    boolean hasScript = expected.format() >= 6;
+    boolean hasFormat7 = expected.format() >= 7;
+    boolean hasFormat8 = expected.format() >= 8;
     Identity.claim(work, InProcessCluster.LONE_CLUSTER, InProcessCluster.LONE_ID, false);
     try (InProcessCluster node = InProcessCluster.lone(work)) {
       try (StateView view = node.viewAt(expected.number("index"))) {
@@ -153,6 +154,9 @@ class FixturesTest {
         }
         if (hasFormat7) {
           Format7Script.assertStored(view);
+        }
+        if (hasFormat8) {
+          Format8Script.assertStored(view);
         }
       }
       long cash = expected.number("cashCents");
@@ -169,6 +173,9 @@ class FixturesTest {
       }
       if (hasFormat7) {
         Format7Script.assertRepeatsAnswered(node, now);
+      }
+      if (hasFormat8) {
+        Format8Script.assertClosingEnds(node);
       }
       assertThat(node.halts()).isEmpty();
     }

@@ -186,7 +186,7 @@ final class Format7Script {
         .setPriceCents(cents);
   }
 
-  private static Operation call(Message request) {
+  static Operation call(Message request) {
     String type = request.getDescriptorForType().getFullName();
     return new Operation.RequestCommand("", "", new Call(TRADER, 0, type, request.toByteString()));
   }

@@ -10,6 +10,7 @@ import io.rialto.node.machine.chassis.Role;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
 import io.rialto.node.machine.trading.Detail;
+import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.MissingQuote;
 import io.rialto.node.machine.trading.PriceReader;
 import io.rialto.node.machine.trading.Quote;
@@ -27,7 +28,7 @@ import java.util.Random;
  * A group's log that is upgraded to storage format 8, early or in its middle. From then on it has
  * an organizer, who ends and reopens contests, and a leader, who fetches for their closings.
  */
-final class RandomContestLog {
+public final class RandomContestLog {
   private final Random random;
   private final SideBySide both;
   private final RandomGroupLog group;
@@ -41,6 +42,19 @@ final class RandomContestLog {
     group.hasTestCalls = false;
     calls = group.calls;
     upgradeIndex = seed % 2 == 0 ? 70 : 4;
+  }
+
+  /** The log of a seed. The naive model agrees with all of its results. */
+  public static List<Entry> of(int seed, MachineLimits limits) {
+    SideBySide both = new SideBySide(limits);
+    RandomContestLog log = new RandomContestLog(seed, both);
+    List<Entry> entries = new ArrayList<>();
+    while (entries.size() < RandomGroupLog.ENTRIES) {
+      Entry entry = log.next();
+      entries.add(entry);
+      log.applied(both.apply(entry));
+    }
+    return entries;
   }
 
   void applied(EntryResult result) {

@@ -13,7 +13,6 @@ import io.rialto.node.machine.chassis.Role;
 import io.rialto.node.machine.trading.Call;
 import io.rialto.node.machine.trading.Command;
 import io.rialto.node.machine.trading.CommandKind;
-import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.machine.trading.Quote;
 import io.rialto.proto.calls.Halt;
 import io.rialto.proto.calls.PlaceOrderRequest;
@@ -32,7 +31,7 @@ import java.util.stream.Stream;
  * The log of a cluster whose rules keep changing. It begins in an older storage format, and ends at
  * two limits.
  */
-public final class RandomGroupLog {
+final class RandomGroupLog {
   static final int ENTRIES = 300;
   private static final long DAY_MILLIS = 86_400_000;
 
@@ -59,20 +58,6 @@ public final class RandomGroupLog {
             random, new RandomCommands(random, seed % 4 == 3, seed % 5 != 4), both::orders);
     calls.commands.hasSpellings = true;
     upgradeIndex = seed % 4 == 2 ? 30 : 2;
-  }
-
-  /** The log of a seed, with only the calls that a released node knows. */
-  public static List<Entry> ofShippedCalls(int seed, MachineLimits limits) {
-    SideBySide both = new SideBySide(limits);
-    RandomGroupLog log = new RandomGroupLog(seed, both);
-    log.hasTestCalls = false;
-    List<Entry> entries = new ArrayList<>();
-    while (entries.size() < ENTRIES) {
-      Entry entry = log.next();
-      entries.add(entry);
-      log.applied(both.apply(entry));
-    }
-    return entries;
   }
 
   void applied(EntryResult result) {

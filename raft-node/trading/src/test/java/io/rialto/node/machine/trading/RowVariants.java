@@ -1,0 +1,91 @@
+package io.rialto.node.machine.trading;
+
+import io.rialto.node.machine.chassis.AuditBlock;
+import io.rialto.node.machine.chassis.Keys;
+import io.rialto.node.machine.rows.RowDecoder;
+import io.rialto.node.machine.rows.StateReader;
+import io.rialto.node.machine.rows.Table;
+import io.rialto.proto.calls.Closing;
+import io.rialto.proto.calls.Order;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+
+/** Names the variants of storage format 8 among the rows that it is shown. */
+public final class RowVariants {
+  private final Set<String> names = new TreeSet<>();
+
+  public Set<String> names() {
+    return names;
+  }
+
+  /** Takes a change of the entry that has led to the state. A null value is a deletion. */
+  public void note(StateReader state, Table table, byte[] key, byte[] value) {
+    if (table == Table.QUOTES) {
+      noteQuote(state, new RowDecoder(key).textToEnd(), value == null);
+    } else if (value == null) {
+      return;
+    } else if (table == Table.CLOSINGS) {
+      noteClosing(state, new RowDecoder(key), value);
+    } else if (table == Table.AUDIT) {
+      AuditBlocks.decode(AuditBlock.open(value)).forEach(this::noteEvent);
+    } else if (table == Table.META && Arrays.equals(key, Keys.CLOSING)) {
+      names.add("phase " + phaseIn(new RowDecoder(value)));
+    } else if (table == Table.META && Arrays.equals(key, Keys.RULES)) {
+      Settings.in(state).getAllFields().keySet().forEach(rule -> names.add(rule.getName()));
+    }
+  }
+
+  private void noteQuote(StateReader state, String symbol, boolean isDeleted) {
+    if (isDeleted) {
+      noteIf(!QuoteRow.keyOf(state, symbol).equals(symbol), "quote moved by the upgrade");
+      return;
+    }
+    QuoteNotes notes = QuoteRow.find(state, symbol).orElseThrow().notes();
+    names.add("refusal " + notes.refusal());
+    noteIf(!notes.spelling().equals(symbol), "quote of another spelling");
+  }
+
+  private void noteClosing(StateReader state, RowDecoder key, byte[] value) {
+    if (key.fixed8() == 0) {
+      for (Closing closing : new ClosingRows(state).headers()) {
+        names.add((closing.getFinal() ? "final " : "daily ") + closing.getStatus());
+      }
+    } else if (key.byte1() == 1) {
+      ClosingStock stock = ClosingStock.decode(value);
+      names.add("price " + stock.price().getStatus());
+      names.add("problem " + stock.price().getProblem());
+      names.add("fetch " + stock.fetch());
+    } else {
+      names.add(value.length == 0 ? "account left out" : "account valued");
+    }
+  }
+
+  private static String phaseIn(RowDecoder row) {
+    row.number();
+    if (row.isAtEnd()) {
+      return "none";
+    }
+    row.number();
+    return row.text();
+  }
+
+  private void noteEvent(AuditEvent event) {
+    noteIf(event.user().startsWith(ClusterNames.audited("")), event.user());
+    if (event instanceof AuditEvent.OrderChange change) {
+      Order order = change.order();
+      names.add(order.getStatus() + " " + order.getReason());
+      noteIf(
+          LongStream.of(order.getCancelRequestedMillis(), order.getExpiresMillis())
+              .anyMatch(end -> end > 0 && end < order.getFillPriceTimeMillis()),
+          "firm fill");
+    }
+  }
+
+  private void noteIf(boolean isMet, String name) {
+    if (isMet) {
+      names.add(name);
+    }
+  }
+}
