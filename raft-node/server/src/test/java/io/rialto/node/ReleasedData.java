@@ -1,6 +1,12 @@
 package io.rialto.node;
 
+import io.rialto.node.machine.chassis.Code;
+import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.raft.Archive;
+import io.rialto.node.store.Directories;
+import io.rialto.node.store.LiveDirectory;
+import io.rialto.node.store.StateStore;
+import io.rialto.node.store.StoreOptions;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,5 +41,20 @@ public final class ReleasedData {
   public static Path unpack(String name, Path directory) throws IOException {
     Archive.unpack(file(name), directory);
     return directory;
+  }
+
+  /** Puts the markers that 0.3.0 wrote into a data directory. */
+  public static void unpackMarkers(Path directory) throws IOException {
+    Archive.unpack(StoredRelease.FORMAT_8.file("markers.zip"), directory);
+  }
+
+  static LiveDirectory live(Path directory) throws IOException {
+    return new LiveDirectory(Directories.inside(directory.resolve("live")).get(0));
+  }
+
+  static Code storedJar(Path directory) throws IOException {
+    try (StateStore store = StateStore.open(live(directory).current(), StoreOptions.standard())) {
+      return StoredCode.in(store.reader()).orElseThrow();
+    }
   }
 }

@@ -21,7 +21,13 @@ enum StoredRelease {
       7,
       new Hashes("76f2d8b6c2579aaf", "ae5d8130725ffd69", "e5a5bfdf48dbc9a5"),
       new Backup(89, "f67177155d7cb0a6fad4ebcf3eb76e5fe1d2beb2ff9e9805679843fbb49ab89c", 67),
-      "dce6659f9a3d08265fb7489d6185e861fc0a3284fca552e223c7101726e36554");
+      "dce6659f9a3d08265fb7489d6185e861fc0a3284fca552e223c7101726e36554"),
+  FORMAT_8(
+      "0.3.0",
+      8,
+      new Hashes("60c9d17555cf2638", "963bd8bcc74e2501", "1921c8517ced1ff7"),
+      new Backup(113, "565bf5b059b96fab4ff94ff21a8991a8edc80d0b3c4d88200215c38879b49174", 91),
+      "86699263c65a451f34226068c36f7372187113728f269f448dd0a7324b224046");
 
   /** The first digits of each data directory's last state hash. */
   record Hashes(String voter, String replica, String bookstore) {}

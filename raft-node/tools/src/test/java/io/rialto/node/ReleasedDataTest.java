@@ -27,6 +27,7 @@ import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.machine.chassis.User;
 import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.machine.trading.Queries;
 import io.rialto.node.machine.trading.Summary;
 import io.rialto.node.offline.JarAdoption;
 import io.rialto.node.ops.FailStop;
@@ -46,6 +47,8 @@ import io.rialto.proto.access.AccessGrpc;
 import io.rialto.proto.access.LogInRequest;
 import io.rialto.proto.archive.ArchiveGrpc;
 import io.rialto.proto.archive.ArchivePolicy;
+import io.rialto.proto.calls.GetRankingRequest;
+import io.rialto.proto.calls.RankingPage;
 import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.tls.NodeCertificates;
@@ -69,8 +72,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the releases since 9b0dc7b stored opens whole, and their logs give the same hashes. */
@@ -85,6 +89,11 @@ class ReleasedDataTest {
   private final Collection<String> halts = new ConcurrentLinkedQueue<>();
   private final FailStop failStop =
       (code, reason, cause) -> halts.add(code + " " + reason + " " + cause);
+
+  static Stream<Arguments> withAndWithoutReplay() {
+    return Stream.of(StoredRelease.values())
+        .flatMap(release -> Stream.of(Arguments.of(release, false), Arguments.of(release, true)));
+  }
 
   @AfterEach
   void nothingHalted() {
@@ -175,7 +184,7 @@ class ReleasedDataTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"FORMAT_6, false", "FORMAT_6, true", "FORMAT_7, false", "FORMAT_7, true"})
+  @MethodSource("withAndWithoutReplay")
   void aStoredJarStaysInForceWhenAnotherIsConfigured(StoredRelease release, boolean isReplayed)
       throws Exception {
     Path directory = release.unpack("bookstore", work);
@@ -193,6 +202,25 @@ class ReleasedDataTest {
       assertThat(running.inForce().service()).isNotSameAs(other.service());
       assertThat(lookUp(1, running, view)).contains("stock: 9", "price_cents: 3000");
       assertThat(lookUp(2, running, view)).contains("stock: 8", "price_cents: 4250");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aJarOfApiLevel2KeepsItsClaims(boolean isReplayed) throws Exception {
+    Path directory = StoredRelease.FORMAT_8.unpack("locks", work);
+    Plugged locks = Plugged.of(ReleasedData.storedJar(directory));
+    if (isReplayed) {
+      forgetLatestState(directory);
+    }
+
+    try (RaftNode node = start(directory, alone(Identity.in(directory).orElseThrow()), locks);
+        StateView view = node.machine().view()) {
+      assertThat(hex(view.applied().hash())).startsWith("b656be627bdc8ddd");
+      assertThat(ask("locks.HoldsRequest", "lock: 'door' owner: 'ada'", locks, view))
+          .isEqualTo("token: 1798874245817001\nheld: true\n");
+      assertThat(ask("locks.HoldsRequest", "lock: 'door' owner: 'bob'", locks, view))
+          .isEqualTo("token: 1798874245817002\n");
     }
   }
 
@@ -225,7 +253,7 @@ class ReleasedDataTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"FORMAT_6, false", "FORMAT_6, true", "FORMAT_7, false", "FORMAT_7, true"})
+  @MethodSource("withAndWithoutReplay")
   void aVoterReadsItsArchive(StoredRelease release, boolean isReplayed) throws Exception {
     Path directory = Files.move(release.unpack("voter", work), work.resolve("n1"));
     if (isReplayed) {
@@ -280,6 +308,14 @@ class ReleasedDataTest {
       if (release == StoredRelease.FORMAT_7) {
         // Two shares were bought at 19.84, and an open order reserves three cents.
         assertThat(AccountReader.summary(view, "carol").cashCents()).isEqualTo(496_029);
+      }
+      if (release == StoredRelease.FORMAT_8) {
+        // That order has expired at the close, where ABC was at 18.84.
+        assertThat(AccountReader.summary(view, "carol").cashCents()).isEqualTo(496_032);
+        GetRankingRequest ranking = GetRankingRequest.newBuilder().setFinal(true).build();
+        assertThat(new Queries(view).ask(ranking, RankingPage.parser()).getAccountsList())
+            .extracting(each -> each.getPortfolio().getValueCents())
+            .containsExactly(10_000L, 499_800L, 245_000L);
       }
     }
   }
@@ -412,13 +448,18 @@ class ReleasedDataTest {
   }
 
   private static String lookUp(int item, Plugged bookstore, StateView view) throws IOException {
-    Contract.Method lookup = bookstore.contract().query("bookstore.LookupRequest");
-    Message.Builder request = lookup.request().newBuilderForType();
-    TextFormat.merge("item: " + item, request);
+    return ask("bookstore.LookupRequest", "item: " + item, bookstore, view);
+  }
+
+  private static String ask(String type, String fields, Plugged machine, StateView view)
+      throws IOException {
+    Contract.Method query = machine.contract().query(type);
+    Message.Builder request = query.request().newBuilderForType();
+    TextFormat.merge(fields, request);
     Context context = new Context(view.applied().logTimeMillis(), "", true, 1);
-    Answer answer = bookstore.query(MachineCalls.of(request.build()), context, view);
+    Answer answer = machine.query(MachineCalls.of(request.build()), context, view);
     return TextFormat.printer()
-        .printToString(lookup.parseReply(PluggedReply.bytesOf(answer.body())));
+        .printToString(query.parseReply(PluggedReply.bytesOf(answer.body())));
   }
 
   private static String hex(byte[] hash) {

@@ -143,6 +143,30 @@ class RelocationTest {
   }
 
   @Test
+  void aCopyThatRelease030AdoptedIsKnownBesideItsOriginal() throws IOException {
+    Path fixture = Path.of("src/test/resources/fixtures/copy-0.3.0");
+    try (Stream<Path> files = Files.walk(fixture)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        Path target = work.resolve(fixture.relativize(file));
+        Files.createDirectories(target.getParent());
+        Files.writeString(
+            target, Files.readString(file).replace("/tmp/release-0.3.0", work.toString()));
+      }
+    }
+    Path original = work.resolve("original");
+    Path copy = work.resolve("locks");
+
+    assertThat(KnownClusters.all())
+        .allMatch(ClusterDirectory::isSettled)
+        .extracting(ClusterDirectory::path)
+        .containsExactly(original, copy);
+
+    // Without the adoption's last step, only the folder copied-from-ID says what this is.
+    ClusterFile.load(original).save(copy);
+    assertThat(Relocation.of(copy, Optional.empty()).orElseThrow().kind()).contains(Kind.COPIED);
+  }
+
+  @Test
   void aSecondNameIsNoCopy() throws IOException {
     create(a);
     Files.createSymbolicLink(b, a);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rialto.files.DurableFiles;
+import io.rialto.node.ReleasedData;
 import io.rialto.node.bootstrap.Barrier;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.ops.Member;
@@ -52,6 +53,16 @@ class QuarantineTest {
     assertThat(FILES)
         .allMatch(
             file -> Files.exists(folder.resolve(file)) && Files.notExists(directory.resolve(file)));
+  }
+
+  @Test
+  void aRebuildThatRelease030BeganGoesOn() throws IOException {
+    ReleasedData.unpackMarkers(directory);
+    Quarantine quarantine = new Quarantine(directory);
+
+    assertThat(quarantine.resumeRebuild()).contains(BARRIER);
+    assertThat(quarantine.hasStartedRatis()).isTrue();
+    assertThat(quarantine.hasReplacedBarrier()).isTrue();
   }
 
   @Test

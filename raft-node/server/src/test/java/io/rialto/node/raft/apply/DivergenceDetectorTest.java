@@ -3,10 +3,12 @@ package io.rialto.node.raft.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rialto.node.ReleasedData;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.LogClock;
 import io.rialto.node.machine.chassis.Standing;
 import io.rialto.node.machine.trading.MachineLimits;
+import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
@@ -75,6 +77,19 @@ class DivergenceDetectorTest {
     hear(report("n3", DISPUTED, A));
 
     assertThat(halts).as("it still knows its own hash").containsExactly(ExitCode.DIVERGED);
+  }
+
+  @Test
+  void aDisputeThatRelease030StoredGoesOn() throws IOException {
+    ReleasedData.unpackMarkers(directory);
+    DirectoryMark.copied(directory).clear();
+    start("n2", 200);
+    assertThat(detector.dispute().orElseThrow().reports())
+        .containsExactly(report("n1", DISPUTED, A), report("n2", DISPUTED, B));
+
+    hear(report("n3", DISPUTED, A));
+
+    assertThat(halts).as("it knows its own hash").containsExactly(ExitCode.DIVERGED);
   }
 
   @Test
