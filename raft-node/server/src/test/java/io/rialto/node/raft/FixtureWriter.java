@@ -36,7 +36,7 @@ class FixtureWriter {
   private static final int ENTRIES_IN_DIRECTORY = 60;
 
   /** Between them they reach the rare states of a closing. Even seeds stay longer in format 7. */
-  private static final List<Integer> CONTEST_SEEDS = List.of(1, 19, 23, 35, 41, 54, 72, 86, 148);
+  private static final List<Integer> CONTEST_SEEDS = List.of(1, 2, 19, 23, 35, 41, 54, 72, 86, 148);
 
   private static final List<Integer> STEPS_PER_ENTRY = List.of(1_000, 2, 5, 1_000, 1);
   private static final Duration PATIENCE = Duration.ofSeconds(60);
