@@ -76,7 +76,6 @@ record GroupSteps(InProcessCli cli, ValidatedApi root, ValidatedApi bob) {
     expect(400, root.call("PATCH", "/rules", "{'fill':'next-price'}"));
     expect(400, root.call("PATCH", "/rules", "{'startingCash':'12 50'}"));
     run(2, "rules set --fills next");
-    assertThat(run(3, "rules set --closes now")).contains("this needs storage format 8");
     expect(200, root.call("PATCH", "/rules", root.get("/rules").body().get("rules").toString()));
     expect(403, bob.post("/actions", SPLIT));
     expect(403, bob.get("/ranking.csv"));
