@@ -3,6 +3,7 @@ package io.rialto.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rialto.node.ops.Advice;
 import io.rialto.node.ops.ExitCode;
 import java.io.File;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node's process that cannot start: its exit code, and its last line, which says why. */
@@ -101,6 +103,27 @@ class RefusedStartTest {
 
     assertThat(end.exitCode()).isEqualTo(ExitCode.STORE.number());
     assertThat(end.lastLine()).contains("(STORE): ", file.toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"LOG_INCOMPLETE, entry 70, entry 30", "REBUILDING, index=70, index=30"})
+  void aDamagedVoteFloorIsNamedAndLeftAsItIs(String name, String written, String flipped)
+      throws Exception {
+    try (NodeCluster cluster = new NodeCluster(directory, "n1")) {
+      cluster.startAll();
+      cluster.awaitReady();
+    }
+    ReleasedData.unpackMarkers(directory);
+    String damaged = Files.readString(directory.resolve(name)).replace(written, flipped);
+    Path data = directory.resolve("n1");
+    Path file = Files.writeString(data.resolve(name), damaged);
+
+    End end = start("--data=" + data, "--cluster-id=test", alone());
+
+    assertThat(end.exitCode()).isEqualTo(ExitCode.STORE.number());
+    assertThat(String.join("\n", end.lines())).contains(file.toString(), Advice.REBUILD_OR_RECOVER);
+    assertThat(file).hasContent(damaged);
+    assertThat(data.resolve("DAMAGED")).doesNotExist();
   }
 
   /** The check is in RaftNode's constructor, so it covers every way to start a node. */

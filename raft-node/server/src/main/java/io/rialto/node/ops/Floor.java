@@ -1,5 +1,8 @@
 package io.rialto.node.ops;
 
+import java.nio.charset.StandardCharsets;
+import java.util.zip.CRC32C;
+
 /**
  * Where a node without its log stands in for the one that it was: a log that reaches the entry
  * (term, logIndex) holds everything that the node had acknowledged.
@@ -14,5 +17,13 @@ public record Floor(long term, long logIndex, long currentTerm) {
 
   public static Floor at(long term, long logIndex) {
     return new Floor(term, logIndex, term);
+  }
+
+  /** Stored beside the numbers, because one flipped bit would turn them into a lower floor. */
+  public String checksum() {
+    CRC32C checksum = new CRC32C();
+    checksum.update(
+        (term + " " + logIndex + " " + currentTerm).getBytes(StandardCharsets.US_ASCII));
+    return Long.toHexString(checksum.getValue());
   }
 }

@@ -42,6 +42,7 @@ final class Quarantine {
   private static final String REPLACED = "barrier-replaced";
   private static final String STARTED = "ratis-started";
   private static final String MOVING_TO = "moving-to";
+  private static final String CHECKSUM = "floor-checksum";
 
   private final Path directory;
   private final Path root;
@@ -116,6 +117,7 @@ final class Quarantine {
     Properties record = new Properties();
     record.setProperty("term", Long.toString(barrier.term()));
     record.setProperty("log-index", Long.toString(barrier.logIndex()));
+    record.setProperty(CHECKSUM, barrier.floor().checksum());
     record.setProperty("incarnation", Long.toString(barrier.incarnation()));
     record.setProperty(
         "voters",
@@ -140,6 +142,11 @@ final class Quarantine {
               Long.parseLong(record.getProperty("log-index")),
               Long.parseLong(record.getProperty("incarnation")),
               Member.parseAll(record.getProperty("voters", "")));
+      // 0.2.0 writes none.
+      if (record.containsKey(CHECKSUM)
+          && !barrier.floor().checksum().equals(record.getProperty(CHECKSUM))) {
+        throw new IllegalArgumentException("wrong checksum");
+      }
       if (record.remove(MOVING_TO) instanceof String number) {
         Path folder = folder(Integer.parseInt(number));
         // With the identity, `inspect` and `cluster recover` accept the folder as a data directory.

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class QuarantineTest {
@@ -55,11 +56,23 @@ class QuarantineTest {
             file -> Files.exists(folder.resolve(file)) && Files.notExists(directory.resolve(file)));
   }
 
+  @ParameterizedTest
+  @CsvSource({"term=3, term=2", "log-index=70, log-index=30"})
+  void aBarrierWithAFlippedBitIsRefused(String written, String damaged) throws IOException {
+    new Quarantine(directory).beginRebuild(BARRIER);
+    Path mark = directory.resolve("REBUILDING");
+    Files.writeString(mark, Files.readString(mark).replace(written, damaged));
+
+    assertThatThrownBy(new Quarantine(directory)::resumeRebuild)
+        .hasMessageContaining("REBUILDING cannot be read");
+  }
+
   @Test
   void aRebuildThatRelease030BeganGoesOn() throws IOException {
     ReleasedData.unpackMarkers(directory);
     Quarantine quarantine = new Quarantine(directory);
 
+    assertThat(directory.resolve("REBUILDING")).content().contains("floor-checksum=");
     assertThat(quarantine.resumeRebuild()).contains(BARRIER);
     assertThat(quarantine.hasStartedRatis()).isTrue();
     assertThat(quarantine.hasReplacedBarrier()).isTrue();

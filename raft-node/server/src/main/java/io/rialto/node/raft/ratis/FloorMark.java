@@ -1,5 +1,6 @@
 package io.rialto.node.raft.ratis;
 
+import io.rialto.node.ops.Advice;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.Floor;
 import java.io.IOException;
@@ -18,24 +19,45 @@ import java.util.stream.Stream;
  * @param lostTail when and how the loss was noticed
  */
 record FloorMark(Optional<String> lostTail, Optional<Floor> floor) {
-  private static final Pattern FLOOR =
-      Pattern.compile(
-          "(?:\\S+ )?the node started empty in term (\\d{1,18}), and needs entry (\\d{1,18}) of term (\\d{1,18})");
+  private static final String BEGINNING = "the node started empty in term ";
+  private static final String CHECKSUM = "; CRC32C ";
+  private static final Pattern NUMBERS =
+      Pattern.compile(BEGINNING + "(\\d{1,18}), and needs entry (\\d{1,18}) of term (\\d{1,18})");
 
-  /** A line that cannot be read counts as a lost tail, whose floor is the highest. */
+  /**
+   * Any line but that of a floor counts as a lost tail.
+   *
+   * @throws IOException if the floor is damaged. It cannot count as a lost tail, whose floor drops
+   *     once the voters in a partial log have answered
+   */
   static FloorMark read(Path dataDirectory) throws IOException {
     String text = DirectoryMark.logIncomplete(dataDirectory).reason();
     Optional<String> lostTail = Optional.empty();
     Optional<Floor> floor = Optional.empty();
     for (String line : text == null ? new String[0] : text.split("\n")) {
-      Matcher found = FLOOR.matcher(line);
-      if (found.matches()) {
-        floor = Optional.of(new Floor(number(found, 3), number(found, 2), number(found, 1)));
+      if (line.contains(BEGINNING) || line.contains(CHECKSUM)) {
+        floor = Optional.of(parse(line, dataDirectory));
       } else {
         lostTail = Optional.of(line);
       }
     }
     return new FloorMark(lostTail, floor);
+  }
+
+  private static Floor parse(String line, Path dataDirectory) throws IOException {
+    Matcher found = NUMBERS.matcher(line);
+    if (found.find()) {
+      Floor floor = new Floor(number(found, 3), number(found, 2), number(found, 1));
+      // The file's first line begins with a time.
+      if (line.matches("(\\S+ )?" + Pattern.quote(line(floor)))) {
+        return floor;
+      }
+    }
+    throw new IOException(
+        "the vote floor in "
+            + dataDirectory.resolve("LOG_INCOMPLETE")
+            + " is damaged. "
+            + Advice.REBUILD_OR_RECOVER);
   }
 
   private static long number(Matcher found, int group) {
@@ -51,11 +73,13 @@ record FloorMark(Optional<String> lostTail, Optional<Floor> floor) {
   }
 
   private static String line(Floor floor) {
-    return "the node started empty in term "
+    return BEGINNING
         + floor.currentTerm()
         + ", and needs entry "
         + floor.logIndex()
         + " of term "
-        + floor.term();
+        + floor.term()
+        + CHECKSUM
+        + floor.checksum();
   }
 }

@@ -1,17 +1,20 @@
 package io.rialto.node.raft.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rialto.node.ops.Floor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("P1")
 class FloorMarkTest {
@@ -50,23 +53,40 @@ class FloorMarkTest {
         .isEqualTo(new FloorMark(Optional.of(text), Optional.empty()));
   }
 
-  @Test
-  void aGarbledOrCutFileStillRestrictsTheNode() throws IOException {
-    new FloorMark(Optional.empty(), Optional.of(Floor.at(3, 70))).write(directory);
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void noFlippedBitChangesTheFloorOrHidesALostTail(boolean hasLostTail) throws IOException {
+    Floor floor = new Floor(3, 70, 4);
+    new FloorMark(Optional.of("torn").filter(any -> hasLostTail), Optional.of(floor))
+        .write(directory);
     Path file = directory.resolve("LOG_INCOMPLETE");
     byte[] whole = Files.readAllBytes(file);
-    Random random = new Random(SEED);
-    for (int length = 0; length <= whole.length; length++) {
-      byte[] damaged = Arrays.copyOf(whole, length);
-      if (length > 0 && random.nextBoolean()) {
-        damaged[random.nextInt(length)] = (byte) random.nextInt(256);
+    for (int bit = 0; bit < whole.length * 8; bit++) {
+      byte[] damaged = whole.clone();
+      damaged[bit / 8] ^= (byte) (1 << (bit % 8));
+      Files.write(file, damaged, StandardOpenOption.WRITE);
+      try {
+        FloorMark read = FloorMark.read(directory);
+        assertThat(read.floor()).as("bit %d", bit).contains(floor);
+        assertThat(read.lostTail().isPresent() || !hasLostTail).as("bit %d", bit).isTrue();
+      } catch (IOException refused) {
+        assertThat(refused).hasMessageContaining("LOG_INCOMPLETE is damaged");
       }
-      Files.write(file, damaged);
+    }
+  }
 
-      FloorMark read = FloorMark.read(directory);
-      assertThat(read.floor().isPresent() || read.lostTail().isPresent())
-          .as("seed %d, length %d", SEED, length)
-          .isTrue();
+  @Test
+  void aCutFileIsRefusedOrCountsAsALostTail() throws IOException {
+    new FloorMark(Optional.empty(), Optional.of(Floor.at(31, 70))).write(directory);
+    Path file = directory.resolve("LOG_INCOMPLETE");
+    String whole = Files.readString(file).strip();
+    for (int length = 0; length < whole.length(); length++) {
+      Files.writeString(file, whole.substring(0, length));
+      if (length > whole.indexOf("31, and")) {
+        assertThatThrownBy(() -> FloorMark.read(directory)).hasMessageContaining("is damaged");
+      } else {
+        assertThat(FloorMark.read(directory).lostTail()).as("length %d", length).isPresent();
+      }
     }
   }
 }
