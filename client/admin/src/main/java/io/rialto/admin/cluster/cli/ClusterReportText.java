@@ -76,6 +76,7 @@ final class ClusterReportText {
     text.append(builds(report));
     // Nodes that wait for the same say so in the same words.
     Stream.of(
+            Stream.of(upgradeDue(report)),
             report.nodes().stream().map(ClusterReport.Node::waits),
             report.nodes().stream().map(ClusterReportText::backupAlarm),
             report.nodes().stream().map(ClusterReportText::jarNotInForce),
@@ -130,6 +131,22 @@ final class ClusterReportText {
     return answering.stream()
         .map(node -> node.id() + " " + (commit(node).isEmpty() ? "unknown" : commit(node)))
         .collect(Collectors.joining(", ", "builds: ", System.lineSeparator()));
+  }
+
+  /** Empty unless every node is ready and can run a newer format than any of them has. */
+  private static String upgradeDue(ClusterReport report) {
+    List<NodeStatus> all = report.nodes().stream().flatMap(node -> node.status().stream()).toList();
+    int format = all.stream().mapToInt(NodeStatus::getRowForm).max().orElse(0);
+    int newest = all.stream().mapToInt(NodeStatus::getNewestRowForm).min().orElse(0);
+    if (format >= newest || !report.nodes().stream().allMatch(ClusterReport.Node::ready)) {
+      return "";
+    }
+    return String.format(
+        Locale.ROOT,
+        "The storage format is %d. `cluster upgrade` raises it to %d, which cannot be undone"
+            + " (docs/operating/upgrade.md)",
+        format,
+        newest);
   }
 
   private static String commit(ClusterReport.Node node) {
@@ -291,6 +308,8 @@ final class ClusterReportText {
     json.put("uptimeMillis", status.getUptimeMillis());
     json.put("version", status.getVersion());
     json.put("commit", status.getCommit());
+    json.put("rowForm", status.getRowForm());
+    json.put("newestRowForm", status.getNewestRowForm());
     json.put("snapshotsTaken", status.getSnapshots().getTaken());
     json.put("snapshotBytes", status.getSnapshots().getBytes());
     json.put("snapshotPauseMillisLast", status.getSnapshots().getApplyPauseMillisLast());

@@ -7,6 +7,7 @@ import io.rialto.proto.cluster.UpgradeRowsReply;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,6 +33,9 @@ import picocli.CommandLine.Spec;
     })
 final class ClusterUpgradeVerb implements Callable<Integer> {
 
+  /** This release's newest storage format. The running nodes may be of another release. */
+  private static final int NEWEST_FORMAT = 8;
+
   @Spec private CommandSpec spec;
 
   @Mixin private ClusterChoice choice;
@@ -49,6 +53,7 @@ final class ClusterUpgradeVerb implements Callable<Integer> {
       UpgradeRowsReply upgraded = orders.upgradeRows();
       out.println(json ? json(upgraded) : text(upgraded));
       out.flush();
+      warning(upgraded).ifPresent(error::println);
       return ExitCodes.DONE;
     } catch (IOException e) {
       error.println("cluster upgrade: " + e.getMessage());
@@ -58,6 +63,16 @@ final class ClusterUpgradeVerb implements Callable<Integer> {
 
   private NodeOrders orders(PrintWriter error) throws IOException, InterruptedException {
     return byHand.areMeant() ? byHand.orders() : new NodeOrders(choice.openRunning(error).file());
+  }
+
+  /** Nodes that all run an earlier release report success, for their own newest format. */
+  static Optional<String> warning(UpgradeRowsReply upgraded) {
+    return upgraded.getRowForm() >= NEWEST_FORMAT
+        ? Optional.empty()
+        : Optional.of(
+            "cluster upgrade: warning: the nodes run an earlier release. For storage format "
+                + NEWEST_FORMAT
+                + ", restart them with this one and repeat the command (docs/operating/upgrade.md)");
   }
 
   private static String json(UpgradeRowsReply upgraded) {

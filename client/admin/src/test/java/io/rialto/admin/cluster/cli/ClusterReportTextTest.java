@@ -66,6 +66,27 @@ class ClusterReportTextTest {
   }
 
   @Test
+  void theUpgradeIsSuggestedOnceEveryNodeCanRunANewerFormat() {
+    ClusterReport.Node first = inFormat("n1", 7, 8);
+    ClusterReport due = report(Optional.of("n1"), first, inFormat("n2", 7, 8));
+
+    assertThat(ClusterReportText.table(due))
+        .containsOnlyOnce("The storage format is 7. `cluster upgrade` raises it to 8");
+    assertThat(due.isHealthy()).isTrue();
+    assertThat(ClusterReportText.json(due).at("/nodes/0/rowForm").asInt()).isEqualTo(7);
+    assertThat(ClusterReportText.json(due).at("/nodes/0/newestRowForm").asInt()).isEqualTo(8);
+    for (ClusterReport.Node other :
+        List.of(inFormat("n2", 7, 7), inFormat("n2", 8, 8), silent(Kind.REFUSED))) {
+      assertThat(ClusterReportText.table(report(Optional.of("n1"), first, other)))
+          .doesNotContain("cluster upgrade");
+    }
+  }
+
+  private static ClusterReport.Node inFormat(String id, int format, int newest) {
+    return node(id, voter(id).setRowForm(format).setNewestRowForm(newest).build());
+  }
+
+  @Test
   void aReadyNodeWithAProblemIsNamedAndNotHealthy() {
     NodeStatus.Builder status = NodeStatus.newBuilder().setRole(Role.LEADER).setReady(true);
     assertThat(report(Optional.of("n1"), node("n1", status.build())).isHealthy()).isTrue();
