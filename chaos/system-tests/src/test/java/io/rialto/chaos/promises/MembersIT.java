@@ -130,6 +130,7 @@ class MembersIT {
           .join(
               JoinRequest.newBuilder()
                   .setClusterId(file.clusterId())
+                  .setNewestRowForm(cluster.status("n1").getRowForm())
                   .setNewcomer(
                       Member.newBuilder()
                           .setNodeId("n8")
