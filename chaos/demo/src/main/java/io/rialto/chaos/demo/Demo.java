@@ -90,7 +90,7 @@ public final class Demo {
 
   private DemoOutcome run(ProcessCluster cluster, SentNumbers sent, long started)
       throws IOException, InterruptedException {
-    KillSchedule schedule = new KillSchedule(sent.count(), plan.kills());
+    KillSchedule schedule = new KillSchedule(sent.count(), plan.kills(), steps.waitsForViewer());
     ClientOptions reached =
         plan.secure() ? ClusterAccess.close(cluster.file()) : cluster.file().clientOptions();
     try (RialtoClient client = RialtoClient.connect(reached);

@@ -1,5 +1,8 @@
 package io.rialto.chaos.demo;
 
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
 /**
  * When leaders are killed, and how far the workload may run ahead of that: evenly spread over the
  * commands, each kill while commands are under way, and the next only when the node is back.
@@ -10,7 +13,10 @@ final class KillSchedule {
 
   private final long commands;
   private final int kills;
+  private final boolean stepped;
+  private long finished;
   private int called;
+  private int confirmed;
   private int killed;
   private int recovered;
   private boolean givenUp;
@@ -18,10 +24,12 @@ final class KillSchedule {
   /**
    * @param commands to come
    * @param kills how many
+   * @param stepped whether each kill waits for a viewer, and then for {@link #confirmKill}
    */
-  KillSchedule(long commands, int kills) {
+  KillSchedule(long commands, int kills, boolean stepped) {
     this.commands = commands;
     this.kills = kills;
+    this.stepped = stepped;
   }
 
   long commands() {
@@ -35,11 +43,30 @@ final class KillSchedule {
 
   /** Whether the next kill is to be called for now; true once for each. */
   synchronized boolean isKillDue(long finished) {
+    this.finished = finished;
+    notifyAll();
     boolean due = called < kills && called == recovered && finished > dueAfter(called);
     if (due) {
       called++;
     }
     return due;
+  }
+
+  /**
+   * Releases the commands that were kept back while the viewer read, and waits until replies flow
+   * again. Otherwise an idle leader would die, and the reading time would count as its failover.
+   */
+  synchronized void confirmKill(Duration waitMax) throws InterruptedException {
+    if (!stepped) {
+      return;
+    }
+    long allowedBefore = commandsAllowed();
+    confirmed++;
+    long awaited = Math.min(allowedBefore + 1, Math.min(commandsAllowed(), commands));
+    long deadline = System.nanoTime() + waitMax.toNanos();
+    while (finished < awaited && deadline - System.nanoTime() > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+    }
   }
 
   /** A leader is dead. */
@@ -64,7 +91,8 @@ final class KillSchedule {
     }
     long due = dueAfter(killed);
     // While a node is away: up to where the next would be killed. Else half way beyond, so that
-    // commands are under way.
-    return killed > recovered ? due : due + Math.max(2, (dueAfter(killed + 1) - due) / 2);
+    // commands are under way. Half of those are kept back until a viewer confirms the kill.
+    int divisor = stepped && confirmed == killed ? 4 : 2;
+    return killed > recovered ? due : due + Math.max(2, (dueAfter(killed + 1) - due) / divisor);
   }
 }

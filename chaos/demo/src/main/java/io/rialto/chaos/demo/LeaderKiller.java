@@ -51,6 +51,7 @@ final class LeaderKiller implements AutoCloseable {
       steps.before(
           leader + ", the leader, is killed with SIGKILL, as in a crash",
           "See in cluster status who leads afterwards, and in which term.");
+      schedule.confirmKill(SUCCESSION_MAX);
       ServiceTime before = ServiceTime.of(statuses.of(leader).stream().toList());
       long killed = System.nanoTime();
       cluster.kill(leader);

@@ -34,6 +34,10 @@ public final class Steps {
     return new Steps(Optional.of(answers), screen);
   }
 
+  boolean waitsForViewer() {
+    return answers.isPresent();
+  }
+
   /** Returns when the event may come. */
   synchronized void before(String event, String look) throws IOException {
     if (answers.isEmpty()) {
