@@ -12,7 +12,6 @@ import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Interruption;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.plugged.PluggedAudit;
-import io.rialto.node.plugged.PluggedAudit.Callback;
 import io.rialto.node.plugged.PluggedReply;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.apply.MachineState;
@@ -58,7 +57,7 @@ class ReleasedLocksTest {
   @Test
   void theAuditLogHasReasonsAndCallbacks() {
     List<PluggedAudit.Executed> commands = new ArrayList<>();
-    List<Callback> callbacks = new ArrayList<>();
+    List<PluggedAudit.Callback> callbacks = new ArrayList<>();
     try (StateView view = state.view()) {
       AuditReader.everyone(
           view,
@@ -76,9 +75,9 @@ class ReleasedLocksTest {
     long copiedMillis = Instant.parse("2027-01-02T07:17:06.003Z").toEpochMilli();
     assertThat(callbacks)
         .containsSequence(
-            new Callback("restored", 0),
-            new Callback("resumed", copiedMillis),
-            new Callback("timePassed", 0));
+            new PluggedAudit.Callback("restored", 0),
+            new PluggedAudit.Callback("resumed", copiedMillis),
+            new PluggedAudit.Callback("timePassed", 0));
   }
 
   @Test
