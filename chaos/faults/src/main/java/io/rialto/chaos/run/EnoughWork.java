@@ -35,9 +35,17 @@ final class EnoughWork {
     int changesMin = dethroning > 0 ? 1 : 0;
     return List.of(
         enough("enough was asked of it", operations, quota.operations(), "operations"),
-        enough("enough was broken", runFaults.size(), quota.faults(), "faults"),
+        enough(
+            "enough was broken",
+            runFaults.size(),
+            quota.faults(),
+            runFaults.size() == 1 ? "fault" : "faults"),
         enough("in enough ways", kinds, kindsMin, kinds == 1 ? "kind of fault" : "kinds of faults"),
-        enough("leaders lost their place", leaderChanges, changesMin, "changes of leader"));
+        enough(
+            "leaders lost their place",
+            leaderChanges,
+            changesMin,
+            leaderChanges == 1 ? "change of leader" : "changes of leader"));
   }
 
   private static boolean dethrones(RunFault runFault) {
