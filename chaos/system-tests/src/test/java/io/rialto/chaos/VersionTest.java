@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -29,6 +30,17 @@ class VersionTest {
           """)
   void thereIsOneVersion(String file, String place) throws IOException {
     assertThat(versions(file, place)).containsOnly(versions("pom.xml", "^  <version>(.*)<").get(0));
+  }
+
+  /** The client modules cannot import the node's constant. */
+  @Test
+  void theCliKnowsTheNodesNewestStorageFormat() throws IOException {
+    String verb = "client/admin/src/main/java/io/rialto/admin/cluster/cli/ClusterUpgradeVerb.java";
+    String chassis = "raft-node/runtime/src/main/java/io/rialto/node/machine/chassis/Chassis.java";
+
+    assertThat(versions(verb, "NEWEST_FORMAT = (.*);"))
+        .hasSize(1)
+        .isEqualTo(versions(chassis, "NEWEST_FORM = (.*);"));
   }
 
   private static List<String> versions(String file, String place) throws IOException {

@@ -52,7 +52,7 @@ public final class ReleasedData {
     return new LiveDirectory(Directories.inside(directory.resolve("live")).get(0));
   }
 
-  static Code storedJar(Path directory) throws IOException {
+  public static Code storedJar(Path directory) throws IOException {
     try (StateStore store = StateStore.open(live(directory).current(), StoreOptions.standard())) {
       return StoredCode.in(store.reader()).orElseThrow();
     }

@@ -9,7 +9,7 @@ import java.nio.file.Path;
  * the release's folder has the commands.
  */
 @SuppressWarnings("ImmutableEnumChecker") // Its records hold only strings and numbers.
-enum StoredRelease {
+public enum StoredRelease {
   FORMAT_6(
       "7d54067",
       6,
@@ -53,7 +53,7 @@ enum StoredRelease {
     return ReleasedData.file(folder, name);
   }
 
-  Path unpack(String name, Path parent) throws IOException {
+  public Path unpack(String name, Path parent) throws IOException {
     Archive.unpack(file(name + ".zip"), parent.resolve(name));
     return parent.resolve(name);
   }

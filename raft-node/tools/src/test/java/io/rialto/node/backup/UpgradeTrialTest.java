@@ -4,12 +4,18 @@ import static io.rialto.node.plugged.Edition.jar;
 import static io.rialto.node.plugged.Edition.pin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.ServiceDescriptor;
 import io.rialto.machine.Context;
 import io.rialto.machine.RowReader;
 import io.rialto.machine.RowWriter;
 import io.rialto.machine.ServiceV2;
 import io.rialto.node.NodeCluster;
+import io.rialto.node.ReleasedData;
+import io.rialto.node.StoredRelease;
 import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.offline.History;
 import io.rialto.node.offline.TestDisk;
@@ -81,6 +87,24 @@ class UpgradeTrialTest {
     }
   }
 
+  /** Has the name of the released bookstore, and so may take over its rows. */
+  public static final class NextBookstore extends AtOnce {
+    @Override
+    public ServiceDescriptor contract() {
+      FileDescriptorProto.Builder file = super.contract().getFile().toProto().toBuilder();
+      file.getServiceBuilder(super.contract().getIndex()).setName("Bookstore");
+      FileDescriptor[] imports =
+          super.contract().getFile().getDependencies().toArray(FileDescriptor[]::new);
+      return assertDoesNotThrow(() -> FileDescriptor.buildFrom(file.build(), imports))
+          .findServiceByName("Bookstore");
+    }
+
+    @Override
+    public void upgrade(Context context, RowWriter rows) {
+      rows.put("k", Note.newBuilder().setText("v").build());
+    }
+  }
+
   public static final class Greedy extends AtOnce {
     @Override
     public void upgrade(Context context, RowWriter rows) {
@@ -126,6 +150,21 @@ class UpgradeTrialTest {
         .containsPattern("heap: \\d+ MB.*RIALTO_JVM_OPTIONS")
         .contains("upgrade entry: 3 rows and 20 bytes changed in", "the trial succeeded")
         .doesNotContain("further entries");
+  }
+
+  @Test
+  void aJarOfApiLevel2CanBeTriedOnABackupInFormat7() throws Exception {
+    Path data =
+        Files.move(StoredRelease.FORMAT_7.unpack("bookstore", directory), directory.resolve("n1"));
+
+    try (NodeCluster cluster = NodeCluster.of(data)) {
+      cluster.start("n1", Plugged.of(ReleasedData.storedJar(data)));
+      Path older = backUp(cluster, directory.resolve("released-backup"));
+      assertThat(cluster.status("n1").getRowForm()).isEqualTo(7);
+
+      assertThat(restore(older, jar(NextBookstore.class, 0)).text())
+          .contains("upgrade entry: 1 row and 4 bytes", "the trial succeeded");
+    }
   }
 
   @Test
