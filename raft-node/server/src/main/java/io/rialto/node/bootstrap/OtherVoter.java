@@ -5,6 +5,7 @@ import io.rialto.proto.cluster.LogTail;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,7 +16,10 @@ import java.util.Set;
  */
 record OtherVoter(String nodeId, NodeStatus status) {
 
-  /** The node whose status lists itself and this node, and nobody else. */
+  /**
+   * The node whose status lists itself and this node, and nobody else. A former voter that missed
+   * the end of its removal may do so too, but its log ends earlier.
+   */
   static Optional<OtherVoter> among(Collection<NodeStatus> statuses, String nodeId) {
     return statuses.stream()
         .map(status -> new OtherVoter(nodeId, status))
@@ -23,7 +27,11 @@ record OtherVoter(String nodeId, NodeStatus status) {
             other ->
                 other.areBoth(
                     other.status.getMembersList().stream().map(Member::getNodeId).toList()))
-        .findFirst();
+        .max(
+            Comparator.comparing(
+                other -> other.status.getLogTail(),
+                Comparator.comparingLong(LogTail::getTerm)
+                    .thenComparingLong(LogTail::getLogIndex)));
   }
 
   private boolean areBoth(List<String> ids) {

@@ -43,6 +43,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One node on an empty directory, among members that say what a test lets them say. */
@@ -231,6 +232,27 @@ class BootstrapTest {
 
     assertThat(started.get(10, TimeUnit.SECONDS)).isTrue();
     assertThat(floors).containsExactly(new Floor(1, 9, 2));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n2, n3, 1, 12", "n3, n2, 1, 12", "n2, n3, 2, 8"})
+  void aFormerVoterThatStillListsTheTwoDoesNotHideTheCurrentOne(
+      String formerId, String currentId, long term, long logIndex) throws Exception {
+    Other former = new Other(formerId, WITH_DATA);
+    former.members = List.of("n1", formerId);
+    former.endsWith(TAIL.toBuilder().clearVoters().addVoters("n1").addAllOldVoters(former.members));
+    Other current = new Other(currentId, WITH_DATA);
+    current.members = List.of("n1", currentId);
+    LogTail.Builder tail =
+        LogTail.newBuilder().setTerm(term).setLogIndex(logIndex).addAllVoters(current.members);
+    current.endsWith(tail);
+    CompletableFuture<Boolean> started = start(former, current);
+    awaitReason("waiting until the log of " + currentId + " is complete");
+
+    current.endsWith(tail.setComplete(true));
+
+    assertThat(started.get(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(floors).containsExactly(new Floor(term, logIndex, 2));
   }
 
   @Test

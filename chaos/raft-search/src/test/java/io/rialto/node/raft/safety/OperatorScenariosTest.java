@@ -11,6 +11,7 @@ import io.rialto.node.raft.ratis.StoredReplica;
 import io.rialto.proto.cluster.AnnounceFloorReply;
 import io.rialto.proto.cluster.MembershipGrpc;
 import io.rialto.proto.cluster.NodeFloor;
+import io.rialto.proto.cluster.NodeStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -185,6 +186,63 @@ class OperatorScenariosTest {
     operator.remove(leaving);
     runUntil("it is removed, and exits", () -> !cluster.nodes.contains(leaving));
     check();
+  }
+
+  @Test
+  void oneOfTwoIsRebuiltBesideAFormerVoterThatMissedTheEndOfItsRemoval() throws IOException {
+    found(1);
+    WholeNode former = cluster.nodes.get(0);
+    WholeNode node = operator.join(cluster.newAddress(), WholeNode.Role.JOINED);
+    awaitProcedures();
+    testbed.network.watch(
+        (id, request) -> id.equals(former.id) && completesAChange(request) ? null : request);
+    operator.remove(former);
+    awaitVoters(node, 1);
+    operator.putToSleep(former);
+    awaitVoters(operator.join(cluster.newAddress(), WholeNode.Role.JOINED), 2);
+
+    operator.expectRepair(node);
+    node.damage("the loss of its log", node.disk::loseLog);
+
+    operator.putToSleep(node);
+    operator.wake(former);
+    runUntil(
+        "it still lists the two",
+        () ->
+            clients
+                .status(former, 0)
+                .filter(status -> status.hasLogTail() && status.getMembersCount() == 2)
+                .isPresent());
+    operator.wake(node);
+
+    awaitProcedures();
+    check();
+  }
+
+  /** Until this node's log has the end of the change. */
+  private void awaitVoters(WholeNode node, int count) {
+    awaitProcedures();
+    runUntil(
+        node + " has " + count + " voters",
+        () ->
+            clients
+                .status(node, 0)
+                .map(NodeStatus::getLogTail)
+                .filter(
+                    tail ->
+                        tail.getComplete()
+                            && tail.getVotersCount() == count
+                            && tail.getOldVotersCount() == 0)
+                .isPresent());
+  }
+
+  private static boolean completesAChange(Object request) {
+    return request instanceof AppendEntriesRequestProto append
+        && append.getEntriesList().stream()
+            .anyMatch(
+                entry ->
+                    entry.getConfigurationEntry().getPeersCount() == 1
+                        && entry.getConfigurationEntry().getOldPeersCount() == 0);
   }
 
   @Test
