@@ -219,7 +219,7 @@ class OperatorScenariosTest {
     check();
   }
 
-  /** Until this node's log has the end of the change. */
+  /** Until this node has applied the end of the change. */
   private void awaitVoters(WholeNode node, int count) {
     awaitProcedures();
     runUntil(
@@ -227,6 +227,7 @@ class OperatorScenariosTest {
         () ->
             clients
                 .status(node, 0)
+                .filter(status -> status.getMembersCount() == count)
                 .map(NodeStatus::getLogTail)
                 .filter(
                     tail ->
