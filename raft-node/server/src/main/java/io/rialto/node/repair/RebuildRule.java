@@ -43,9 +43,7 @@ record RebuildRule(String nodeId, List<NodeStatus> others) {
       return Optional.of("no other node leads");
     }
     NodeStatus leader = leader().get();
-    if (Stream.of(leader.getMembersList(), leader.getListenersList(), leader.getReadReplicasList())
-        .flatMap(List::stream)
-        .noneMatch(member -> member.getNodeId().equals(nodeId))) {
+    if (!lists(leader, nodeId)) {
       return Optional.of(
           "the leader " + leader.getNodeId() + " does not list this node as a member");
     }
@@ -65,12 +63,26 @@ record RebuildRule(String nodeId, List<NodeStatus> others) {
         : Optional.of("the leader " + leader.getNodeId() + " is not verified itself");
   }
 
-  /** Another voter whose repair has to end first. */
+  /** Another voter whose repair has to end first. That of a removed node never ends. */
   Optional<String> otherRepair() {
     return others.stream()
         .filter(other -> has(other, Problem.Cause.REBUILDING))
         .map(NodeStatus::getNodeId)
+        .filter(id -> !isRemoved(id))
         .findFirst();
+  }
+
+  private boolean isRemoved(String id) {
+    return leader()
+        .filter(leader -> !lists(leader, id) && !leader.getLogTail().getVotersList().contains(id))
+        .isPresent();
+  }
+
+  private static boolean lists(NodeStatus leader, String id) {
+    return Stream.of(
+            leader.getMembersList(), leader.getListenersList(), leader.getReadReplicasList())
+        .flatMap(List::stream)
+        .anyMatch(member -> member.getNodeId().equals(id));
   }
 
   private List<String> voters() {

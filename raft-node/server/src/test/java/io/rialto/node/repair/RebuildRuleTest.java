@@ -61,4 +61,15 @@ class RebuildRuleTest {
   void aRebuildInProgressComesFirstEvenIfAQuorumIsLeft() {
     assertThat(rule(5, "n2:rebuilding n3:leader n4 n5").otherRepair()).contains("n2");
   }
+
+  @Test
+  void theRebuildOfARemovedNodeIsNotWaitedForButThatOfAJoiningVoterIs() {
+    RebuildRule removed = rule(3, "n2:leader n3 n4:rebuilding");
+    NodeStatus.Builder leader = removed.others().get(0).toBuilder();
+    leader.getLogTailBuilder().addVoters("n4");
+    RebuildRule joining = new RebuildRule("n1", List.of(leader.build(), removed.others().get(2)));
+
+    assertThat(removed.otherRepair()).isEmpty();
+    assertThat(joining.otherRepair()).contains("n4");
+  }
 }
