@@ -126,13 +126,13 @@ class BenchCommandsIT {
 
   private static void requirePositive(JsonNode figures, String... names) {
     for (String name : names) {
-      assertThat(figures.required(name).asLong()).as("%s in %s", name, figures).isPositive();
+      assertThat(figures.required(name).asDouble()).as("%s in %s", name, figures).isPositive();
     }
   }
 
   private static void requireZero(JsonNode figures, String... names) {
     for (String name : names) {
-      assertThat(figures.required(name).asLong()).as("%s in %s", name, figures).isZero();
+      assertThat(figures.required(name).asDouble()).as("%s in %s", name, figures).isZero();
     }
   }
 
