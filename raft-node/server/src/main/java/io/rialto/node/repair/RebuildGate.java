@@ -115,7 +115,9 @@ final class RebuildGate {
    */
   Optional<Barrier> commitBarrier() {
     RebuildRule rule = survey();
-    return rule.objection().isEmpty() ? commitBarrier(rule) : Optional.empty();
+    return rule.objection().isEmpty() && rule.otherRepair().isEmpty()
+        ? commitBarrier(rule)
+        : Optional.empty();
   }
 
   /** The same for a node that has passed the gate before. */

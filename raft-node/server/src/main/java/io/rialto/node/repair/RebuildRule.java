@@ -74,7 +74,9 @@ record RebuildRule(String nodeId, List<NodeStatus> others) {
 
   private boolean isRemoved(String id) {
     return leader()
-        .filter(leader -> !lists(leader, id) && !leader.getLogTail().getVotersList().contains(id))
+        .filter(leader -> !lists(leader, id) && leader.hasLogTail())
+        .map(NodeStatus::getLogTail)
+        .filter(tail -> !tail.getVotersList().contains(id) && !tail.getOldVotersList().contains(id))
         .isPresent();
   }
 

@@ -2,6 +2,7 @@ package io.rialto.node.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.proto.cluster.LogTail;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Role;
 import java.util.List;
@@ -64,12 +65,20 @@ class RebuildRuleTest {
 
   @Test
   void theRebuildOfARemovedNodeIsNotWaitedForButThatOfAJoiningVoterIs() {
-    RebuildRule removed = rule(3, "n2:leader n3 n4:rebuilding");
-    NodeStatus.Builder leader = removed.others().get(0).toBuilder();
-    leader.getLogTailBuilder().addVoters("n4");
-    RebuildRule joining = new RebuildRule("n1", List.of(leader.build(), removed.others().get(2)));
+    assertThat(whileN4Rebuilds(LogTail.newBuilder()).otherRepair()).isEmpty();
+    assertThat(whileN4Rebuilds(LogTail.newBuilder().addVoters("n4")).otherRepair()).contains("n4");
+  }
 
-    assertThat(removed.otherRepair()).isEmpty();
-    assertThat(joining.otherRepair()).contains("n4");
+  @Test
+  void aNodeCountsAsRemovedOnlyIfTheLeadersLogShowsIt() {
+    assertThat(rule(3, "n2:leader n3 n4:rebuilding").otherRepair()).contains("n4");
+    assertThat(whileN4Rebuilds(LogTail.newBuilder().addOldVoters("n4")).otherRepair())
+        .contains("n4");
+  }
+
+  private static RebuildRule whileN4Rebuilds(LogTail.Builder leadersTail) {
+    List<NodeStatus> others = rule(3, "n2:leader n3 n4:rebuilding").others();
+    NodeStatus leader = others.get(0).toBuilder().setLogTail(leadersTail).build();
+    return new RebuildRule("n1", List.of(leader, others.get(2)));
   }
 }
