@@ -22,7 +22,9 @@ public final class InFlightSweep {
   public static final String OPTION = "--sweep-only";
 
   private static final int IN_FLIGHT_MIN = 1_024;
-  private static final long WARM_UP_SECONDS_MAX = 120;
+
+  /** Not whole minutes: all quotes expire then, and a trial that waits for new ones loses. */
+  private static final long WARM_UP_SECONDS_MAX = 130;
 
   private InFlightSweep() {}
 
@@ -77,6 +79,8 @@ public final class InFlightSweep {
             clients.warmUp(Math.min(plan.warmUp().toSeconds(), WARM_UP_SECONDS_MAX));
             clients.drain();
           }
+          // As in the sweep of etcd, the first trial is discarded.
+          ShortTrial.of(RialtoSystem.targets(reached, plan), plan, screen);
           ObjectNode json = JsonNodeFactory.instance.objectNode();
           ArrayNode trials = json.putArray("sweep");
           for (int inFlight : candidates(plan)) {
