@@ -5,6 +5,7 @@ import io.rialto.node.StartChecks.DivergedException;
 import io.rialto.node.StartChecks.RemovedException;
 import io.rialto.node.bootstrap.JoinRecord;
 import io.rialto.node.ingress.IngressOptions;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.DiskGuard;
 import io.rialto.node.ops.Identity;
@@ -70,7 +71,7 @@ record DataDirectory(
 
       StartChecks.refuseIfDiverged(path);
       StartChecks.refuseIfRemoved(path);
-      StartChecks.loadDatabase(path.resolve("native"));
+      StartChecks.loadDatabase(DataFile.NATIVE.in(path));
       RestartRepair repair =
           new RestartRepair(
               path, membership, transport, config.repair(), options.diskThresholds(), restart);

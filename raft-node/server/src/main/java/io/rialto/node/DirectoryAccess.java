@@ -1,5 +1,6 @@
 package io.rialto.node;
 
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.raft.ratis.StoredReplica;
 import io.rialto.node.store.PrivateFiles;
 import java.io.Closeable;
@@ -25,16 +26,16 @@ import java.util.Set;
  * too, but only after the node has repaired its log, and with a stack trace.
  */
 final class DirectoryAccess {
-  private static final String LOCK = "node.lock";
+  private static final String LOCK = DataFile.NODE_LOCK.fileName();
 
   private DirectoryAccess() {}
 
   /** Throws {@link AccessDeniedException} for the first part of the log or state that is closed. */
   static void requirePermissions(Path directory) throws IOException {
     require(directory, AccessMode.READ, AccessMode.WRITE);
-    for (String part : List.of("raft", "live")) {
+    for (DataFile part : List.of(DataFile.RAFT, DataFile.LIVE)) {
       Files.walkFileTree(
-          directory.resolve(part),
+          part.in(directory),
           Set.of(FileVisitOption.FOLLOW_LINKS),
           Integer.MAX_VALUE,
           new PermissionCheck());

@@ -8,6 +8,7 @@ import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.machine.rows.StateReader;
 import io.rialto.node.objects.ObjectStore;
 import io.rialto.node.objects.StoreAddress;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Problem;
@@ -71,7 +72,7 @@ public final class Archive implements AutoCloseable {
     this.peers = peers;
     this.stores = stores;
     this.dataDirectory = dataDirectory;
-    Scratch scratch = new Scratch(dataDirectory.resolve("archive-cache"));
+    Scratch scratch = new Scratch(DataFile.ARCHIVE_CACHE.in(dataDirectory));
     claim =
         new StoreClaim(
             machine, stores, scratch, restoredLife, DirectoryMark.ofCopiedCluster(dataDirectory));

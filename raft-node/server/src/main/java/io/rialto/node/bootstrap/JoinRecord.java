@@ -4,6 +4,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.rialto.files.DurableFiles;
 import io.rialto.node.ops.AddressException;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Member.Address;
@@ -46,9 +47,9 @@ public record JoinRecord(
     List<String> quoteKeys,
     boolean isReadReplica) {
 
-  private static final String FILE = "joined.properties";
+  private static final String FILE = DataFile.JOINED.fileName();
   private static final String READ_REPLICA = "read-replica";
-  private static final String QUOTE_KEYS = "quote-keys";
+  private static final String QUOTE_KEYS = DataFile.QUOTE_KEYS.fileName();
 
   /** What was kept; empty for a node that has not joined yet. */
   public static Optional<JoinRecord> in(Path directory) throws IOException {

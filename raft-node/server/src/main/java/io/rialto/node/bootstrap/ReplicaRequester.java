@@ -6,6 +6,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.rialto.files.DurableFiles;
 import io.rialto.node.machine.chassis.Chassis;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Transport;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReplicaRequester implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaRequester.class);
-  private static final String FILE = "admission";
+  private static final String FILE = DataFile.ADMISSION.fileName();
 
   private final Path file;
   private final ReadReplicaRequest.Builder request;

@@ -2,6 +2,7 @@ package io.rialto.node.hosting;
 
 import io.rialto.files.DurableFiles;
 import io.rialto.node.machine.chassis.Code;
+import io.rialto.node.ops.DataFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,8 @@ import java.util.stream.Stream;
  * takeover-INDEX-DIGEST.jar}. Thread-safe.
  */
 public final class Takeovers {
-  private static final Pattern NAME = Pattern.compile("takeover-(\\d{1,18})-([0-9a-f]{64})\\.jar");
+  private static final Pattern NAME =
+      Pattern.compile(DataFile.TAKEOVER_JAR.fileName() + "(\\d{1,18})-([0-9a-f]{64})\\.jar");
 
   private final Map<Long, Takeover> byIndex = new ConcurrentSkipListMap<>();
 
@@ -44,7 +46,7 @@ public final class Takeovers {
 
   /** Where a node keeps them. */
   public static Path directory(Path dataDirectory) {
-    return dataDirectory.resolve("takeovers");
+    return DataFile.TAKEOVERS.in(dataDirectory);
   }
 
   /** Those in a node's data directory. */
@@ -63,7 +65,7 @@ public final class Takeovers {
   }
 
   private static String name(long logIndex, String digest) {
-    return "takeover-" + logIndex + "-" + digest + ".jar";
+    return DataFile.TAKEOVER_JAR.fileName() + logIndex + "-" + digest + ".jar";
   }
 
   /** Takes a file in if the name is that of a takeover. */

@@ -5,6 +5,7 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import io.rialto.node.ops.DataFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;
@@ -53,8 +54,8 @@ final class DiskSizes implements Collector {
     Sizes sizes = new Sizes();
     try {
       // The state first: what it shares is its own.
-      Files.walkFileTree(directory.resolve("live"), sizes);
-      Files.walkFileTree(directory.resolve("raft"), sizes);
+      Files.walkFileTree(DataFile.LIVE.in(directory), sizes);
+      Files.walkFileTree(DataFile.RAFT.in(directory), sizes);
     } catch (IOException e) {
       throw new UncheckedIOException("the files in " + directory + " cannot be looked at", e);
     }
@@ -75,12 +76,15 @@ final class DiskSizes implements Collector {
     }
 
     private String part(Path file) {
-      if (file.startsWith(directory.resolve("live"))) {
+      if (file.startsWith(DataFile.LIVE.in(directory))) {
         return "state";
       }
       // Beside the engine's own, log that waits for a backup.
       Path folder = file.getParent();
-      return folder.endsWith("current") || folder.endsWith("backup") ? "log" : "snapshots";
+      return folder.endsWith(DataFile.LOG.fileName())
+              || folder.endsWith(DataFile.RETAINED_LOG.fileName())
+          ? "log"
+          : "snapshots";
     }
 
     /** Files come and go while they are looked at. */

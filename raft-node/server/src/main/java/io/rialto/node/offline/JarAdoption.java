@@ -11,6 +11,7 @@ import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.StoredCode;
 import io.rialto.node.offline.History.HaltingEntryException;
 import io.rialto.node.offline.History.Replay;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.plugged.Plugged;
 import io.rialto.node.raft.jars.ApplyProgress;
@@ -37,7 +38,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class JarAdoption {
   private static final Logger LOG = LoggerFactory.getLogger(JarAdoption.class);
-  private static final String RECORD = "machine-jar";
+  private static final String RECORD = DataFile.MACHINE_JAR.fileName();
 
   private final Path directory;
   private final HostedMachine machine;

@@ -3,6 +3,7 @@ package io.rialto.node.offline;
 import io.rialto.node.hosting.Takeovers;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.ops.DamageRecord;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.ops.Identity.ForeignDirectoryException;
@@ -70,16 +71,17 @@ public record NodeDisk(
       return Optional.empty();
     }
     Path group = found.get();
-    requireReadable(group.resolve("current"));
+    requireReadable(DataFile.LOG.inGroup(group));
     if (StoredReplica.isInUse(group)) {
       throw new InUseException(directory);
     }
     List<String> damage = new ArrayList<>();
     List<Checkpoint> checkpoints = new ArrayList<>();
-    Path live = directory.resolve("live").resolve(group.getFileName());
+    Path live = DataFile.LIVE.in(directory).resolve(group.getFileName());
     liveRows(live, work, damage).ifPresent(checkpoints::add);
     for (StoredSnapshot snapshot :
-        new SnapshotDirectory(group.resolve("sm")).survey(e -> damage.add(Reasons.of(e)))) {
+        new SnapshotDirectory(DataFile.SNAPSHOTS.inGroup(group))
+            .survey(e -> damage.add(Reasons.of(e)))) {
       checkpoints.add(
           new Checkpoint(
               "the snapshot at " + snapshot.index(),
@@ -89,7 +91,9 @@ public record NodeDisk(
     }
     List<String> members = members(group, damage);
     StoredLog log =
-        StoredLog.in(List.of(group.resolve("backup"), group.resolve("current")), Long.MAX_VALUE);
+        StoredLog.in(
+            List.of(DataFile.RETAINED_LOG.inGroup(group), DataFile.LOG.inGroup(group)),
+            Long.MAX_VALUE);
     long lastIndex =
         checkpoints.stream().mapToLong(Checkpoint::index).reduce(log.lastIndex(), Math::max);
     if (!log.endsInDamage()) {
@@ -146,7 +150,7 @@ public record NodeDisk(
   }
 
   private static Optional<Path> onlyGroup(Path directory) throws IOException {
-    List<Path> groups = Directories.inside(directory.resolve("raft"));
+    List<Path> groups = Directories.inside(DataFile.RAFT.in(directory));
     return groups.size() == 1 ? Optional.of(groups.get(0)) : Optional.empty();
   }
 

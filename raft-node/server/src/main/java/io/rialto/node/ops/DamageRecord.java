@@ -26,7 +26,7 @@ public final class DamageRecord {
   private volatile List<Finding> findings = List.of();
 
   public DamageRecord(Path dataDirectory) throws IOException {
-    file = dataDirectory.resolve("DAMAGED");
+    file = DataFile.DAMAGED.in(dataDirectory);
     if (Files.exists(file)) {
       findings =
           new String(Files.readAllBytes(file), StandardCharsets.UTF_8)

@@ -22,32 +22,32 @@ public final class DirectoryMark {
 
   /** Of a node whose state differs from what a majority has. */
   public static DirectoryMark diverged(Path dataDirectory) {
-    return new DirectoryMark(dataDirectory.resolve("DIVERGED"));
+    return new DirectoryMark(DataFile.DIVERGED.in(dataDirectory));
   }
 
   /** Of a node that the cluster has let go: restarted, it must not join again by itself. */
   public static DirectoryMark removed(Path dataDirectory) {
-    return new DirectoryMark(dataDirectory.resolve("REMOVED"));
+    return new DirectoryMark(DataFile.REMOVED.in(dataDirectory));
   }
 
   /** Of a node whose log may lack acknowledged entries. It starts, but its votes are restricted. */
   public static DirectoryMark logIncomplete(Path dataDirectory) {
-    return new DirectoryMark(dataDirectory.resolve("LOG_INCOMPLETE"));
+    return new DirectoryMark(DataFile.LOG_INCOMPLETE.in(dataDirectory));
   }
 
   /** Of a node whose state is an unconfirmed snapshot. It starts, but reports no state hash. */
   public static DirectoryMark copied(Path dataDirectory) {
-    return new DirectoryMark(dataDirectory.resolve("STATE_COPIED"));
+    return new DirectoryMark(DataFile.STATE_COPIED.in(dataDirectory));
   }
 
   /** Of a node that began to join on an empty directory, and has not started Ratis yet. */
   public static DirectoryMark joining(Path dataDirectory) {
-    return new DirectoryMark(dataDirectory.resolve("JOINING"));
+    return new DirectoryMark(DataFile.JOINING.in(dataDirectory));
   }
 
   /** Of a node made from a copied cluster directory. It starts, but takes no unmarked archive. */
   public static DirectoryMark ofCopiedCluster(Path dataDirectory) {
-    return new DirectoryMark(dataDirectory.resolve("CLUSTER_COPIED"));
+    return new DirectoryMark(DataFile.CLUSTER_COPIED.in(dataDirectory));
   }
 
   public void clear() throws IOException {

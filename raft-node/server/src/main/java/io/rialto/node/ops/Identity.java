@@ -18,7 +18,7 @@ import java.util.UUID;
  *     one that the data is of
  */
 public record Identity(String clusterId, String nodeId, UUID incarnation, long life) {
-  private static final String FILE = "identity.properties";
+  private static final String FILE = DataFile.IDENTITY.fileName();
   private static final String FORMAT = "1";
   private static final String LIFE = "life";
 

@@ -24,8 +24,8 @@ public record NodeFiles(Path directory) {
    * engine moves it into its place though writing it has failed.
    */
   boolean hasVotes() throws IOException {
-    for (Path group : children(directory.resolve("raft"))) {
-      Path votes = group.resolve("current").resolve("raft-meta");
+    for (Path group : children(DataFile.RAFT.in(directory))) {
+      Path votes = DataFile.VOTE.inGroup(group);
       String text = Files.exists(votes) ? Files.readString(votes, StandardCharsets.ISO_8859_1) : "";
       if (text.contains("term=") || text.startsWith(StoredVote.CHECKSUM_PREFIX)) {
         return true;
@@ -36,15 +36,15 @@ public record NodeFiles(Path directory) {
 
   /** Whether a node has run here: log files, snapshots or a live database. */
   boolean hasLogOrState() throws IOException {
-    for (Path group : children(directory.resolve("raft"))) {
-      if (children(group.resolve("current")).stream()
+    for (Path group : children(DataFile.RAFT.in(directory))) {
+      if (children(DataFile.LOG.inGroup(group)).stream()
               .anyMatch(file -> !file.endsWith("raft-meta.tmp"))
-          || !children(group.resolve("sm")).isEmpty()) {
+          || !children(DataFile.SNAPSHOTS.inGroup(group)).isEmpty()) {
         return true;
       }
     }
-    for (Path group : children(directory.resolve("live"))) {
-      if (Files.exists(group.resolve("LIVE"))) {
+    for (Path group : children(DataFile.LIVE.in(directory))) {
+      if (Files.exists(DataFile.LIVE_POINTER.inGroup(group))) {
         return true;
       }
     }

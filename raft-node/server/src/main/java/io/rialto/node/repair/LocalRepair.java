@@ -1,5 +1,6 @@
 package io.rialto.node.repair;
 
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.raft.ratis.LogScan;
 import io.rialto.node.raft.ratis.LogSegment;
 import io.rialto.node.store.CheckpointVerifier;
@@ -27,10 +28,11 @@ record LocalRepair(Path directory, Path group) {
   List<Path> dispensable(boolean replacesState) throws IOException {
     List<IOException> unusable = new ArrayList<>();
     List<StoredSnapshot> snapshots =
-        new ArrayList<>(new SnapshotDirectory(group.resolve("sm")).survey(unusable::add));
+        new ArrayList<>(
+            new SnapshotDirectory(DataFile.SNAPSHOTS.inGroup(group)).survey(unusable::add));
     snapshots.sort(Comparator.comparingLong(StoredSnapshot::index).reversed());
     // In storage format 5, another jar may have applied the entries before the newest snapshot.
-    boolean mayGoBack = replacesState && Files.notExists(directory.resolve("machine-jar"));
+    boolean mayGoBack = replacesState && Files.notExists(DataFile.MACHINE_JAR.in(directory));
     CheckpointVerifier verifier = Scrub.unthrottled(directory);
     List<Path> damaged = new ArrayList<>();
     long baseIndex = -1;
@@ -48,7 +50,7 @@ record LocalRepair(Path directory, Path group) {
     }
     segments.get().forEach(segment -> damaged.add(segment.file()));
     if (replacesState) {
-      damaged.add(directory.resolve("live").resolve(group.getFileName()));
+      damaged.add(DataFile.LIVE.in(directory).resolve(group.getFileName()));
     }
     return damaged;
   }

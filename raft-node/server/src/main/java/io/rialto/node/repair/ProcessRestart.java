@@ -5,6 +5,7 @@ import com.sun.jna.Library;
 import com.sun.jna.Native;
 import com.sun.jna.NativeLibrary;
 import com.sun.jna.Pointer;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.Reasons;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ public final class ProcessRestart implements Restart {
   private final Path nativeCode;
 
   public ProcessRestart(Path dataDirectory) {
-    nativeCode = dataDirectory.toAbsolutePath().resolve("native");
+    nativeCode = DataFile.NATIVE.in(dataDirectory.toAbsolutePath());
   }
 
   /** The functions of the C library that a restart needs. */

@@ -3,6 +3,7 @@ package io.rialto.node.repair;
 import io.rialto.files.DurableFiles;
 import io.rialto.node.bootstrap.Barrier;
 import io.rialto.node.ops.Advice;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.Member;
 import io.rialto.node.store.Directories;
 import java.io.ByteArrayInputStream;
@@ -23,22 +24,9 @@ import java.util.stream.IntStream;
  * the next start finishes the move and goes on.
  */
 final class Quarantine {
-  static final String FOLDER = "before-repair";
+  static final String FOLDER = DataFile.BEFORE_REPAIR.fileName();
 
-  /** The log and the vote come last: a directory with state but without them is refused. */
-  private static final List<String> REPLICA =
-      List.of(
-          "live",
-          "takeovers",
-          "machine-progress",
-          "machine-jar",
-          "LOG_INCOMPLETE",
-          "DISPUTED",
-          "STATE_COPIED",
-          "DAMAGED",
-          "raft");
-
-  private static final String IDENTITY = "identity.properties";
+  private static final String IDENTITY = DataFile.IDENTITY.fileName();
   private static final String REPLACED = "barrier-replaced";
   private static final String STARTED = "ratis-started";
   private static final String MOVING_TO = "moving-to";
@@ -51,7 +39,7 @@ final class Quarantine {
   Quarantine(Path dataDirectory) {
     directory = dataDirectory;
     root = directory.resolve(FOLDER);
-    mark = directory.resolve("REBUILDING");
+    mark = DataFile.REBUILDING.in(directory);
   }
 
   Path root() {
@@ -69,7 +57,7 @@ final class Quarantine {
   /** Whether a repair that is still unverified has replaced the database already. */
   boolean holdsState() {
     return IntStream.iterate(1, number -> Files.exists(folder(number)), number -> number + 1)
-        .anyMatch(number -> Files.exists(folder(number).resolve("live")));
+        .anyMatch(number -> Files.exists(DataFile.LIVE.in(folder(number))));
   }
 
   /** Moves files or directories of the data directory here, in order. */
@@ -152,7 +140,11 @@ final class Quarantine {
         // With the identity, `inspect` and `cluster recover` accept the folder as a data directory.
         DurableFiles.write(
             folder.resolve(IDENTITY), out -> Files.copy(directory.resolve(IDENTITY), out));
-        move(REPLICA.stream().map(directory::resolve).toList(), folder);
+        move(
+            DataFile.with(DataFile.Trait.SET_ASIDE).stream()
+                .map(file -> file.in(directory))
+                .toList(),
+            folder);
         write(record);
       }
       return Optional.of(barrier);
@@ -175,7 +167,7 @@ final class Quarantine {
    * @return where they are now
    */
   Path keep() throws IOException {
-    Path kept = directory.resolve("kept-" + read().getProperty("log-index"));
+    Path kept = directory.resolve(DataFile.KEPT.fileName() + read().getProperty("log-index"));
     if (Files.exists(root)) {
       DurableFiles.move(root, kept);
     }

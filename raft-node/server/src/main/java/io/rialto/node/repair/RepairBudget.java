@@ -1,6 +1,7 @@
 package io.rialto.node.repair;
 
 import io.rialto.files.DurableFiles;
+import io.rialto.node.ops.DataFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,7 +21,7 @@ final class RepairBudget {
   private final InstantSource clock;
 
   RepairBudget(Path dataDirectory, int perDay, InstantSource clock) {
-    file = dataDirectory.resolve("repairs");
+    file = DataFile.REPAIRS.in(dataDirectory);
     this.perDay = perDay;
     this.clock = clock;
   }

@@ -4,6 +4,7 @@ import com.google.common.base.Throwables;
 import io.rialto.node.bootstrap.Barrier;
 import io.rialto.node.ops.Advice;
 import io.rialto.node.ops.DamageRecord;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.DiskGuard;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.Finding;
@@ -166,7 +167,7 @@ public final class RestartRepair {
   private boolean hasLostNewLog() throws IOException {
     return quarantine.hasStartedRatis()
         && Identity.isUnused(directory)
-        && Files.notExists(directory.resolve("live").resolve(group.getFileName()));
+        && Files.notExists(DataFile.LIVE.in(directory).resolve(group.getFileName()));
   }
 
   /** Records that a rebuild in progress has a log to lose from now on. */
@@ -256,8 +257,8 @@ public final class RestartRepair {
   private Optional<String> lackOfRoom() throws IOException {
     DiskGuard.Space space = DiskGuard.Disk.of(directory).space();
     long needed =
-        Directories.bytesIn(directory.resolve("live"))
-            + Directories.bytesIn(group.resolve("current"))
+        Directories.bytesIn(DataFile.LIVE.in(directory))
+            + Directories.bytesIn(DataFile.LOG.inGroup(group))
             + thresholds.bytes(space);
     return space.freeBytes() >= needed
         ? Optional.empty()

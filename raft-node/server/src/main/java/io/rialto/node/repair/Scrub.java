@@ -2,6 +2,7 @@ package io.rialto.node.repair;
 
 import com.google.common.util.concurrent.RateLimiter;
 import io.rialto.node.hosting.Takeovers;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.Finding;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Reasons;
@@ -74,7 +75,7 @@ final class Scrub {
   }
 
   static Path scratch(Path directory) {
-    return directory.resolve("scrub");
+    return DataFile.SCRUB.in(directory);
   }
 
   /** For a snapshot that somebody is waiting for. */

@@ -3,6 +3,7 @@ package io.rialto.node.repair;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.rialto.files.DurableFiles;
 import io.rialto.node.bootstrap.Barrier;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.Finding;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Problem;
@@ -36,10 +37,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Scrubber implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
-
-  /** They do not change once the node has started. */
-  private static final List<String> FIXED_FILES =
-      List.of("identity.properties", "joined.properties", "machine-jar", "admission");
 
   private final RaftNode node;
   private final Path directory;
@@ -82,7 +79,7 @@ public final class Scrubber implements AutoCloseable {
     this.options = options;
     this.restart = restart;
     space = new SpaceReclaim(node, directory, shortage);
-    stamp = directory.resolve("last-scrub");
+    stamp = DataFile.LAST_SCRUB.in(directory);
     isUnverified = !new Quarantine(directory).isEmpty();
     node.storage()
         .verifySnapshotsWith(
@@ -95,8 +92,8 @@ public final class Scrubber implements AutoCloseable {
   public void start() throws IOException {
     restart.running();
 
-    for (String name : FIXED_FILES) {
-      fixedFiles.add(new KnownFile(directory.resolve(name)));
+    for (DataFile file : DataFile.with(DataFile.Trait.FIXED)) {
+      fixedFiles.add(new KnownFile(file.in(directory)));
     }
     if (Files.notExists(stamp)) {
       Files.createFile(stamp);

@@ -12,6 +12,7 @@ import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.offline.Scratch;
 import io.rialto.node.offline.Watchdog;
 import io.rialto.node.offline.Watchdog.RuleFailure;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.apply.MachineState;
 import io.rialto.node.raft.backup.ReplayedState;
@@ -82,7 +83,7 @@ final class UpgradeTrial {
       convertAndClose(
           MachineState.open(
               new LiveDirectory(work.path().resolve("trial")),
-              new SnapshotDirectory(group.resolve("sm")).list().get(0),
+              new SnapshotDirectory(DataFile.SNAPSHOTS.inGroup(group)).list().get(0),
               StoreOptions.standard(),
               jar,
               failure -> {}),

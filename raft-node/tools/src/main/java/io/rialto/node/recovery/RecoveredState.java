@@ -14,6 +14,7 @@ import io.rialto.node.offline.EntryText;
 import io.rialto.node.offline.History;
 import io.rialto.node.offline.History.Replay;
 import io.rialto.node.offline.Watchdog.RuleFailure;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.ratis.StoredLog.Range;
 import io.rialto.node.raft.ratis.StoredReplica;
@@ -140,11 +141,11 @@ record RecoveredState(History history, String nodeId, Path work, Consumer<String
     StoredReplica.writeTermWithoutVote(group, history.lastTerm());
     if (base.index() > 0) {
       try (StateStore rows = base.open(work)) {
-        new SnapshotDirectory(group.resolve("sm"))
+        new SnapshotDirectory(DataFile.SNAPSHOTS.inGroup(group))
             .create(base.term(), base.index(), rows::checkpoint);
       }
     }
-    history.log().copy(base.index() == 0 ? 0 : base.index() + 1, last, group.resolve("current"));
+    history.log().copy(base.index() == 0 ? 0 : base.index() + 1, last, DataFile.LOG.inGroup(group));
     say.accept(
         "recovered log index "
             + last

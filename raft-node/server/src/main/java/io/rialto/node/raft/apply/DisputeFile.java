@@ -2,6 +2,7 @@ package io.rialto.node.raft.apply;
 
 import com.google.protobuf.ByteString;
 import io.rialto.files.DurableFiles;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.raft.HashDispute;
 import io.rialto.proto.log.HashReport;
 import java.io.IOException;
@@ -26,7 +27,7 @@ final class DisputeFile {
   private byte[] ownHash;
 
   DisputeFile(Path dataDirectory) {
-    file = dataDirectory.resolve("DISPUTED");
+    file = DataFile.DISPUTED.in(dataDirectory);
   }
 
   void read() throws IOException {

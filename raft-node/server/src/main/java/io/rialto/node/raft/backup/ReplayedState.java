@@ -2,6 +2,7 @@ package io.rialto.node.raft.backup;
 
 import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.raft.StateView;
 import io.rialto.node.raft.apply.EntryDecoder;
 import io.rialto.node.raft.apply.HashHistory;
@@ -192,7 +193,7 @@ public final class ReplayedState implements AutoCloseable {
    */
   public StoredReplica save(Path group) throws IOException {
     StoredReplica.writeTermWithoutVote(group, term);
-    state.snapshot(new SnapshotDirectory(group.resolve("sm")), term, index);
+    state.snapshot(new SnapshotDirectory(DataFile.SNAPSHOTS.inGroup(group)), term, index);
     return new StoredReplica(group, List.of(), term, index, state.applied().logTimeMillis());
   }
 

@@ -1,6 +1,7 @@
 package io.rialto.node.raft.backup;
 
 import io.rialto.files.DurableFiles;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.raft.ratis.LogSegment;
 import io.rialto.node.store.Directories;
@@ -33,9 +34,9 @@ public final class RetainedLog {
   private static final Logger LOG = LoggerFactory.getLogger(RetainedLog.class);
 
   /** In the engine's directory of a group, on the same file system. */
-  static final String DIRECTORY = "backup";
+  static final String DIRECTORY = DataFile.RETAINED_LOG.fileName();
 
-  private static final String MARK = "latest";
+  private static final String MARK = DataFile.BACKUP_PROGRESS.fileName();
   private static final String SENT = "sent-";
 
   private final Path engineLog;
@@ -53,7 +54,7 @@ public final class RetainedLog {
    * @param nowMillis milliseconds since 1970
    */
   RetainedLog(Path group, long bytesMax, LongSupplier nowMillis) throws IOException {
-    this.engineLog = group.resolve("current");
+    this.engineLog = DataFile.LOG.inGroup(group);
     this.directory = group.resolve(DIRECTORY);
     this.bytesMax = bytesMax;
     this.nowMillis = nowMillis;

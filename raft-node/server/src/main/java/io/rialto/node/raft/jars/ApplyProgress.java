@@ -1,5 +1,6 @@
 package io.rialto.node.raft.jars;
 
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.store.DamagedFileException;
 import io.rialto.node.store.Directories;
 import java.io.IOException;
@@ -27,7 +28,7 @@ public final class ApplyProgress implements AutoCloseable {
 
   /** Opens the file in a node's data directory, or makes it. */
   public ApplyProgress(Path dataDirectory) throws IOException {
-    Path path = dataDirectory.resolve("machine-progress");
+    Path path = DataFile.MACHINE_PROGRESS.in(dataDirectory);
     file = new RandomAccessFile(path.toFile(), "rw");
     try {
       if (file.length() == 0) {

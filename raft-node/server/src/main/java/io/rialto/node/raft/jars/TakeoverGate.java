@@ -7,6 +7,7 @@ import io.rialto.node.machine.chassis.Code;
 import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.chassis.EntryResult;
 import io.rialto.node.machine.chassis.Standing;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
@@ -45,7 +46,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class TakeoverGate {
   private static final Logger LOG = LoggerFactory.getLogger(TakeoverGate.class);
-  private static final String INFORMED = "informed";
+  private static final String INFORMED = DataFile.TAKEOVERS_INFORMED.fileName();
 
   private final Path directory;
   private final HostedMachine machine;

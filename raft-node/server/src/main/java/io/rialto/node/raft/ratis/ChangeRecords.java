@@ -1,6 +1,7 @@
 package io.rialto.node.raft.ratis;
 
 import io.rialto.files.DurableFiles;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.store.Directories;
 import io.rialto.ratis.StoredConfiguration;
 import java.io.IOException;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 final class ChangeRecords {
-  static final String PREFIX = "change-";
+  static final String PREFIX = DataFile.CHANGE.fileName();
 
   private static final Logger LOG = LoggerFactory.getLogger(ChangeRecords.class);
 
@@ -35,7 +36,7 @@ final class ChangeRecords {
   private final Map<Path, LogEntryProto> records = new ConcurrentHashMap<>();
 
   ChangeRecords(Path group, StoredConfiguration applied) {
-    this.directory = group.resolve("tmp");
+    this.directory = DataFile.TMP.inGroup(group);
     this.applied = applied;
   }
 

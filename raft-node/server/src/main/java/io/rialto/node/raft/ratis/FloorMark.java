@@ -1,6 +1,7 @@
 package io.rialto.node.raft.ratis;
 
 import io.rialto.node.ops.Advice;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.Floor;
 import java.io.IOException;
@@ -55,7 +56,7 @@ record FloorMark(Optional<String> lostTail, Optional<Floor> floor) {
     }
     throw new IOException(
         "the vote floor in "
-            + dataDirectory.resolve("LOG_INCOMPLETE")
+            + DataFile.LOG_INCOMPLETE.in(dataDirectory)
             + " is damaged. "
             + Advice.REBUILD_OR_RECOVER);
   }

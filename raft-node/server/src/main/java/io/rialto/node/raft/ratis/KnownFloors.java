@@ -1,6 +1,7 @@
 package io.rialto.node.raft.ratis;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.Limits;
 import io.rialto.proto.cluster.NodeFloor;
 import io.rialto.proto.cluster.NodeFloors;
@@ -25,7 +26,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  * Thread-safe.
  */
 final class KnownFloors {
-  static final String FILE = "floors";
+  static final String FILE = DataFile.FLOORS.fileName();
 
   private static final Comparator<NodeFloor> NEWEST_FIRST =
       Comparator.comparing(KnownFloors::entry).reversed().thenComparing(KnownFloors::owner);
@@ -36,7 +37,7 @@ final class KnownFloors {
   private volatile ByteString encoded;
 
   KnownFloors(Path group) throws IOException {
-    file = new KnownFile(group.resolve("tmp").resolve(FILE));
+    file = new KnownFile(DataFile.FLOORS.inGroup(group));
     byte[] stored =
         Files.exists(file.path())
             ? Files.readAllBytes(file.path())

@@ -1,6 +1,7 @@
 package io.rialto.node.raft.ratis;
 
 import io.rialto.files.DurableFiles;
+import io.rialto.node.ops.DataFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -23,7 +24,7 @@ import java.util.zip.CRC32C;
  * rollback it is therefore absent, rather than wrong.
  */
 final class LogEnd implements Closeable {
-  static final String FILE = "log-end";
+  static final String FILE = DataFile.LOG_END.fileName();
 
   /** Read from a damaged record: the log may have ended anywhere. */
   static final long UNKNOWN = Long.MAX_VALUE;
@@ -40,7 +41,7 @@ final class LogEnd implements Closeable {
   /** The record also says whether a configuration is stored, so that its loss is noticed too. */
   LogEnd(Path group, BooleanSupplier hasConfiguration) {
     this.hasConfiguration = hasConfiguration;
-    file = group.resolve("tmp").resolve(FILE);
+    file = DataFile.LOG_END.inGroup(group);
   }
 
   /** What the previous run recorded; empty if it kept no record. */

@@ -1,6 +1,7 @@
 package io.rialto.node.raft.ratis;
 
 import io.rialto.files.DurableFiles;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.raft.LogDamagedException;
 import io.rialto.ratis.StoredVote;
 import java.io.IOException;
@@ -35,7 +36,7 @@ final class LogRecovery {
   LogRecovery(Path group, OptionalLong recordedEnd) throws IOException {
     this.group = group;
     this.recordedEnd = recordedEnd;
-    directory = group.resolve("current");
+    directory = DataFile.LOG.inGroup(group);
     scanned = modificationTimes();
     found = LogScan.check(directory, recordedEnd.orElse(LogEnd.UNKNOWN));
     Optional<String> voteFault =

@@ -1,5 +1,6 @@
 package io.rialto.node.raft.ratis;
 
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.raft.LogDamagedException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -72,7 +73,7 @@ public final class LogScan {
    */
   public static Optional<List<LogSegment>> damagedPrefix(
       Path group, long snapshotIndex, long neededIndex) throws IOException {
-    List<LogSegment> segments = LogSegment.in(group.resolve("current"));
+    List<LogSegment> segments = LogSegment.in(DataFile.LOG.inGroup(group));
     OptionalLong end = new LogEnd(group, () -> true).read();
     long recorded = end.orElse(0);
     if (segments.isEmpty()) {

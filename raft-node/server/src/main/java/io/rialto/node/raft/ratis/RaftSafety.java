@@ -1,5 +1,6 @@
 package io.rialto.node.raft.ratis;
 
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.ExitCode;
 import io.rialto.node.ops.FailStop;
 import io.rialto.node.raft.LogDamagedException;
@@ -78,7 +79,7 @@ public final class RaftSafety implements PatchListener, Closeable {
       recovery = new LogRecovery(group, end.read());
     }
     recovery.sync();
-    Path directory = group.resolve("current");
+    Path directory = DataFile.LOG.inGroup(group);
     context.vote().open(directory);
     try {
       context.configuration().load(directory);

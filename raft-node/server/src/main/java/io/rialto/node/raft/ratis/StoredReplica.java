@@ -1,6 +1,7 @@
 package io.rialto.node.raft.ratis;
 
 import io.rialto.files.DurableFiles;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.raft.membership.Configuration;
@@ -20,7 +21,6 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
@@ -41,26 +41,24 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
 public record StoredReplica(
     Path group, List<String> members, long term, long index, long timeMillis) {
 
-  private static final String LOCK = "in_use.lock";
-
-  /** Of the moment: files that are on their way in, and who is at work. */
-  private static final Set<String> NOT_COPIED = Set.of("tmp", LOCK);
+  private static final List<String> NOT_COPIED =
+      DataFile.with(DataFile.Trait.NOT_COPIED).stream().map(DataFile::fileName).toList();
 
   /** Ratis' directory in a node's data directory. */
   public static Path group(Path directory, String clusterId) {
-    return directory.resolve("raft").resolve(groupId(clusterId).getUuid().toString());
+    return DataFile.RAFT.in(directory).resolve(groupId(clusterId).getUuid().toString());
   }
 
   /** Writes the Raft metadata of a node that has voted for nobody in this term. */
   public static void writeTermWithoutVote(Path group, long term) throws IOException {
     DurableFiles.write(
-        group.resolve("current").resolve("raft-meta"),
+        DataFile.VOTE.inGroup(group),
         "term=" + term + "\nvotedFor=" + RaftStorageMetadata.getDefault().getVotedFor() + "\n");
   }
 
   /** Whether a node runs on this directory of Ratis. Needs no right to write. */
   public static boolean isInUse(Path group) throws IOException {
-    Path lock = group.resolve(LOCK);
+    Path lock = DataFile.RATIS_LOCK.inGroup(group);
     if (!Files.exists(lock)) {
       return false;
     }
@@ -74,7 +72,7 @@ public record StoredReplica(
 
   /** The voters of the last configuration that the node applied; none if it has applied none. */
   public static List<String> members(Path group) throws IOException {
-    Path configuration = group.resolve("current").resolve("raft-meta.conf");
+    Path configuration = DataFile.CONFIGURATION.inGroup(group);
     return Files.exists(configuration)
         ? voters(StoredConfiguration.parse(Files.readAllBytes(configuration)))
         : List.of();
@@ -85,7 +83,7 @@ public record StoredReplica(
     Membership stored =
         Membership.ofNewcomer(configured.clusterId(), configured.self(), configured.members());
     try {
-      byte[] bytes = Files.readAllBytes(group.resolve("current").resolve(StoredConfiguration.FILE));
+      byte[] bytes = Files.readAllBytes(DataFile.CONFIGURATION.inGroup(group));
       Configuration.read(StoredConfiguration.parse(bytes).getConfigurationEntry(), stored);
       return stored.others();
     } catch (NoSuchFileException | InvalidProtocolBufferException unusable) {
@@ -102,7 +100,7 @@ public record StoredReplica(
     if (end.hadConfiguration() && !hasMembers) {
       losses.add(RaftSafety.MEMBERS_LOST);
     }
-    LogRecovery.voteFault(group.resolve("current"), 0).ifPresent(losses::add);
+    LogRecovery.voteFault(DataFile.LOG.inGroup(group), 0).ifPresent(losses::add);
     return losses;
   }
 
