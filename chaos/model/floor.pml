@@ -60,6 +60,7 @@ hidden short held;
 #define COMPLETE(n) (floor[n] == 0 && tornFloor[n] == 0)
 #define MEMBERS(n) (voters[log[n]] | oldVoters[log[n]])
 #define SETTLED(n) (oldVoters[log[n]] == 0)
+#define STAYS(n) HAS(voters[log[n]], n)
 #define UNSENT(from, to) (path[log[from]] & ~path[log[to]])
 
 /* The guards. */
@@ -100,6 +101,13 @@ hidden short held;
 #define IS_PAIR(n, other) ((SETTLED(other) -> voters[log[other]] : oldVoters[log[other]]) == (ONLY(n) | ONLY(other)))
 #else
 #define IS_PAIR(n, other) (SETTLED(other) && voters[log[other]] == (ONLY(n) | ONLY(other)))
+#endif
+
+/* Unpatched, a leader's first entry ends a joint configuration, even one that is not committed. */
+#ifdef NO_JOINT_GUARD
+#define FIRST_OLD_VOTERS(n) 0
+#else
+#define FIRST_OLD_VOTERS(n) oldVoters[log[n]]
 #endif
 
 #ifdef NO_CHANGE_GUARD
@@ -165,7 +173,7 @@ inline checkLogMatching(entry) {
 inline commit(leader) {
   for (k : 1 .. ENTRIES) {
     if
-    :: HAS(path[log[leader]], k) && TERM_OF(position[k]) == term[leader] && QUORUM(acks[k], log[leader]) ->
+    :: STAYS(leader) && HAS(path[log[leader]], k) && TERM_OF(position[k]) == term[leader] && QUORUM(acks[k], log[leader]) ->
       printf("n%d commits entry %d\n", leader + 1, k);
       assert(HAS(path[k], committed) || HAS(path[committed], k));
       committed = (HAS(path[k], committed) -> k : committed);
@@ -203,15 +211,15 @@ inline leadIfElected(n) {
   :: newest < ENTRIES && (QUORUM(votes[n], log[n]) || WINS_ALONE(n)) ->
     role[n] = LEADER;
     votes[n] = 0;
-    append(n, voters[log[n]], oldVoters[log[n]])
+    append(n, voters[log[n]], FIRST_OLD_VOTERS(n))
   :: else
   fi
 }
 
-/* Ratis lets no node stand that the latest configuration in its log removes. */
+/* A voter that is being removed stands too. As a leader it writes one entry, and commits nothing. */
 inline stand(n) {
   d_step {
-    RUNS(n) && MAY_STAND(n) && HAS(voters[log[n]], n) && term[n] < TERMS && newest < ENTRIES ->
+    RUNS(n) && MAY_STAND(n) && HAS(MEMBERS(n), n) && term[n] < TERMS && newest < ENTRIES ->
     stepDown(n);
     term[n]++;
     role[n] = CANDIDATE;
@@ -239,7 +247,7 @@ inline vote(n, candidate) {
 /* A client's command, or a barrier. */
 inline command(n) {
   d_step {
-    role[n] == LEADER && newest < ENTRIES ->
+    role[n] == LEADER && STAYS(n) && newest < ENTRIES ->
     append(n, voters[log[n]], oldVoters[log[n]])
   }
 }
@@ -257,7 +265,7 @@ inline beginChange(n, other) {
 
 inline endChange(n) {
   d_step {
-    role[n] == LEADER && newest < ENTRIES && !SETTLED(n) && ALL_COMMITTED(n) ->
+    role[n] == LEADER && STAYS(n) && newest < ENTRIES && !SETTLED(n) && ALL_COMMITTED(n) ->
     append(n, voters[log[n]], 0)
   }
 }

@@ -1,5 +1,6 @@
 package io.rialto.ratis;
 
+import static net.bytebuddy.matcher.ElementMatchers.hasMethodName;
 import static net.bytebuddy.matcher.ElementMatchers.named;
 import static net.bytebuddy.matcher.ElementMatchers.returns;
 
@@ -110,7 +111,7 @@ public final class Instrumenter {
                           (owner, caller, pool) ->
                               (target, onStack, result, handle, call, offset) ->
                                   invoke(patch, caller, onStack.size()))
-                      .on(named(patch.methodName()))
+                      .on(hasMethodName(patch.methodName()))
                       .writerFlags(ClassWriter.COMPUTE_MAXS));
     }
     return type.make(types).getBytes();

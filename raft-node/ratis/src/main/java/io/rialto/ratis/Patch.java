@@ -13,6 +13,7 @@ public record Patch(String className, String methodName, String call, Method rep
       List.of(
           "org.apache.ratis.server.impl.AppendPatches",
           "org.apache.ratis.server.impl.ElectionPatches",
+          "org.apache.ratis.server.impl.JointPatches",
           "org.apache.ratis.server.impl.MetadataPatches",
           "org.apache.ratis.server.impl.SnapshotPatches",
           "org.apache.ratis.server.leader.SnapshotSenderPatches",
@@ -44,7 +45,7 @@ public record Patch(String className, String methodName, String call, Method rep
 
   /** The field that the build adds to the class to show that this patch was applied. */
   String marker() {
-    return "rialto$" + methodName + "$" + call;
+    return "rialto$" + methodName.replace("<init>", "new") + "$" + call;
   }
 
   /**

@@ -16,7 +16,10 @@ public @interface Replaces {
   /** The name of the method whose calls are replaced. */
   String call();
 
-  /** Where they are replaced, as {@code Class.method} in the patch's own package. */
+  /**
+   * Where they are replaced, as {@code Class.method} in the patch's own package. A constructor is
+   * {@code <init>}.
+   */
   String[] in();
 
   /** Passes a field of the calling object. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rialto.ratis.PatchContext;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.Test;
 
 class VoteScenariosTest extends Scenario {
@@ -114,6 +113,7 @@ class VoteScenariosTest extends Scenario {
     peers.bringUpToDate(successor);
 
     assertThat(peers.tellsToStop("n3", leader.at(5))).isTrue();
+    assertThat(peers.tellsToStop("n3", leader.at(30))).as("a deposed leader's entries").isTrue();
     assertThat(peers.tellsToStop("n2", leader.at(5))).as("a voter").isFalse();
     assertThat(peers.tellsToStop("n4", successor.at(8))).as("a later member").isFalse();
     assertThat(peers.tellsToStop(PatchContext.PROBE.toString(), leader.at(0))).isFalse();
@@ -123,12 +123,5 @@ class VoteScenariosTest extends Scenario {
     replicate(leader, 0, 1);
     assertThat(peers.succeeds(peers.send(leader.transferLeadership(1)))).isTrue();
     peers.awaitVoteRequests();
-  }
-
-  /** A voter that is being removed claims a log of term 0. */
-  @Test
-  void anEmptyLogRefusesAVoterThatIsBeingRemoved() {
-    assertThat(votesFor("n2", 5, TermIndex.valueOf(0, 7))).isFalse();
-    assertThat(votesFor("n3", 6, leader.at(0))).isTrue();
   }
 }

@@ -2,11 +2,16 @@ package org.apache.ratis.server.impl;
 
 import io.rialto.ratis.PatchContext;
 import io.rialto.ratis.Replaces;
+import io.rialto.ratis.ReplyListener;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.TimeoutIOException;
+import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -79,6 +84,18 @@ final class AppendPatches {
       synchronized (server) {
         return log.get(index);
       }
+    }
+  }
+
+  @Replaces(call = "onAppendEntriesReply", in = "LeaderStateImpl.onAppendEntriesReply")
+  static void showReply(
+      ReadIndexHeartbeats reads,
+      LogAppender sender,
+      AppendEntriesReplyProto reply,
+      Predicate<Predicate<RaftPeerId>> hasMajority) {
+    reads.onAppendEntriesReply(sender, reply, hasMajority);
+    if (sender instanceof ReplyListener listener) {
+      listener.replied(reply);
     }
   }
 

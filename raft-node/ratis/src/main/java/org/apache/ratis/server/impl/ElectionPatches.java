@@ -70,8 +70,10 @@ final class ElectionPatches {
   @Replaces(call = "decideVote", in = "RaftServerImpl.requestVote")
   static boolean decideVote(
       VoteContext vote, RaftPeer candidate, TermIndex candidateLast, RaftServerImpl server) {
-    if (candidateLast.getTerm() == 0 && candidateLast.getIndex() > 0) {
-      // See claimedLastEntry: even an empty log refuses it.
+    if (candidate != null
+        && JointPatches.isLeaving(candidate.getId(), server.getRaftConf())
+        && candidateLast.equals(server.getState().getLastEntry())) {
+      // It would lead only to pass its log on, and this server can stand with the same log.
       return false;
     }
     return voteFloor(server).map(floor -> candidateLast.compareTo(floor) >= 0).orElse(true)
@@ -105,7 +107,7 @@ final class ElectionPatches {
     if (!latest.isStable()
         || !server.getState().isConfCommitted()
         || latest.containsInConf(candidate)
-        || candidateLast.getIndex() >= latest.getLogEntryIndex()) {
+        || !lacksCommittedConfiguration(candidateLast, server)) {
       return false;
     }
     return server.getInfo().isLeader()
@@ -118,23 +120,24 @@ final class ElectionPatches {
             && !latest.containsInConf(candidate, RaftPeerRole.LISTENER);
   }
 
+  /** A deposed leader's entries can make a log longer than the one that removed its node. */
+  private static boolean lacksCommittedConfiguration(TermIndex last, RaftServerImpl server) {
+    return last.getIndex() < server.getRaftConf().getLogEntryIndex()
+        || PatchContext.of(server)
+            .configuration()
+            .committed()
+            .filter(applied -> last.getTerm() < applied.getTerm())
+            .isPresent();
+  }
+
   /**
    * Ratis stops a voter whose log holds the start of its removal, as soon as the leader is silent.
-   * The removal may be uncommitted, and need that voter. So it asks for votes instead, until a
+   * The removal may be uncommitted, and need that voter or its log. So it stands instead, until a
    * reply tells it to stop.
    */
   @Replaces(call = "containsInConf", in = "LeaderElection.submitRequestAndWaitResult")
   static boolean asksForVotes(RaftConfigurationImpl latest, RaftPeerId self, RaftPeerRole[] roles) {
     return latest.containsInConf(self, roles) || latest.containsInOldConf(self);
-  }
-
-  /** Such a voter must not win, so it claims a log of term 0, which every node refuses. */
-  @Replaces(call = "getLastEntry", in = "LeaderElection.submitRequestAndWaitResult")
-  static TermIndex claimedLastEntry(
-      LeaderElection.ServerInterface adapter, RaftConfigurationImpl latest) {
-    return latest.containsInConf(adapter.getId())
-        ? adapter.getLastEntry()
-        : TermIndex.valueOf(0, latest.getLogEntryIndex());
   }
 
   private static Optional<TermIndex> voteFloor(RaftServerImpl server) {

@@ -48,15 +48,19 @@ public final class LearnerMode {
       look();
       RatisInternals.follow(engine);
       RatisInternals.run(engine);
-    } else if (LeavingVoter.isBeingRemoved(
-        Configuration.peer(membership.self()), engine.getRaftConf())) {
+    } else if (hasVote()
+        && !engine
+            .getRaftConf()
+            .getCurrentPeers()
+            .contains(Configuration.peer(membership.self()))) {
       // Ratis starts it like a newcomer, although the removal may still need its vote.
       RatisInternals.run(engine);
     }
   }
 
+  /** In either half of a joint configuration. */
   private boolean hasVote() {
-    return engine.getRaftConf().getCurrentPeers().contains(Configuration.peer(membership.self()));
+    return engine.getRaftConf().getPeer(engine.getId()) != null;
   }
 
   /**

@@ -16,9 +16,9 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
 /**
- * The engine's gRPC transport with five corrections: a leader believes a follower that says where
- * its log ends, sends no snapshot to one that does not answer, brings up only who needs it, sends
- * nothing to who has left, and the threads that send entries are woken for something to send.
+ * The engine's gRPC transport with four corrections: a leader believes a follower that says where
+ * its log ends, sends no snapshot to one that does not answer, brings up only who needs it, and the
+ * threads that send entries are woken for something to send.
  *
  * <p>A node that comes back with an empty directory answers INCONSISTENCY and asks for entry 0. The
  * engine (3.3.0) insists on what the node had acknowledged before, asks again from there, and
@@ -36,9 +36,6 @@ import org.apache.ratis.server.leader.LogAppender;
  *
  * <p>Ratis holds every membership change until all listeners have caught up, and fails it if one is
  * down. A read replica therefore counts as caught up from the start.
- *
- * <p>A leader that is elected while a node is being let go keeps its sender for it: that node would
- * not end, and could not be taken in again.
  *
  * <p>The engine wakes a sender for each answer of each follower and for each commit as well, mostly
  * to find nothing to do; and what it signals while the sender is about to rest is lost ({@link

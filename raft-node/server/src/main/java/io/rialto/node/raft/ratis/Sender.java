@@ -1,9 +1,10 @@
 package io.rialto.node.raft.ratis;
 
+import io.rialto.ratis.ReplyListener;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
@@ -19,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * lists, and with less work per entry. The follower learns the commit index only now and then, so
  * that it applies in batches. Fields belong to the sender's thread.
  */
-final class Sender extends GrpcLogAppender {
+final class Sender extends GrpcLogAppender implements ReplyListener {
   private static final Logger LOGGER = LoggerFactory.getLogger(Sender.class);
 
   /** A follower's state lags the leader's by up to twice this. */
@@ -31,9 +32,7 @@ final class Sender extends GrpcLogAppender {
   private final SnapshotClearance clearance = new SnapshotClearance(source);
   private final WakeUp wakeUp = new WakeUp(this);
   private final RequestTimeouts timeouts = new RequestTimeouts(System::nanoTime);
-  private final boolean wasConfigured = isConfigured();
-
-  private final LeavingVoter leaving = new LeavingVoter(getServer(), getFollower().getPeer());
+  private final LostEntryDetector losses = new LostEntryDetector();
 
   /** Whether the follower needs a snapshot that it is not sent yet. */
   private boolean withheld;
@@ -92,8 +91,7 @@ final class Sender extends GrpcLogAppender {
       throws RaftLogIOException {
     long nextIndex = getFollower().getNextIndex();
     try {
-      AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, isHeartbeat);
-      return request == null ? null : leaving.sendable(request);
+      return super.newAppendEntriesRequest(callId, isHeartbeat);
     } catch (RaftLogIOException e) {
       if (!isRunning()) {
         throw e;
@@ -111,13 +109,6 @@ final class Sender extends GrpcLogAppender {
     }
   }
 
-  private boolean isConfigured() {
-    return getServer()
-            .getRaftConf()
-            .getPeer(getFollowerId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
-        != null;
-  }
-
   private boolean isSilent() {
     return getFollower().getLastRpcResponseTime().elapsedTimeMs()
         > getServer().properties().maxRpcTimeoutMs();
@@ -127,11 +118,6 @@ final class Sender extends GrpcLogAppender {
   @Override
   public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
       throws RaftLogIOException {
-    if (wasConfigured && !isConfigured() && isRunning()) {
-      // A restart ends this sender, and makes no new one for a node that has left.
-      getLeaderState().restart(this);
-      return null;
-    }
     if (isAcknowledgementLost()) {
       getFollower().setNextIndex(lastSentIndex());
     }
@@ -141,6 +127,7 @@ final class Sender extends GrpcLogAppender {
     if (request == null) {
       return null;
     }
+    losses.sending(request, getFollower().getMatchIndex());
     if (request.getEntriesCount() > 0 && nowNanos - announceAtNanos < 0) {
       long commit = Math.min(announcedCommit, request.getLeaderCommit());
       return request.toBuilder().setLeaderCommit(commit).clearCommitInfos().build();
@@ -181,9 +168,20 @@ final class Sender extends GrpcLogAppender {
       // A heartbeat is all that there is to send, and not more often than it is due.
       return getHeartbeatWaitTimeMs();
     }
-    long millis = Math.max(super.getWaitTimeMs(), leaving.awaitsFsync() ? 1 : 0);
+    long millis = super.getWaitTimeMs();
     boolean owesCommit = announcedCommit < lastSentIndex() && !isSilent();
     return owesCommit ? Math.min(millis, COMMIT_INTERVAL_MILLIS) : millis;
+  }
+
+  @Override
+  public void replied(AppendEntriesReplyProto reply) {
+    if (losses.showsNewLoss(reply)) {
+      LOGGER.warn(
+          "{} has lost entries {} to {}, which it had acknowledged, and gets them again. Unless it is being repaired or rebuilt, its data directory is an older copy or its disk ignores fsync. Either can lose acknowledged commands",
+          getFollowerId(),
+          reply.getNextIndex(),
+          getFollower().getMatchIndex());
+    }
   }
 
   @Override
