@@ -97,6 +97,17 @@ final class Admission {
 
   /** Null if the node waits for nothing. Any thread. */
   String waitsFor() {
+    String own = ownReason();
+    // A node with a leader is ready, whoever else calls it.
+    return membership
+        .cluster()
+        .strangers()
+        .filter(any -> own != null || hasDataAndNoLeader())
+        .map(strangers -> own == null ? strangers : strangers + ". " + own)
+        .orElse(own);
+  }
+
+  private String ownReason() {
     return raft.machine()
         .takeoverGate()
         .map(TakeoverGate::waits)

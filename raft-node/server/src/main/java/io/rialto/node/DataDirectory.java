@@ -41,16 +41,19 @@ record DataDirectory(
     NodeOptions options = config.options();
     try {
       QuoteSources quotes = QuoteSources.of(options);
-      Transport transport = config.openTransport();
-      resources.register(() -> transport.certificates().ifPresent(NodeCertificates::stopWatching));
+      Transport opened = config.openTransport();
+      resources.register(() -> opened.certificates().ifPresent(NodeCertificates::stopWatching));
       Path path = options.dataDirectory().toAbsolutePath();
       DirectoryAccess.requirePermissions(path);
-      Optional<JoinRecord> joined = joined(options, path, transport);
+      StartChecks.requireRestoredVoters(path, options);
+      Optional<JoinRecord> joined = joined(options, path, opened);
       Membership membership =
           joined
               .map(JoinRecord::membership)
               .orElseGet(
                   () -> new Membership(options.clusterId(), options.nodeId(), options.members()));
+      StartChecks.refuseIfFromBeforeARestore(membership, options);
+      Transport transport = opened.within(membership.cluster());
       StartChecks.requireFreePorts(membership.self(), options);
 
       PrivateFiles.createDirectory(path);
@@ -72,6 +75,7 @@ record DataDirectory(
       StartChecks.refuseIfDiverged(path);
       StartChecks.refuseIfRemoved(path);
       StartChecks.loadDatabase(DataFile.NATIVE.in(path));
+      StartChecks.loadIncarnation(path, identity, membership.cluster());
       RestartRepair repair =
           new RestartRepair(
               path, membership, transport, config.repair(), options.diskThresholds(), restart);

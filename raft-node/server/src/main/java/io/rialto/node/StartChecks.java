@@ -4,15 +4,24 @@ import io.rialto.node.bootstrap.JoinRecord;
 import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.chassis.Chassis;
 import io.rialto.node.offline.JarAdoption;
+import io.rialto.node.offline.NodeDisk;
 import io.rialto.node.ops.AddressException;
 import io.rialto.node.ops.Advice;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.ops.Identity.ForeignDirectoryException;
+import io.rialto.node.ops.Incarnation;
 import io.rialto.node.ops.Member;
+import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.NodeOptions;
+import io.rialto.node.ops.OwnCluster;
+import io.rialto.node.raft.ratis.StoredReplica;
+import io.rialto.node.repair.RestartRepair;
+import io.rialto.node.store.Directories;
 import io.rialto.node.store.NativeLibrary;
 import io.rialto.node.store.StoreOptions;
+import io.rialto.proto.cluster.Incarnations;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -63,6 +72,59 @@ final class StartChecks {
               + ". It can --join again on another, empty directory. Keep this one until"
               + " `rialto cluster status` shows a leader");
     }
+  }
+
+  /**
+   * A restored directory has no configuration yet, so Ratis counts quorums by the command line.
+   * With different lists, the nodes would form two clusters.
+   */
+  static void requireRestoredVoters(Path directory, NodeOptions options)
+      throws IOException, ForeignDirectoryException {
+    Identity restored = Identity.in(directory).filter(own -> !own.voters().isEmpty()).orElse(null);
+    if (restored == null
+        || RestartRepair.isRebuilding(directory)
+        || StoredReplica.hasHadConfiguration(
+            StoredReplica.group(directory, restored.clusterId()))) {
+      return;
+    }
+    List<Member> named = options.join().isEmpty() ? options.members() : List.of();
+    if (!named.stream().map(Member::id).sorted().toList().equals(restored.voters())) {
+      throw new ForeignDirectoryException(
+          "%s was restored or recovered for the voters %s. Start it with --id %s, --cluster-id %s and exactly these voters in --members, at any addresses, and without --join. Change the members once the cluster runs"
+              .formatted(
+                  directory,
+                  String.join(", ", restored.voters()),
+                  restored.nodeId(),
+                  restored.clusterId()));
+    }
+  }
+
+  /** With {@code --join}, a node takes the cluster's id from its directory or from a member. */
+  static void refuseIfFromBeforeARestore(Membership joined, NodeOptions options)
+      throws ForeignDirectoryException {
+    if (Incarnations.namedBy(options.clusterId()) != 0
+        && !options.clusterId().equals(joined.clusterId())) {
+      throw new ForeignDirectoryException(
+          "--cluster-id names the restored cluster %s, but with --join this node belongs to cluster %s. Check --data and the mounted volume, and replace --join with --id and --members"
+              .formatted(options.clusterId(), joined.clusterId()));
+    }
+  }
+
+  /** Comes before a repair, which must know whose data it replaces. */
+  static void loadIncarnation(Path directory, Identity identity, OwnCluster cluster)
+      throws IOException {
+    Path group = StoredReplica.group(directory, identity.clusterId());
+    Optional<Incarnation> found = Incarnation.recorded(Optional.of(identity), group);
+    if (found.isEmpty() && !Identity.isUnused(directory)) {
+      // The scrubber deletes what a kill leaves there.
+      Path work = Files.createDirectories(DataFile.SCRUB.in(directory));
+      try {
+        found = NodeDisk.read(directory, work).map(NodeDisk::incarnation);
+      } finally {
+        Directories.deleteFully(work);
+      }
+    }
+    cluster.open(group, found.orElse(Incarnation.UNKNOWN));
   }
 
   /** The likely cause is a member that starts without its volume. */

@@ -4,9 +4,11 @@ import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.rialto.node.ops.Floor;
+import io.rialto.node.ops.Incarnation;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
+import io.rialto.node.ops.OwnCluster;
 import io.rialto.node.ops.QuorumProbe;
 import io.rialto.proto.cluster.BarrierRequest;
 import io.rialto.proto.cluster.ClusterGrpc;
@@ -17,6 +19,7 @@ import io.rialto.proto.cluster.PeersGrpc;
 import io.rialto.proto.cluster.Role;
 import io.rialto.proto.cluster.StatusRequest;
 import io.rialto.proto.trading.TradingGrpc;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +39,11 @@ public record Barrier(long term, long logIndex, long incarnation, List<Member> v
     return Floor.at(term, logIndex);
   }
 
+  /** Makes the cluster that has committed it the node's own. */
+  public void adopt(OwnCluster cluster) throws IOException {
+    cluster.adopt(new Incarnation(incarnation, logIndex));
+  }
+
   /**
    * Has a leader commit one, by calls that every release answers. None of them names an entry's
    * term, but a node that leads the same term before and after has written the entry in that term.
@@ -43,14 +51,14 @@ public record Barrier(long term, long logIndex, long incarnation, List<Member> v
    *
    * @return empty if that node does not lead this cluster, or commits nothing
    */
-  public static Optional<Barrier> commit(Channel leader, String clusterId) {
+  public static Optional<Barrier> commit(Channel leader, OwnCluster cluster) {
     try {
       NodeStatus before = status(leader);
-      if (!leads(before, clusterId) || !commitsEntry(leader)) {
+      if (!leads(before, cluster) || !commitsEntry(leader)) {
         return Optional.empty();
       }
       NodeStatus after = status(leader);
-      return leads(after, clusterId) && after.getTerm() == before.getTerm()
+      return leads(after, cluster) && after.getTerm() == before.getTerm()
           ? Optional.of(
               new Barrier(
                   after.getTerm(),
@@ -88,11 +96,11 @@ public record Barrier(long term, long logIndex, long incarnation, List<Member> v
       LOG.debug("the leader has not stored the floor", e);
       return e.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
     }
-    return commit(leader, node.clusterId()).filter(second -> second.term == term).isPresent();
+    return commit(leader, node.cluster()).filter(second -> second.term == term).isPresent();
   }
 
-  private static boolean leads(NodeStatus status, String clusterId) {
-    return status.getClusterId().equals(clusterId) && status.getRole() == Role.LEADER;
+  private static boolean leads(NodeStatus status, OwnCluster cluster) {
+    return cluster.includes(status) && status.getRole() == Role.LEADER;
   }
 
   private static NodeStatus status(Channel node) {

@@ -4,10 +4,12 @@ import io.grpc.Channel;
 import io.rialto.node.bootstrap.MemberSurvey.Disk;
 import io.rialto.node.ops.Floor;
 import io.rialto.node.ops.Identity.ForeignDirectoryException;
+import io.rialto.node.ops.Incarnation;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.ops.Transport;
+import io.rialto.proto.cluster.Incarnations;
 import io.rialto.proto.cluster.NodeStatus;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -104,23 +106,31 @@ public final class Bootstrap implements AutoCloseable {
     MemberSurvey survey = survey(statuses, Disk.BLANK);
     if (survey.isNewCluster() && !isNewcomer) {
       LOG.info("no member holds data: a new cluster begins");
+      membership.cluster().beginFounding();
       return true;
     }
+    MemberIncarnations incarnations = MemberIncarnations.of(statuses, membership.cluster());
+    if (incarnations.objection().isPresent()) {
+      reason = incarnations.objection().get();
+      return false;
+    }
     List<String> holders = new ArrayList<>(survey.members(Disk.HOLDS_DATA));
+    holders.removeIf(incarnations::isStranger);
     Optional<OtherVoter> only = OtherVoter.among(of(holders, statuses), nodeId);
     reason =
         only.flatMap(OtherVoter::objection)
             .orElse(isNewcomer && holders.isEmpty() ? JOINING : survey.advice());
     if (isNewcomer) {
       holders.addAll(survey.members(Disk.OTHERS_ONLY));
+      holders.removeIf(incarnations::isStranger);
     }
     Optional<Floor> floor = only.flatMap(OtherVoter::floor);
     if (floor.isPresent()) {
-      floors.set(
-          floor.get(),
-          only.orElseThrow().status().getMembersList().stream().map(JoinRecord::member).toList());
+      NodeStatus other = only.orElseThrow().status();
+      floors.set(floor.get(), other.getMembersList().stream().map(JoinRecord::member).toList());
+      membership.cluster().adopt(new Incarnation(Incarnations.of(other), floor.get().logIndex()));
     } else {
-      floor = barrierFloor(of(holders, statuses), floors);
+      floor = barrierFloor(of(holders, statuses), incarnations.chosen(), floors);
     }
     if (floor.isPresent()) {
       LOG.info(
@@ -133,17 +143,21 @@ public final class Bootstrap implements AutoCloseable {
   }
 
   /** Empty unless the floor is both stored and announced. */
-  private Optional<Floor> barrierFloor(List<NodeStatus> holders, FloorStore floors)
+  private Optional<Floor> barrierFloor(
+      List<NodeStatus> holders, long incarnation, FloorStore floors)
       throws IOException, ForeignDirectoryException {
     Optional<Channel> leader = peers.leader(holders);
     Optional<Barrier> barrier =
-        leader.flatMap(node -> Barrier.commit(node, membership.clusterId()));
+        leader
+            .flatMap(node -> Barrier.commit(node, membership.cluster()))
+            .filter(own -> !Incarnations.differ(own.incarnation(), incarnation));
     if (barrier.isEmpty()) {
       // The members of the time of its join may all have been replaced.
       peers.discover(joinEndpoints);
       return Optional.empty();
     }
     floors.set(barrier.get().floor(), barrier.get().voters());
+    barrier.get().adopt(membership.cluster());
     return barrier
         .filter(own -> own.announce(leader.orElseThrow(), membership))
         .map(Barrier::floor);

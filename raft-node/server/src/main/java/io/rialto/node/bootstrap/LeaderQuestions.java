@@ -37,7 +37,7 @@ final class LeaderQuestions {
     String why = "no member answers";
     for (Member member :
         Stream.concat(membership.others().stream(), firstOthers.stream()).distinct().toList()) {
-      Optional<NodeStatus> status = status(member);
+      Optional<NodeStatus> status = status(member).filter(membership.cluster()::includes);
       Optional<String> leader = status.flatMap(LeaderQuestions::leader);
       if (leader.isPresent()) {
         try {

@@ -3,6 +3,7 @@ package io.rialto.node.bootstrap;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.rialto.node.ops.Member;
+import io.rialto.node.ops.OwnCluster;
 import io.rialto.node.ops.Transport;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.NodeStatus;
@@ -66,8 +67,8 @@ public final class PeerClient {
   }
 
   /** False if another node, or a node of another cluster, has answered at a member's address. */
-  public static boolean isFrom(NodeStatus status, String clusterId, String nodeId) {
-    return status.getClusterId().equals(clusterId) && status.getNodeId().equals(nodeId);
+  public static boolean isFrom(NodeStatus status, OwnCluster cluster, String nodeId) {
+    return cluster.includes(status) && status.getNodeId().equals(nodeId);
   }
 
   /** Closes the kept channels, which fails the calls in flight on them. */

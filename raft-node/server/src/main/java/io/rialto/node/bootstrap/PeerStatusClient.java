@@ -60,7 +60,7 @@ final class PeerStatusClient implements AutoCloseable {
     for (Map.Entry<String, ListenableFuture<NodeStatus>> member : asked.entrySet()) {
       Optional<NodeStatus> status = answer(member.getKey(), member.getValue());
       status
-          .filter(told -> PeerClient.isFrom(told, membership.clusterId(), member.getKey()))
+          .filter(told -> PeerClient.isFrom(told, membership.cluster(), member.getKey()))
           .ifPresent(told -> addresses.newIn(told).forEach(LOG::warn));
       statuses.put(member.getKey(), status);
     }
@@ -79,7 +79,7 @@ final class PeerStatusClient implements AutoCloseable {
 
   /** What a member says of its disk. */
   Disk disk(String id, NodeStatus status) {
-    if (!PeerClient.isFrom(status, membership.clusterId(), id)) {
+    if (!PeerClient.isFrom(status, membership.cluster(), id)) {
       return Disk.STRANGE;
     }
     if (status.getMembersList().stream()
@@ -112,7 +112,7 @@ final class PeerStatusClient implements AutoCloseable {
   void discover(List<String> endpoints) {
     for (String endpoint : endpoints) {
       PeerClient.status(endpoint, connect(endpoint), Limits.ROLL_CALL_ANSWER_MILLIS_MAX).stream()
-          .filter(status -> status.getClusterId().equals(membership.clusterId()))
+          .filter(membership.cluster()::includes)
           .flatMap(status -> status.getMembersList().stream())
           .map(JoinRecord::member)
           .forEach(this::add);

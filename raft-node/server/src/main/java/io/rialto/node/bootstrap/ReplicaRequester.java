@@ -128,7 +128,7 @@ public final class ReplicaRequester implements AutoCloseable {
               .withDeadlineAfter(Limits.JOIN_MILLIS_MAX, TimeUnit.MILLISECONDS)
               .joinAsReadReplica(request.build());
       if (!reply.hasAdmission()) {
-        removed.accept("this read replica was removed, or its cluster was restored or recovered");
+        removed.accept("this read replica was removed");
       } else if (!request.hasAdmission()) {
         DurableFiles.write(file, TextFormat.printer().printToString(reply.getAdmission()));
         request.setAdmission(reply.getAdmission());

@@ -7,6 +7,7 @@ import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.ops.Identity.ForeignDirectoryException;
+import io.rialto.node.ops.Incarnation;
 import io.rialto.node.ops.Reasons;
 import io.rialto.node.raft.ratis.StoredLog;
 import io.rialto.node.raft.ratis.StoredReplica;
@@ -43,7 +44,8 @@ public record NodeDisk(
     String diverged,
     String removed,
     boolean hasVotes,
-    History history) {
+    History history,
+    Incarnation incarnation) {
 
   /** A node runs on the directory, so its files change while they are read. */
   public static final class InUseException extends IOException {
@@ -113,6 +115,8 @@ public record NodeDisk(
     if (history.lastIndex() < 0 && history.damage().isEmpty()) {
       return Optional.empty();
     }
+    Optional<Incarnation> recorded = Incarnation.recorded(identity, group);
+    String clusterId = identity.map(Identity::clusterId).orElse("");
     return Optional.of(
         new NodeDisk(
             directory,
@@ -121,7 +125,10 @@ public record NodeDisk(
             DirectoryMark.diverged(directory).reason(),
             DirectoryMark.removed(directory).reason(),
             !Identity.isUnused(directory),
-            history));
+            history,
+            recorded.isPresent()
+                ? recorded.get()
+                : CommittedIncarnation.in(directory, history, clusterId, work)));
   }
 
   /** The node's id, or the directory if that is unknown or a rebuild has set these files aside. */

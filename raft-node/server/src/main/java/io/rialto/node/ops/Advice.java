@@ -13,5 +13,10 @@ public final class Advice {
           + " If they have none, use `rialto inspect` and `rialto cluster recover`"
           + " (docs/operating/recovery.md)";
 
+  /** For nodes of different incarnations. None of them can tell which one is in the wrong place. */
+  public static final String WRONG_VOLUME =
+      "Check --data and the mounted volume of each node, and delete nothing"
+          + " (docs/concepts/incarnations.md)";
+
   private Advice() {}
 }

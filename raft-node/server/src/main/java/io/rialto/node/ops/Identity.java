@@ -1,10 +1,12 @@
 package io.rialto.node.ops;
 
+import com.google.common.base.Splitter;
 import io.rialto.files.DurableFiles;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.UUID;
@@ -16,11 +18,20 @@ import java.util.UUID;
  * @param incarnation made anew with each fresh directory
  * @param life the id of the cluster's life that is to go on from this directory's data; 0 for the
  *     one that the data is of
+ * @param voters the ids for which a restore or recovery made directories, sorted; empty for other
+ *     directories, and for those that 0.3.0 or an earlier release restored
  */
-public record Identity(String clusterId, String nodeId, UUID incarnation, long life) {
+public record Identity(
+    String clusterId, String nodeId, UUID incarnation, long life, List<String> voters) {
   private static final String FILE = DataFile.IDENTITY.fileName();
   private static final String FORMAT = "1";
   private static final String LIFE = "life";
+  private static final String VOTERS = "voters";
+
+  /** Without voters. */
+  public Identity(String clusterId, String nodeId, UUID incarnation, long life) {
+    this(clusterId, nodeId, incarnation, life, List.of());
+  }
 
   /** The directory is not this node's. */
   public static final class ForeignDirectoryException extends Exception {
@@ -145,7 +156,8 @@ public record Identity(String clusterId, String nodeId, UUID incarnation, long l
         properties.getProperty("cluster"),
         properties.getProperty("node"),
         UUID.fromString(properties.getProperty("incarnation")),
-        Long.parseLong(properties.getProperty(LIFE, "0")));
+        Long.parseLong(properties.getProperty(LIFE, "0")),
+        Splitter.on(',').omitEmptyStrings().splitToList(properties.getProperty(VOTERS, "")));
   }
 
   /** Makes a directory this node's; it is on the disk then. */
@@ -158,6 +170,9 @@ public record Identity(String clusterId, String nodeId, UUID incarnation, long l
     properties.setProperty("incarnation", incarnation.toString());
     if (life != 0) {
       properties.setProperty(LIFE, Long.toString(life));
+    }
+    if (!voters.isEmpty()) {
+      properties.setProperty(VOTERS, String.join(",", voters));
     }
     DurableFiles.write(file, properties, "Which node this directory belongs to");
   }

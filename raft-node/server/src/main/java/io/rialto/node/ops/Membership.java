@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 public final class Membership {
 
   private final String clusterId;
+  private final OwnCluster cluster;
   private final Member self;
   private final List<Member> configured;
   private final boolean isNewcomer;
@@ -51,6 +52,7 @@ public final class Membership {
       boolean isNewcomer,
       boolean isReadReplica) {
     this.clusterId = clusterId;
+    cluster = new OwnCluster(clusterId);
     this.self = self;
     this.isNewcomer = isNewcomer;
     this.isReadReplica = isReadReplica;
@@ -129,6 +131,11 @@ public final class Membership {
 
   public String clusterId() {
     return clusterId;
+  }
+
+  /** Tells this cluster from others with the same id. */
+  public OwnCluster cluster() {
+    return cluster;
   }
 
   public String nodeId() {

@@ -62,9 +62,21 @@ public final class Transport {
     return new Transport(certificates, false);
   }
 
-  /** The same with interceptors of all calls, through which tests inject faults. */
+  /** The same for a node of this cluster, which refuses the calls of other clusters' nodes. */
+  public Transport within(OwnCluster cluster) {
+    IncarnationHeader header = new IncarnationHeader(cluster);
+    return intercepted(header, header);
+  }
+
+  /**
+   * The same with further interceptors of all calls, as those through which tests inject faults.
+   */
   public Transport intercepted(ClientInterceptor made, ServerInterceptor served) {
-    return new Transport(certificates, staysHere, List.of(made), List.of(served));
+    return new Transport(
+        certificates,
+        staysHere,
+        Stream.concat(Stream.of(made), outbound.stream()).toList(),
+        Stream.concat(Stream.of(served), inbound.stream()).toList());
   }
 
   /** Whether nobody on another machine can read what is said. */

@@ -24,6 +24,7 @@ import io.rialto.node.raft.membership.Configuration;
 import io.rialto.node.raft.membership.MemberChanges;
 import io.rialto.node.raft.membership.ReplicaChanges;
 import io.rialto.node.raft.ratis.FloorGossip;
+import io.rialto.node.raft.ratis.IncarnationCheck;
 import io.rialto.node.raft.ratis.LearnerMode;
 import io.rialto.node.raft.ratis.PeerAddresses;
 import io.rialto.node.raft.ratis.PeerMonitor;
@@ -171,13 +172,26 @@ public final class RaftNode implements AutoCloseable {
         new EarlyElection(
             self, groupId, membership::ids, events, host.succession(), this::announceLeadership);
     Parameters parameters = settings.parameters();
+    IncarnationCheck incarnations = new IncarnationCheck(membership);
     FloorGossip floors =
         new FloorGossip(
-            log.getParent(), membership.self(), safety.votes(), this::division, failStop);
+            log.getParent(),
+            membership.self(),
+            safety.votes(),
+            this::division,
+            incarnations::mayBeLeftOver,
+            failStop);
     RaftGroupMemberId member = RaftGroupMemberId.valueOf(self, groupId);
     peers = new PeerMonitor(member, membership, parameters);
     connections =
-        port.configure(parameters, member, safety, floors, earlyElection.lines(), this::isFollower);
+        port.configure(
+            parameters,
+            member,
+            safety,
+            floors,
+            incarnations,
+            earlyElection.lines(),
+            this::isFollower);
     server =
         RaftServer.newBuilder()
             .setServerId(self)
@@ -188,7 +202,7 @@ public final class RaftNode implements AutoCloseable {
             // Forming a directory anew is decided by the node's identity, not by the engine.
             .setOption(RaftStorage.StartupOption.RECOVER)
             .build();
-    PeerAddresses.checkReplies(server, floors);
+    PeerAddresses.checkReplies(server, floors, incarnations);
     orders = new EngineOrders(server, self, groupId);
     members = new MemberChanges(server, groupId, orders, membership);
     replicas = new ReplicaChanges(server, groupId, orders, membership, members);

@@ -71,6 +71,7 @@ final class RebuildGate {
     }
     RebuildRule rule = survey();
     return rule.objection()
+        .map(reason -> reason + membership.cluster().strangers().map("; "::concat).orElse(""))
         .map(reason -> new Objection(reason, false))
         .or(() -> rule.otherRepair().map(RebuildGate::waitingFor))
         .or(() -> reserve(rule.sources()));
@@ -131,7 +132,7 @@ final class RebuildGate {
         .map(leader -> channel(leader.getNodeId()))
         .flatMap(
             leader ->
-                Barrier.commit(leader, membership.clusterId())
+                Barrier.commit(leader, membership.cluster())
                     .filter(barrier -> barrier.announce(leader, membership)));
   }
 
@@ -157,7 +158,7 @@ final class RebuildGate {
     for (String id : List.copyOf(known.keySet())) {
       Optional<NodeStatus> status =
           PeerClient.status(id, channel(id), Limits.REPAIR_CALL_MILLIS_MAX);
-      if (status.isPresent() && PeerClient.isFrom(status.get(), membership.clusterId(), id)) {
+      if (status.isPresent() && PeerClient.isFrom(status.get(), membership.cluster(), id)) {
         statuses.add(status.get());
         meet(voters(status.get()));
       }

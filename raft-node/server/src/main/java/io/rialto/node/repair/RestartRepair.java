@@ -136,7 +136,7 @@ public final class RestartRepair {
    */
   public void beforeStart() throws IOException, InterruptedException {
 
-    quarantine.resumeRebuild().ifPresent(earlier -> gate.meet(earlier.voters()));
+    resumeRebuild().ifPresent(earlier -> gate.meet(earlier.voters()));
     DamageRecord damage = new DamageRecord(directory);
     if (!damage.isEmpty()) {
       String purpose = restart.purpose().orElse(REOPEN);
@@ -157,8 +157,17 @@ public final class RestartRepair {
       // The node may have acknowledged entries beyond the first barrier.
       quarantine.replaceBarrier(awaitAnotherBarrier(NEW_LOG_LOST));
     }
-    rebuild = quarantine.resumeRebuild();
+    rebuild = resumeRebuild();
     startsDamaged = new DamageRecord(directory).has(Finding.Part.STATE);
+  }
+
+  /** The record of the incarnation is set aside with the log, so the barrier gives a new one. */
+  private Optional<Barrier> resumeRebuild() throws IOException {
+    Optional<Barrier> barrier = quarantine.resumeRebuild();
+    if (barrier.isPresent()) {
+      barrier.get().adopt(membership.cluster());
+    }
+    return barrier;
   }
 
   /**

@@ -134,6 +134,35 @@ class BootstrapTest {
   }
 
   @Test
+  void anEmptyNodeWaitsWhileTheOthersAreOfTwoClusters() throws Exception {
+    Other second = new Other("n2", LEADING.toBuilder().setIncarnation(7).build());
+    second.afterCommit = status -> status;
+    Other third = new Other("n3", WITH_DATA.toBuilder().setIncarnation(8).build());
+    CompletableFuture<Boolean> started = start(second, third);
+
+    awaitReason("another cluster: n2 (incarnation 7), n3 (incarnation 8)");
+    assertThat(floors).isEmpty();
+
+    third.status = WITH_DATA.toBuilder().setIncarnation(7).build();
+    assertThat(started.get(10, TimeUnit.SECONDS)).isTrue();
+  }
+
+  @Test
+  void anEmptyNodeTakesItsFloorFromTheMajorityAndNotFromAStrangerWithAHigherTerm()
+      throws Exception {
+    Other second = new Other("n2", LEADING.toBuilder().setIncarnation(7).build());
+    Other third = new Other("n3", WITH_DATA.toBuilder().setIncarnation(7).build());
+    Other stranger =
+        new Other("n4", LEADING.toBuilder().setLeaderId("n4").setTerm(9).setIncarnation(8).build());
+    second.afterCommit = status -> status;
+    stranger.afterCommit = status -> status;
+
+    assertThat(start(second, third, stranger).get(10, TimeUnit.SECONDS)).isTrue();
+
+    assertThat(floors).containsExactly(Floor.at(2, 7));
+  }
+
+  @Test
   void aBarrierDuringWhichTheTermChangesIsNoFloor() throws Exception {
     Other second = new Other("n2", LEADING);
     second.afterCommit =

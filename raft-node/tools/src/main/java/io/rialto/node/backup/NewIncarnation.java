@@ -4,6 +4,7 @@ import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.raft.ratis.StoredReplica;
 import io.rialto.node.store.PrivateFiles;
+import io.rialto.proto.cluster.Incarnations;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -13,12 +14,10 @@ import java.util.regex.Pattern;
 
 /**
  * A new life of a cluster: its id is in the cluster's id, from which that of the Raft group
- * follows. So no node of another life is a member, also if the same backup is restored twice; and a
- * node on an empty directory knows from its command line alone which life it belongs to.
+ * follows. So no node of another life is a member, also if the same backup is restored twice.
  */
 public record NewIncarnation(long id, String clusterId) {
   private static final Pattern LATER_LIFE = Pattern.compile("-life-[0-9a-z]+$");
-  private static final int RADIX = Character.MAX_RADIX;
 
   /**
    * Draws one.
@@ -28,7 +27,7 @@ public record NewIncarnation(long id, String clusterId) {
   public static NewIncarnation of(String former) {
     long id = new SecureRandom().nextLong(1, ClusterLife.ID_MAX);
     String name = LATER_LIFE.matcher(former).replaceFirst("");
-    return new NewIncarnation(id, name + "-life-" + Long.toString(id, RADIX));
+    return new NewIncarnation(id, name + "-life-" + Incarnations.text(id));
   }
 
   /** Makes a data directory for each member, which begins with the same state. */
@@ -36,7 +35,8 @@ public record NewIncarnation(long id, String clusterId) {
     for (String member : members) {
       Path directory = PrivateFiles.createDirectory(data.resolve(member));
       state.copyTo(directory, clusterId);
-      new Identity(clusterId, member, UUID.randomUUID(), id).write(directory);
+      new Identity(clusterId, member, UUID.randomUUID(), id, members.stream().sorted().toList())
+          .write(directory);
     }
   }
 }

@@ -389,6 +389,7 @@ public final class ClusterService extends ClusterGrpc.ClusterImplBase {
     NodeStatus.Builder self =
         NodeStatus.newBuilder()
             .setClusterId(membership.clusterId())
+            .setIncarnation(membership.cluster().incarnation())
             .setNodeId(membership.nodeId())
             .setUptimeMillis(ManagementFactory.getRuntimeMXBean().getUptime())
             .setProcessId(ProcessHandle.current().pid())

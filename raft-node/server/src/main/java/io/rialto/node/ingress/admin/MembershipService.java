@@ -12,6 +12,7 @@ import io.rialto.node.raft.Leadership;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.proto.cluster.Admission;
 import io.rialto.proto.cluster.AnnounceFloorReply;
+import io.rialto.proto.cluster.Incarnations;
 import io.rialto.proto.cluster.IntroduceRequest;
 import io.rialto.proto.cluster.Introduction;
 import io.rialto.proto.cluster.JoinReply;
@@ -198,10 +199,16 @@ public final class MembershipService extends MembershipGrpc.MembershipImplBase
   }
 
   private CompletableFuture<ReadReplicaReply> confirm(Member replica, Admission admission) {
+    if (Incarnations.differ(admission.getClusterLife(), membership.cluster().incarnation())) {
+      // A reply without the admission would make the replica exit for good.
+      return CompletableFuture.failedFuture(
+          Status.FAILED_PRECONDITION
+              .withDescription(replica.id() + " is a read replica of another cluster")
+              .asRuntimeException());
+    }
     try {
       ReadReplicaReply.Builder reply = ReadReplicaReply.newBuilder();
-      if (admission.getClusterLife() == node.machine().standing().clusterLife()
-          && !node.replicas().wasRemoved(replica, admission.getLogIndex())) {
+      if (!node.replicas().wasRemoved(replica, admission.getLogIndex())) {
         reply.setAdmission(admission);
       }
       return CompletableFuture.completedFuture(reply.build());

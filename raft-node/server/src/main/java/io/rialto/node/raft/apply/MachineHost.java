@@ -217,6 +217,7 @@ public final class MachineHost extends BaseStateMachine
       snapshots.publish(newest);
     }
     applier.loaded(opened);
+    membership.cluster().applied(mark.index(), applier.standing().clusterLife());
     state.publish(opened);
     if (newest != null) {
       setLastAppliedTermIndex(TermIndex.valueOf(newest.term(), newest.index()));
@@ -304,11 +305,20 @@ public final class MachineHost extends BaseStateMachine
       lock.unlock();
     }
     if (result != null) {
+      recordIncarnation(result);
       applied.announce(result);
       if (own != null) {
         succession.applied();
         own.result().complete(result);
       }
+    }
+  }
+
+  private void recordIncarnation(EntryResult result) {
+    try {
+      membership.cluster().applied(result.index(), result.clusterLife());
+    } catch (IOException e) {
+      throw new StoreException("the cluster's incarnation cannot be recorded", e);
     }
   }
 

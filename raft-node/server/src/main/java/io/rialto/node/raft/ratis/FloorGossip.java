@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
@@ -48,6 +49,7 @@ public final class FloorGossip implements ServerInterceptor, ClientInterceptor {
   private final KnownFloors known;
   private final VoteFloor votes;
   private final CheckedSupplier<RaftServer.Division, IOException> division;
+  private final Predicate<Message> mayBeLeftOver;
   private final FailStop failStop;
 
   /** The last floors that were accepted. They may be fewer than the known ones. */
@@ -57,18 +59,21 @@ public final class FloorGossip implements ServerInterceptor, ClientInterceptor {
 
   /**
    * @param group Ratis' directory within the data directory
+   * @param mayBeLeftOver see {@link IncarnationCheck#mayBeLeftOver}
    */
   public FloorGossip(
       Path group,
       Member self,
       VoteFloor votes,
       CheckedSupplier<RaftServer.Division, IOException> division,
+      Predicate<Message> mayBeLeftOver,
       FailStop failStop)
       throws IOException {
     this.group = group;
     this.self = self;
     this.votes = votes;
     this.division = division;
+    this.mayBeLeftOver = mayBeLeftOver;
     this.failStop = failStop;
     known = new KnownFloors(group);
     if (known.wasDamaged()) {
@@ -117,7 +122,7 @@ public final class FloorGossip implements ServerInterceptor, ClientInterceptor {
 
   static Message with(ByteString floors, Message request) {
     return request.toBuilder()
-        .setUnknownFields(
+        .mergeUnknownFields(
             UnknownFieldSet.newBuilder().mergeLengthDelimitedField(FIELD, floors).build())
         .build();
   }
@@ -131,6 +136,9 @@ public final class FloorGossip implements ServerInterceptor, ClientInterceptor {
   Optional<Status> refusal(Message request) {
     for (ByteString floors : request.getUnknownFields().getField(FIELD).getLengthDelimitedList()) {
       if (!floors.equals(accepted) && !hasHalted && isOfThisCluster(request)) {
+        if (mayBeLeftOver.test(request)) {
+          return refusalIfBelow(floors);
+        }
         learn(floors);
       }
     }
@@ -145,15 +153,24 @@ public final class FloorGossip implements ServerInterceptor, ClientInterceptor {
     return group.endsWith(ProtoUtils.toRaftGroupId(header.getRaftGroupId()).getUuid().toString());
   }
 
+  /** Floors that may be another cluster's cost their sender this vote, and change nothing. */
+  private Optional<Status> refusalIfBelow(ByteString encoded) {
+    try {
+      requireOwnReached(KnownFloors.decode(encoded));
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of(
+          Status.FAILED_PRECONDITION
+              .withDescription(
+                  self.id() + " belongs to another cluster, or runs on an older copy of its data")
+              .withCause(e));
+    }
+  }
+
   private void learn(ByteString encoded) {
     try {
       List<NodeFloor> floors = KnownFloors.decode(encoded);
-      for (NodeFloor floor : floors) {
-        // A directory is checked once. If it loses entries later, it notices that by itself.
-        if (isOwn(floor) && known.isNews(floor)) {
-          requireReached(KnownFloors.entry(floor));
-        }
-      }
+      requireOwnReached(floors);
       known.add(floors);
       accepted = encoded;
     } catch (LogDamagedException e) {
@@ -162,6 +179,15 @@ public final class FloorGossip implements ServerInterceptor, ClientInterceptor {
     } catch (IOException e) {
       hasHalted = true;
       failStop.halt(ExitCode.LOG, "cannot write " + known.file().path(), e);
+    }
+  }
+
+  private void requireOwnReached(List<NodeFloor> floors) throws IOException {
+    for (NodeFloor floor : floors) {
+      // A directory is checked once. If it loses entries later, it notices that by itself.
+      if (isOwn(floor) && known.isNews(floor)) {
+        requireReached(KnownFloors.entry(floor));
+      }
     }
   }
 

@@ -12,16 +12,18 @@ import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
- * Answers a {@link PeerProbe} with this node's id and group, as a follower would. Nodes use
- * ReadIndex for nothing else, so the call never reaches Ratis or waits for its threads.
+ * Answers a {@link PeerProbe} with this node's id, group and incarnation, as a follower would.
+ * Nodes use ReadIndex for nothing else, so the call never reaches Ratis or waits for its threads.
  */
 final class IdentityReply implements ServerInterceptor {
   private static final String METHOD =
       RaftServerProtocolServiceGrpc.getReadIndexMethod().getFullMethodName();
 
   private final ReadIndexReplyProto reply;
+  private final IncarnationCheck incarnations;
 
-  IdentityReply(RaftGroupMemberId self) {
+  IdentityReply(RaftGroupMemberId self, IncarnationCheck incarnations) {
+    this.incarnations = incarnations;
     reply =
         ReadIndexReplyProto.newBuilder()
             .setServerReply(
@@ -40,7 +42,7 @@ final class IdentityReply implements ServerInterceptor {
     }
     return ServerCalls.<Q, R>asyncUnaryCall(
             (request, replies) -> {
-              replies.onNext((R) reply);
+              replies.onNext((R) incarnations.stamp(reply));
               replies.onCompleted();
             })
         .startCall(call, headers);

@@ -76,7 +76,8 @@ public final class PeerMonitor implements AutoCloseable {
   }
 
   private void watch(Target target, PeerHistory history) {
-    try (PeerProbe probe = new PeerProbe(self, target.id(), target.address(), tls)) {
+    try (PeerProbe probe =
+        new PeerProbe(self, membership.cluster(), target.id(), target.address(), tls)) {
       while (true) {
         long beganNanos = System.nanoTime();
         Optional<String> error = probe.check();

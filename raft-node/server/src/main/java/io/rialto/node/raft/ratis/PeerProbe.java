@@ -3,6 +3,7 @@ package io.rialto.node.raft.ratis;
 import com.google.common.base.Ascii;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
+import io.rialto.node.ops.OwnCluster;
 import io.rialto.node.ops.Reasons;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -14,6 +15,7 @@ import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.GrpcUtil;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.ReadIndexReplyProto;
 import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -39,6 +41,7 @@ final class PeerProbe implements AutoCloseable {
   private static final Pattern NO_SUCH_GROUP = Pattern.compile("(\\S+): group-\\w+ not found\\.");
 
   private final RaftGroupMemberId self;
+  private final OwnCluster cluster;
   private final String peer;
   private final String address;
   private final GrpcTlsConfig tls;
@@ -47,8 +50,10 @@ final class PeerProbe implements AutoCloseable {
   private int checks;
 
   /** The TLS settings are null for plaintext. */
-  PeerProbe(RaftGroupMemberId self, String peer, String address, GrpcTlsConfig tls) {
+  PeerProbe(
+      RaftGroupMemberId self, OwnCluster cluster, String peer, String address, GrpcTlsConfig tls) {
     this.self = self;
+    this.cluster = cluster;
     this.peer = peer;
     this.address = address;
     this.tls = tls;
@@ -94,10 +99,13 @@ final class PeerProbe implements AutoCloseable {
 
   private Optional<String> identify() {
     try {
-      RaftRpcReplyProto reply = ask(self.getGroupId());
+      ReadIndexReplyProto stamped = ask(self.getGroupId());
+      RaftRpcReplyProto reply = stamped.getServerReply();
+      String found = reply.getReplyId().toStringUtf8();
       return mismatch(
-          reply.getReplyId().toStringUtf8(),
-          reply.getRaftGroupId().getId().equals(self.getGroupId().toByteString()));
+          found,
+          cluster.includes(found, IncarnationCheck.stampOf(stamped))
+              && reply.getRaftGroupId().getId().equals(self.getGroupId().toByteString()));
     } catch (StatusRuntimeException e) {
       if (e.getStatus().getCode() != Status.Code.INTERNAL || e.getCause() != null) {
         throw e;
@@ -109,7 +117,7 @@ final class PeerProbe implements AutoCloseable {
 
   private String askForId() {
     try {
-      return ask(RaftGroupId.emptyGroupId()).getReplyId().toStringUtf8();
+      return ask(RaftGroupId.emptyGroupId()).getServerReply().getReplyId().toStringUtf8();
     } catch (StatusRuntimeException e) {
       return nodeWithoutGroup(e).orElseThrow(() -> e);
     }
@@ -129,7 +137,7 @@ final class PeerProbe implements AutoCloseable {
     return found.equals(peer) ? Optional.empty() : Optional.of(found + " answers there");
   }
 
-  private RaftRpcReplyProto ask(RaftGroupId group) {
+  private ReadIndexReplyProto ask(RaftGroupId group) {
     RaftRpcRequestProto.Builder header =
         RaftRpcRequestProto.newBuilder()
             .setRequestorId(self.getPeerId().toByteString())
@@ -137,8 +145,7 @@ final class PeerProbe implements AutoCloseable {
             .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group));
     return RaftServerProtocolServiceGrpc.newBlockingStub(channel)
         .withDeadlineAfter(Limits.PEER_CHECK_MILLIS_MAX, TimeUnit.MILLISECONDS)
-        .readIndex(ReadIndexRequestProto.newBuilder().setServerRequest(header).build())
-        .getServerReply();
+        .readIndex(ReadIndexRequestProto.newBuilder().setServerRequest(header).build());
   }
 
   private static String describe(RuntimeException failure) {

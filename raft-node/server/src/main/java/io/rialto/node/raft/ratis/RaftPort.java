@@ -23,6 +23,7 @@ public record RaftPort(GrpcServices.Customizer network) {
       RaftGroupMemberId self,
       RaftSafety safety,
       FloorGossip floors,
+      IncarnationCheck incarnations,
       LeaderLines lines,
       BooleanSupplier isFollower) {
     ConnectionLimit limit = RaftAcceptor.limit(ProcessResources.current());
@@ -38,9 +39,10 @@ public record RaftPort(GrpcServices.Customizer network) {
                             RaftAcceptor.install(builder, limit, Limits.RAFT_PING_SECONDS), types)
                         .intercept(safety.replies())
                         .intercept(floors)
+                        .intercept(incarnations)
                         .intercept(new AddresseeCheck(self.getPeerId())),
                     types)
-                .intercept(new IdentityReply(self)));
+                .intercept(new IdentityReply(self, incarnations)));
     return limit;
   }
 }

@@ -1,6 +1,7 @@
 package io.rialto.node.raft.ratis;
 
 import io.rialto.files.DurableFiles;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.SnapshotDirectory;
 import io.rialto.node.store.SnapshotDirectory.StoredSnapshot;
@@ -79,6 +80,7 @@ public final class SnapshotStorage implements StateMachineStorage {
 
   private static boolean isRecordOfTheLog(Path path) {
     return path.endsWith(LogEnd.FILE)
+        || path.endsWith(DataFile.INCARNATION.fileName())
         || path.endsWith(KnownFloors.FILE)
         || (path.getFileName().toString().startsWith(ChangeRecords.PREFIX)
             && !DurableFiles.isTemporary(path));

@@ -2,6 +2,7 @@ package io.rialto.node.raft.ratis;
 
 import io.rialto.files.DurableFiles;
 import io.rialto.node.ops.DataFile;
+import io.rialto.node.ops.Floor;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
 import io.rialto.node.raft.membership.Configuration;
@@ -76,6 +77,19 @@ public record StoredReplica(
     return Files.exists(configuration)
         ? voters(StoredConfiguration.parse(Files.readAllBytes(configuration)))
         : List.of();
+  }
+
+  /**
+   * Whether the node has ever stored a committed configuration, even one that it has lost since.
+   */
+  public static boolean hasHadConfiguration(Path group) throws IOException {
+    return Files.exists(DataFile.CONFIGURATION.inGroup(group))
+        || new LogEnd(group, () -> false).hadConfiguration();
+  }
+
+  /** The entry that a node which started empty is catching up to; 0 if there is none. */
+  public static long floorIndex(Path directory) throws IOException {
+    return FloorMark.read(directory).floor().map(Floor::logIndex).orElse(0L);
   }
 
   /** The other voters in the stored configuration; none if that is missing or damaged. */

@@ -29,7 +29,7 @@ class FloorGossipTest {
     DurableFiles.write(new KnownFloors(directory).file().path(), "garbled");
 
     try (VoteFloor votes = new VoteFloor(directory, null, null)) {
-      FloorGossip gossip = new FloorGossip(directory, SELF, votes, null, null);
+      FloorGossip gossip = new FloorGossip(directory, SELF, votes, null, request -> false, null);
       votes.open(Optional.empty(), 5);
 
       assertThat(votes.floor()).contains(TermIndex.valueOf(5, Long.MAX_VALUE));
@@ -48,7 +48,7 @@ class FloorGossipTest {
     vote.getServerRequestBuilder()
         .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(StoredReplica.groupId(cluster)));
     Path group = StoredReplica.group(directory, "own");
-    FloorGossip gossip = new FloorGossip(group, SELF, null, null, null);
+    FloorGossip gossip = new FloorGossip(group, SELF, null, null, request -> false, null);
 
     assertThat(gossip.refusal(FloorGossip.with(sent.encoded(), vote.build()))).isEmpty();
 

@@ -7,6 +7,7 @@ import io.rialto.node.FreePorts;
 import io.rialto.node.NodeCluster;
 import io.rialto.node.TestCa;
 import io.rialto.node.ops.Member;
+import io.rialto.node.ops.OwnCluster;
 import io.rialto.node.raft.noop.NoopMachine;
 import io.rialto.tls.NodeCertificates;
 import io.rialto.tls.TlsFolder;
@@ -98,7 +99,8 @@ class PeerProbeTest {
   private Optional<String> check(String cluster, String peer, Member.Address address) {
     RaftGroupMemberId self =
         RaftGroupMemberId.valueOf(RaftPeerId.valueOf("n3"), StoredReplica.groupId(cluster));
-    try (PeerProbe probe = new PeerProbe(self, peer, address.toString(), tls)) {
+    try (PeerProbe probe =
+        new PeerProbe(self, new OwnCluster(cluster), peer, address.toString(), tls)) {
       return probe.check();
     }
   }
