@@ -2,6 +2,7 @@ package io.rialto.launcher;
 
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.rialto.client.cli.OptionFiles;
 import java.io.IOException;
@@ -46,18 +47,12 @@ class OptionFilesTest {
         "transfers deposit alice 5 --memo @~wide",
         "make-transfer id deposit 5 @~options",
         "keys create @~word --scope read",
-        "users add @~options",
-        "users add -- @~call",
-        "price @~word",
-        "add @~word 5",
-        "quote alice @~word",
-        "summary @~word",
-        "watch alice @~word",
-        "events @~word",
-        "events -- @~options",
-        "certs tls --client @~word",
-        "inspect n1 --account @~word",
-        "backup to --as @~word",
+        "make-transfer -- id deposit 5 @~word",
+        "transfers deposit alice 5 --client-id @~missing",
+        "transfers deposit alice 5 --client-id @~",
+        "transfers deposit alice 5 --client-id=@~word",
+        "add @~missing 5",
+        "backup -- @~word",
         "console --environment @~word"
       })
   void aUsersTextStaysText(String typed) {
@@ -65,8 +60,51 @@ class OptionFilesTest {
   }
 
   @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "users add @~options",
+        "users add -- @~call",
+        "add @~word 5",
+        "add -- @~word 5",
+        "transfers deposit @~word 5",
+        "make-transfer id deposit 5 memo --user @~word",
+        "list-transfers @~word - - 1",
+        "summary @~word",
+        "watch alice @~word",
+        "events @~word",
+        "events -- @~options",
+        "certs tls --client @~word",
+        "inspect n1 --account @~word",
+        "backup to --as @~word"
+      })
+  void aUserNameThatNamesAFileIsRefusedUnlessItIsEscaped(String typed) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> parsed(typed))
+        .withMessageContaining("names a file");
+    assertThat(parsed(typed.replace("@", "@@"))).containsExactly(words(typed));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "transfers deposit alice 5 --client-id @~word",
+        "add alice 5 --request-id @~word",
+        "make-transfer @~word deposit 5 memo",
+        "make-transfer -- @~word deposit 5 memo",
+        "orders cancel @~word",
+        "invitations revoke @~word",
+        "events --after @~word",
+        "price @~word",
+        "quote alice @~word"
+      })
+  void anIdOrSymbolIsReadFromItsFile(String typed) {
+    assertThat(parsed(typed)).containsExactly(words(typed.replace("@~word", "private")));
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "backup @~word, backup private",
+    "archive set --after 1d --to @~word, archive set --after 1d --to private",
     "console @~wide, console --endpoints a:1",
     "add @~options alice 5, add --endpoints a:1 alice 5",
     "add alice 5 @~wide, add alice 5 --endpoints a:1",
@@ -78,7 +116,7 @@ class OptionFilesTest {
     "events @~empty, events",
     "summary --all @~options, summary --all --endpoints a:1",
     "price @~options -- ABC, price --endpoints a:1 -- ABC",
-    "price @~options @~word, price --endpoints a:1 @~word",
+    "price @~options @~word, price --endpoints a:1 private",
     "price ABC --endpoints @~word, price ABC --endpoints private",
     "users add @@bob, users add @bob"
   })
@@ -89,15 +127,15 @@ class OptionFilesTest {
   @Test
   void theLauncherKeepsText() {
     CommandLine line =
-        RialtoMain.commandLineFor("price").setOut(new PrintWriter(new StringWriter()));
-    String[] typed = words("price @~wide --help --endpoints a:1");
+        RialtoMain.commandLineFor("keys").setOut(new PrintWriter(new StringWriter()));
+    String[] typed = words("keys create @~wide --help --endpoints a:1");
 
     assertThat(RialtoMain.execute(line, typed)).isZero();
     assertThat(line.getParseResult().expandedArgs()).containsExactly(typed);
   }
 
   @Test
-  void anyCommandLineIsAtMostEscaped() {
+  void anyCommandLineIsAtMostEscapedOrRefused() {
     String[] pool =
         words(
             "transfers deposit add watch --memo --memo=@x --json -- - = @ @@x @\0 @~ @~word @~options 5");
@@ -108,9 +146,13 @@ class OptionFilesTest {
               .mapToObj(i -> pool[i])
               .toArray(String[]::new);
 
-      assertThat(unescaped(OptionFiles.resolve(all, typed)))
-          .as("seed %d", seed)
-          .isEqualTo(unescaped(typed));
+      try {
+        assertThat(unescaped(OptionFiles.resolve(all, typed)))
+            .as("seed %d", seed)
+            .isEqualTo(unescaped(typed));
+      } catch (IllegalArgumentException refused) {
+        assertThat(refused).as("seed %d", seed).hasMessageContaining("names a file");
+      }
     }
   }
 

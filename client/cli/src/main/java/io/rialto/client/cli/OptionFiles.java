@@ -4,7 +4,10 @@ import io.rialto.proto.shape.SavedText;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -14,6 +17,10 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 /**
  * Tells an option file, {@code @FILE}, from a user's text that begins with {@code @}. Left alone,
  * picocli would replace a memo or a name with the contents of a file that happens to exist.
+ *
+ * <p>A path that is taken for an id makes every later command a duplicate, so ids and symbols are
+ * read from a file that exists. For a user name, a wrong guess in either direction picks another
+ * account, so it is refused.
  */
 public final class OptionFiles {
 
@@ -21,12 +28,19 @@ public final class OptionFiles {
   private static final Set<String> TEXTS = Set.of("USER", "NAME", "SYMBOL", "TEXT", "ID");
 
   /** The labels of what is no text in a client's subcommands, although it is parsed as a string. */
-  private static final Set<String> VALUES = Set.of("HOST:PORT", "FILE", "AMOUNT", "PRICE");
+  private static final Set<String> VALUES =
+      Set.of("HOST:PORT", "FILE", "FOLDER|s3://BUCKET/PREFIX", "AMOUNT", "PRICE");
+
+  /** The labels of the text that is read from a file, if there is one. */
+  private static final Pattern IDS = Pattern.compile("(.*_)?ID|SYMBOL|CURSOR");
 
   private final String[] words;
 
   /** The indexes of the words before any {@code --} that are neither options nor their values. */
   private final List<Integer> positionals = new ArrayList<>();
+
+  /** What each word that is text stands for, by its index. */
+  private final Map<Integer, ArgSpec> texts = new TreeMap<>();
 
   private CommandSpec command;
 
@@ -35,14 +49,22 @@ public final class OptionFiles {
     this.words = arguments.clone();
   }
 
-  /** The arguments as the command line must be given them, with users' text escaped. */
+  /**
+   * The arguments as the command line must be given them, with users' text escaped.
+   *
+   * @throws IllegalArgumentException if a user name names a file, or an id's file is unreadable
+   */
   public static String[] resolve(CommandLine line, String... arguments) {
     OptionFiles files = new OptionFiles(line.getCommandSpec(), arguments);
     int firstLiteral = Math.min(files.scanOptions() + 1, arguments.length);
-    for (int i = firstLiteral; i < arguments.length; i++) {
-      files.escape(i);
-    }
     files.scanPositionals(files.positionals.size() + arguments.length - firstLiteral);
+    for (int i = firstLiteral; i < arguments.length; i++) {
+      files.noteIfText(i, files.positionals.size() + i - firstLiteral);
+      if (!files.texts.containsKey(i)) {
+        files.escape(i);
+      }
+    }
+    files.texts.forEach(files::resolveText);
     return SavedText.withOptionFiles(files.words);
   }
 
@@ -59,7 +81,7 @@ public final class OptionFiles {
       } else if (option.arity().min() > 0 && !words[i].contains("=") && i + 1 < words.length) {
         i++;
         if (isText(option)) {
-          escape(i);
+          texts.put(i, option);
         }
       }
     }
@@ -84,15 +106,36 @@ public final class OptionFiles {
       }
     }
     for (int place = 0; place < positionals.size(); place++) {
-      if (takesTextAt(place)) {
-        escape(positionals.get(place));
-      }
+      noteIfText(positionals.get(place), place);
     }
   }
 
-  private boolean takesTextAt(int place) {
-    return command.positionalParameters().stream()
-        .anyMatch(each -> each.index().contains(place) && isText(each));
+  private void noteIfText(int index, int place) {
+    command.positionalParameters().stream()
+        .filter(each -> each.index().contains(place) && isText(each))
+        .forEach(each -> texts.put(index, each));
+  }
+
+  private void resolveText(int index, ArgSpec argument) {
+    String word = words[index];
+    if (!mayBeFile(word)) {
+      return;
+    }
+    File file = new File(word.substring(1));
+    boolean exists = file.exists() && !file.isDirectory();
+    if (exists && argument.paramLabel().equals("USER")) {
+      throw new IllegalArgumentException(
+          word
+              + " names a file, but a user name is not read from one. Give the name itself, or @"
+              + word
+              + " for a user of that name");
+    }
+    if (!exists || !IDS.matcher(argument.paramLabel()).matches()) {
+      escape(index);
+    } else if (!file.canRead()) {
+      // picocli would take the path for the id.
+      throw new IllegalArgumentException(file + ": permission denied");
+    }
   }
 
   private boolean isText(ArgSpec argument) {
