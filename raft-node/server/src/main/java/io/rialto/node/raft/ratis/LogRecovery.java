@@ -113,11 +113,14 @@ final class LogRecovery {
         : Optional.empty();
   }
 
-  /** A sole voter can recover nothing, so it goes on only after what a torn write explains. */
+  /**
+   * A sole voter can recover nothing, so it goes on only if at most one fsynced entry is gone. What
+   * a power cut tears lies after the recorded end.
+   */
   void requireAtMostTorn(TermIndex snapshot) throws LogDamagedException {
     long end = Math.max(lastIndex(), snapshot.getIndex());
     long recorded = recordedEnd.orElse(end);
-    if (found.tornBytes() == 0 && recorded != LogEnd.UNKNOWN && recorded > end + 1) {
+    if (recorded != LogEnd.UNKNOWN && recorded > end + 1) {
       throw new LogDamagedException(
           directory, missing(recordedEnd, end).orElseThrow() + ", and no other voter has a copy");
     }

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("P1")
 class LogRecoveryTest {
@@ -66,6 +68,36 @@ class LogRecoveryTest {
     assertThat(recovery.loss(NO_SNAPSHOT)).contains("the log is torn after entry 5");
     assertThat(recovery.repair(NO_SNAPSHOT)).isEqualTo(5);
     assertThat(segment).hasSize(offsets.get(6));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 3})
+  void aSoleVoterThatHasLostSeveralFsyncedEntriesDoesNotStart(int tornBytes) throws IOException {
+    zeroFrom(offsets.get(6) + tornBytes);
+    LogRecovery recovery = new LogRecovery(group, OptionalLong.of(7));
+
+    assertThatThrownBy(() -> recovery.requireAtMostTorn(NO_SNAPSHOT))
+        .isInstanceOf(LogDamagedException.class)
+        .hasMessageContaining("lost fsynced entries: 6 to 7");
+  }
+
+  /** After a power cut the record lags or is exact. With 6, the last fsynced entry is damaged. */
+  @ParameterizedTest
+  @ValueSource(longs = {2, 5, 6})
+  void aSoleVoterStartsAfterATornWriteOfSeveralEntries(long recordedEnd) throws IOException {
+    zeroFrom(offsets.get(6) + 3);
+    LogRecovery recovery = new LogRecovery(group, OptionalLong.of(recordedEnd));
+
+    recovery.requireAtMostTorn(NO_SNAPSHOT);
+
+    assertThat(recovery.repair(NO_SNAPSHOT)).isEqualTo(5);
+    assertThat(segment).hasSize(offsets.get(6));
+  }
+
+  private void zeroFrom(int offset) throws IOException {
+    byte[] bytes = Files.readAllBytes(segment);
+    Arrays.fill(bytes, offset, bytes.length, (byte) 0);
+    Files.write(segment, bytes);
   }
 
   @Test
