@@ -5,11 +5,13 @@ import io.rialto.node.machine.chassis.ClusterLife;
 import io.rialto.node.machine.chassis.Segment;
 import io.rialto.node.machine.chassis.Segments;
 import io.rialto.node.objects.ObjectStore;
+import io.rialto.node.objects.StoreAddress;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.raft.ReplicatedMachine;
 import io.rialto.node.raft.StateView;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -133,13 +135,21 @@ final class StoreClaim {
       String key = isPrefix ? (url + "/" + probe).substring(earlier.url().length() + 1) : probe;
       boolean isAlias;
       try {
-        isAlias = has(stores.of(earlier), key);
+        ObjectStore store = stores.of(earlier);
+        boolean areFolders = !StoreAddress.isUrl(url) && !StoreAddress.isUrl(earlier.url());
+        isAlias =
+            has(store, key)
+                || (areFolders && realFolder(stores.current(state)).startsWith(realFolder(store)));
       } catch (IOException retiredAlready) {
         isAlias = isPrefix;
       }
       aliases |= isAlias ? 1L << place : 0;
     }
     return aliases;
+  }
+
+  private Path realFolder(ObjectStore store) throws IOException {
+    return stores.call(store, in -> Path.of(in.nameOf("")).toRealPath());
   }
 
   private boolean has(ObjectStore store, String key) throws IOException {

@@ -119,10 +119,12 @@ class ArchiveUpkeepTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/link", "/old/inside"})
+  @ValueSource(strings = {"/link", "/old/inside", "/link/inside", "/link-to-inner"})
   void aStoreThatHoldsTheCurrentOneIsNeverCalledDispensable(String url) throws IOException {
     start(7);
     Files.createSymbolicLink(work.resolve("link"), work.resolve("old"));
+    Files.createSymbolicLink(
+        work.resolve("link-to-inner"), Files.createDirectory(work.resolve("old/inner")));
     cluster.archiveTo(url);
 
     cluster.runUntil(() -> !cluster.status().getIsMoving());
