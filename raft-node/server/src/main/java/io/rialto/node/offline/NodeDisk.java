@@ -2,9 +2,7 @@ package io.rialto.node.offline;
 
 import io.rialto.node.hosting.Takeovers;
 import io.rialto.node.machine.chassis.AppliedMark;
-import io.rialto.node.ops.DamageRecord;
 import io.rialto.node.ops.DataFile;
-import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.ops.Identity.ForeignDirectoryException;
 import io.rialto.node.ops.Incarnation;
@@ -33,16 +31,13 @@ import java.util.stream.Collectors;
  *
  * @param identity empty if its file is lost
  * @param members the voters, as the node last knew them; none if it does not say
- * @param diverged why the node halted as diverged; null if it did not
- * @param removed why the node is no member any more; null if it is one
  * @param hasVotes whether Ratis' term and vote are there
  */
 public record NodeDisk(
     Path directory,
     Optional<Identity> identity,
     List<String> members,
-    String diverged,
-    String removed,
+    Markers markers,
     boolean hasVotes,
     History history,
     Incarnation incarnation) {
@@ -101,16 +96,8 @@ public record NodeDisk(
     if (!log.endsInDamage()) {
       damage.addAll(StoredReplica.losses(group, lastIndex, !members.isEmpty()));
     }
-    Optional.ofNullable(DirectoryMark.logIncomplete(directory).reason())
-        .ifPresent(reason -> damage.add("not recovered since " + reason));
-    if (RestartRepair.isRebuilding(directory)) {
-      damage.add(
-          "a rebuild is in progress, so the log may be partial. The old files are in "
-              + RestartRepair.setAside(directory));
-    }
-    new DamageRecord(directory)
-        .summary()
-        .ifPresent(known -> damage.add("the node has recorded damage: " + known));
+    Markers markers = Markers.in(directory);
+    damage.addAll(markers.damage());
     History history = new History(checkpoints, log, damage, Takeovers.in(directory));
     if (history.lastIndex() < 0 && history.damage().isEmpty()) {
       return Optional.empty();
@@ -122,8 +109,7 @@ public record NodeDisk(
             directory,
             identity,
             members,
-            DirectoryMark.diverged(directory).reason(),
-            DirectoryMark.removed(directory).reason(),
+            markers,
             !Identity.isUnused(directory),
             history,
             recorded.isPresent()

@@ -1,6 +1,7 @@
 package io.rialto.node.ops;
 
 import static io.rialto.node.ops.DataFile.Trait.FIXED;
+import static io.rialto.node.ops.DataFile.Trait.MARKER;
 import static io.rialto.node.ops.DataFile.Trait.NOT_COPIED;
 import static io.rialto.node.ops.DataFile.Trait.SET_ASIDE;
 
@@ -33,15 +34,15 @@ public enum DataFile {
   MACHINE_PROGRESS("machine-progress", SET_ASIDE),
   MACHINE_JAR("machine-jar", SET_ASIDE, FIXED),
 
-  LOG_INCOMPLETE("LOG_INCOMPLETE", SET_ASIDE),
-  DISPUTED("DISPUTED", SET_ASIDE),
-  STATE_COPIED("STATE_COPIED", SET_ASIDE),
-  DAMAGED("DAMAGED", SET_ASIDE),
-  DIVERGED("DIVERGED"),
-  REMOVED("REMOVED"),
-  REBUILDING("REBUILDING"),
-  JOINING("JOINING"),
-  CLUSTER_COPIED("CLUSTER_COPIED"),
+  LOG_INCOMPLETE("LOG_INCOMPLETE", MARKER, SET_ASIDE),
+  DISPUTED("DISPUTED", MARKER, SET_ASIDE),
+  STATE_COPIED("STATE_COPIED", MARKER, SET_ASIDE),
+  DAMAGED("DAMAGED", MARKER, SET_ASIDE),
+  DIVERGED("DIVERGED", MARKER),
+  REMOVED("REMOVED", MARKER),
+  REBUILDING("REBUILDING", MARKER),
+  JOINING("JOINING", MARKER),
+  CLUSTER_COPIED("CLUSTER_COPIED", MARKER),
 
   RAFT("raft", SET_ASIDE),
   RATIS_LOCK("raft/<group>/in_use.lock", NOT_COPIED),
@@ -67,6 +68,8 @@ public enum DataFile {
 
   /** What happens to a file, or to a folder with all that is in it. */
   public enum Trait {
+    /** Its presence says something about the replica, so the offline tools report it. */
+    MARKER,
     /** It is part of the replica, so a rebuild moves it out of the way. */
     SET_ASIDE,
     /** It does not change once the node has started, so a scrub can write it again from memory. */

@@ -20,6 +20,11 @@ public final class DirectoryMark {
     this.file = file;
   }
 
+  /** Any of the {@link DataFile.Trait#MARKER markers}. */
+  public static DirectoryMark of(DataFile marker, Path dataDirectory) {
+    return new DirectoryMark(marker.in(dataDirectory));
+  }
+
   /** Of a node whose state differs from what a majority has. */
   public static DirectoryMark diverged(Path dataDirectory) {
     return new DirectoryMark(DataFile.DIVERGED.in(dataDirectory));

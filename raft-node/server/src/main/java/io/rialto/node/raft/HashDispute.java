@@ -14,6 +14,9 @@ import java.util.stream.Collectors;
  */
 public record HashDispute(List<HashReport> reports) {
   private static final int HASH_BYTES_SHOWN = 8;
+  private static final String CONSEQUENCE =
+      ", so commands and linearizable reads are refused until a majority decides;"
+          + " see docs/operating/disputes.md";
 
   public HashDispute {
     reports = List.copyOf(reports);
@@ -25,13 +28,21 @@ public record HashDispute(List<HashReport> reports) {
 
   /** For clients, the status and the log. */
   public String reason() {
+    return finding() + CONSEQUENCE;
+  }
+
+  /** The {@link #finding} in a {@link #reason} that a node has given. */
+  public static String findingIn(String reason) {
+    return reason.replace(CONSEQUENCE, "");
+  }
+
+  /** The log index, and each voter's hash there. */
+  public String finding() {
     return "the state hashes differ at log index "
         + logIndex()
         + reports.stream()
             .map(report -> report.getNodeId() + "=" + shown(report.getHash()))
-            .collect(Collectors.joining(" ", " (", ")"))
-        + ", so commands and linearizable reads are refused until a majority decides;"
-        + " see docs/operating/disputes.md";
+            .collect(Collectors.joining(" ", " (", ")"));
   }
 
   private static String shown(ByteString hash) {

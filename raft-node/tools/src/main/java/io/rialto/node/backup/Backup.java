@@ -6,6 +6,8 @@ import io.rialto.node.backup.Download.NodeException;
 import io.rialto.node.backup.Sources.Node;
 import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.hosting.Takeovers;
+import io.rialto.node.ops.Problem;
+import io.rialto.node.raft.HashDispute;
 import io.rialto.node.store.Corruption;
 import io.rialto.proto.cluster.BackupCheckpoint;
 import io.rialto.proto.cluster.BackupContents;
@@ -138,14 +140,17 @@ final class Backup {
 
   /**
    * Read replicas come first, then followers, then the leader. Among equals the one that was asked
-   * last time is preferred, since what it sends is mostly there already.
+   * last time is preferred, since what it sends is mostly there already. In a dispute the leader
+   * comes first, because its state has most likely answered the clients.
    */
   private static List<Node> ready(List<Node> members, String before) throws IOException {
+    boolean isDisputed = dispute(members).isPresent();
     List<Node> ready =
         members.stream()
             .filter(node -> node.status().getReady())
             .sorted(
-                Comparator.comparing((Node node) -> node.status().getRole() == Role.LEADER)
+                Comparator.comparing(
+                        (Node node) -> (node.status().getRole() == Role.LEADER) != isDisputed)
                     .thenComparing(node -> !node.status().getReadReplica())
                     .thenComparing(node -> !node.status().getNodeId().equals(before)))
             .toList();
@@ -156,6 +161,17 @@ final class Backup {
               .collect(Collectors.joining("; ", "no node is ready: ", "")));
     }
     return ready;
+  }
+
+  /** A node that is not ready may be replaying a dispute that has ended. */
+  private static Optional<String> dispute(List<Node> nodes) {
+    return nodes.stream()
+        .map(Node::status)
+        .filter(NodeStatus::getReady)
+        .flatMap(status -> status.getProblemsList().stream())
+        .filter(problem -> problem.getCause().equals(Problem.Cause.DISPUTED.label()))
+        .map(problem -> HashDispute.findingIn(problem.getDetail()))
+        .findFirst();
   }
 
   /** Tries the first hole in the log, then each later one, then the folder's end. */
@@ -202,28 +218,35 @@ final class Backup {
   /** From the first node that can; empty if none has the log that this request needs. */
   private Optional<Taken> add(Inventory before, List<Node> ready, BackupRequest request)
       throws IOException {
+    Optional<String> dispute = dispute(ready);
     List<NodeException> failures = new ArrayList<>();
     for (Node node : ready) {
       try (Staging staging = new Staging(before)) {
         Download download = new Download(staging);
         BackupContents sent = download.from(node, sources, request);
-        Optional<Taken> taken = commit(before, staging, sent, download.bytes());
+        Optional<Taken> taken = commit(before, staging, sent, download.bytes(), dispute);
         failures.stream()
-            .filter(Backup::isDamaged)
+            .filter(failure -> isDamaged(failure) || dispute.isPresent())
             .forEach(failure -> remarks.accept("skipped " + failure.getMessage()));
         return taken;
       } catch (NodeException failure) {
         failures.add(failure);
       } catch (Verification.UnprovenException e) {
-        if (!Corruption.caused(e)) {
+        if (Corruption.caused(e)) {
+          // The path is that of a temporary copy; the damage is on the node.
+          failures.add(
+              new NodeException(
+                  node,
+                  Download.unusable(
+                      "it sent damaged data: " + e.getMessage().replaceAll("\\S*/", ""))));
+        } else if (dispute.isPresent()) {
+          // The log may lead to the other side's state.
+          failures.add(
+              new NodeException(
+                  node, Status.ABORTED.withDescription(e.getMessage()).asRuntimeException()));
+        } else {
           throw e;
         }
-        // The path is that of a temporary copy; the damage is on the node.
-        failures.add(
-            new NodeException(
-                node,
-                Download.unusable(
-                    "it sent damaged data: " + e.getMessage().replaceAll("\\S*/", ""))));
       }
       if (isDamaged(failures.get(failures.size() - 1))) {
         sources.suspect(node);
@@ -241,7 +264,12 @@ final class Backup {
         failures.stream().map(NodeException::getMessage).collect(Collectors.joining("; "));
     throw all(failures, Status.Code.UNAUTHENTICATED)
         ? new NotLoggedInException(reasons)
-        : new IOException(reasons);
+        : new IOException(
+            reasons
+                + dispute
+                    .map(
+                        open -> ". A dispute is open: " + open + "; see docs/operating/disputes.md")
+                    .orElse(""));
   }
 
   private static boolean isDamaged(NodeException failure) {
@@ -253,7 +281,8 @@ final class Backup {
   }
 
   /** Empty if no intact checkpoint leads to the end of what was sent. */
-  private Optional<Taken> commit(Inventory before, Staging staging, BackupContents sent, long bytes)
+  private Optional<Taken> commit(
+      Inventory before, Staging staging, BackupContents sent, long bytes, Optional<String> dispute)
       throws IOException {
     long end = sent.getLastLogIndex();
     if (end <= before.lastRecorded()) {
@@ -279,6 +308,7 @@ final class Backup {
     record.addAllLostFiles(left.files().keySet().stream().map(after::relative).toList());
     record.addAllLostLog(left.log().list());
     record.setTakenMillis(clock.millis());
+    dispute.ifPresent(record::setDispute);
     staging.commit(record.build(), remarks);
     Inventory committed = Inventory.of(folder, checks);
     return Optional.of(
@@ -349,6 +379,9 @@ final class Backup {
   }
 
   private void report(Inventory before, Damage found, Taken taken, long after) {
+    if (!taken.record().getDispute().isEmpty()) {
+      remarks.accept("WARNING: " + RecordedBackups.dispute(taken.record()));
+    }
     boolean isNewChain = after == NEW_CHAIN && !before.backups().isEmpty();
     if (isNewChain) {
       remarks.accept(

@@ -43,4 +43,15 @@ public final class RecordedBackups {
     }
     return files;
   }
+
+  /** What to know about a backup that was taken during a dispute. */
+  public static String dispute(BackupRecord taken) {
+    return "the backup up to log index "
+        + taken.getContents().getLastLogIndex()
+        + " holds the state of "
+        + taken.getContents().getNodeId()
+        + ", which was disputed: "
+        + taken.getDispute()
+        + "; see docs/operating/disputes.md";
+  }
 }

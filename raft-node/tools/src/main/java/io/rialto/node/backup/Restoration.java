@@ -83,6 +83,10 @@ final class Restoration {
     long bound = end.map(BackupContents::getLastLogIndex).orElse(inventory.top());
     BackupCheckpoint checkpoint = checkpoint(moment);
     Chain chain = inventory.chain(checkpoint.getLogIndex(), bound);
+    inventory.records().good().stream()
+        .filter(taken -> taken.getContents().getLastLogIndex() == bound)
+        .filter(taken -> !taken.getDispute().isEmpty())
+        .forEach(taken -> remarks.accept("WARNING: " + RecordedBackups.dispute(taken)));
     if (moment.equals(Moment.LATEST)) {
       requireNoLaterBackup();
     }

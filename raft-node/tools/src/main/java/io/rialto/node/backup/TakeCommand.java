@@ -254,14 +254,15 @@ final class TakeCommand implements Callable<Integer> {
       out.printf(
           Locale.ROOT,
           "{\"logIndex\":%d,\"logTimeMillis\":%d,\"hash\":\"%s\",\"node\":\"%s\","
-              + "\"checkpointLogIndex\":%d,\"bytes\":%d,\"lost\":%s}%n",
+              + "\"checkpointLogIndex\":%d,\"bytes\":%d,\"lost\":%s,\"disputed\":%b}%n",
           contents.getLastLogIndex(),
           contents.getLogTimeMillis(),
           hash,
           contents.getNodeId(),
           contents.getCheckpoint().getLogIndex(),
           taken.bytes(),
-          taken.lost().json());
+          taken.lost().json(),
+          !taken.record().getDispute().isEmpty());
     } else {
       out.printf(
           Locale.ROOT,

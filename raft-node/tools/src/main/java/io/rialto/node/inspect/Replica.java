@@ -86,12 +86,7 @@ record Replica(
     facts.put("node", nodeId.isEmpty() ? "unknown: identity.properties is missing" : nodeId);
     facts.put(
         "members", disk.members().isEmpty() ? "not stored" : String.join(", ", disk.members()));
-    if (disk.diverged() != null) {
-      facts.put("diverged", disk.diverged());
-    }
-    if (disk.removed() != null) {
-      facts.put("removed", disk.removed());
-    }
+    facts.putAll(disk.markers().notes());
     if (!disk.hasVotes()) {
       facts.put("term and vote", "lost: a node cannot start on this directory");
     }
@@ -131,6 +126,10 @@ record Replica(
             + ", taken at "
             + Instant.ofEpochMilli(latest.getTakenMillis()));
     facts.put("members", String.join(", ", contents.getMembersList()));
+    records.stream()
+        .filter(taken -> !taken.getDispute().isEmpty())
+        .reduce((earlier, later) -> later)
+        .ifPresent(taken -> facts.put("disputed", RecordedBackups.dispute(taken)));
     StoredLog log = StoredLog.in(List.of(backups.log()), contents.getLastLogIndex());
     List<String> damage = new ArrayList<>(backups.damage());
     if (log.reachFrom(contents.getCheckpoint().getLogIndex()) < contents.getLastLogIndex()) {

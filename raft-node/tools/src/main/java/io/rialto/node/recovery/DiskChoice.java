@@ -2,6 +2,7 @@ package io.rialto.node.recovery;
 
 import io.rialto.node.offline.History;
 import io.rialto.node.offline.NodeDisk;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.Identity;
 import java.io.IOException;
 import java.util.Comparator;
@@ -45,7 +46,10 @@ record DiskChoice(List<NodeDisk> disks, boolean isNamed) {
     requireOneCluster();
     NodeDisk best =
         disks.stream()
-            .filter(disk -> isNamed || (disk.diverged() == null && disk.identity().isPresent()))
+            .filter(
+                disk ->
+                    isNamed
+                        || (!disk.markers().has(DataFile.DIVERGED) && disk.identity().isPresent()))
             .max(BY_MERIT)
             .orElseThrow(
                 () ->
@@ -122,8 +126,8 @@ record DiskChoice(List<NodeDisk> disks, boolean isNamed) {
   private static boolean canStart(NodeDisk disk) {
     return disk.identity().isPresent()
         && disk.hasVotes()
-        && disk.diverged() == null
-        && disk.removed() == null
+        && !disk.markers().has(DataFile.DIVERGED)
+        && !disk.markers().has(DataFile.REMOVED)
         && disk.history().damage().isEmpty()
         && isWhole(disk.history());
   }

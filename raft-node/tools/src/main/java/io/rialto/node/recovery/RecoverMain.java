@@ -5,6 +5,7 @@ import io.rialto.node.offline.History;
 import io.rialto.node.offline.NodeDisk;
 import io.rialto.node.offline.ReplicaMachine;
 import io.rialto.node.offline.Scratch;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.NodeFiles;
 import io.rialto.node.ops.Reasons;
@@ -143,6 +144,12 @@ public final class RecoverMain implements Callable<Integer> {
         "all nodes go on from "
             + best.name()
             + "'s data. Whatever was acknowledged after that entry is missing");
+    if (choice.disks().stream().anyMatch(disk -> disk.markers().has(DataFile.DISPUTED))) {
+      say(
+          "WARNING: the state hashes were disputed, so the state of "
+              + best.name()
+              + " may not be the one that answered the clients; see docs/operating/disputes.md");
+    }
     if (!code.hasCode()) {
       say("the nodes need --machine with the jar of " + code.mark());
     }
@@ -186,12 +193,7 @@ public final class RecoverMain implements Callable<Integer> {
             + " of term "
             + history.lastTerm()
             + lastTime(history, work).map(stamp -> ", " + stamp).orElse(""));
-    if (disk.diverged() != null) {
-      say("  diverged: " + disk.diverged());
-    }
-    if (disk.removed() != null) {
-      say("  removed: " + disk.removed());
-    }
+    disk.markers().notes().forEach((label, text) -> say("  " + label + ": " + text));
     history.damage().forEach(fault -> say("  " + fault));
   }
 

@@ -6,6 +6,7 @@ import io.rialto.node.offline.EntryText;
 import io.rialto.node.offline.History;
 import io.rialto.node.offline.NodeDisk;
 import io.rialto.node.offline.ReplicaMachine;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.raft.ratis.StoredLog.Range;
 import io.rialto.node.raft.ratis.StoredReplica;
@@ -80,7 +81,7 @@ record Recovery(
     }
     int known = history.damage().size();
     RecoveredState recovered = new RecoveredState(history, disk.name(), work, say);
-    boolean mayLeaveReplayToNodes = at.isEmpty() && disk.diverged() == null;
+    boolean mayLeaveReplayToNodes = at.isEmpty() && !disk.markers().has(DataFile.DIVERGED);
     StoredReplica state =
         !machine.hasCode() && mayLeaveReplayToNodes
             ? recovered.withLog()

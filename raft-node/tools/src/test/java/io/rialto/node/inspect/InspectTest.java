@@ -8,6 +8,7 @@ import io.rialto.node.hosting.HostedMachine;
 import io.rialto.node.machine.rows.Table;
 import io.rialto.node.offline.TestDisk;
 import io.rialto.node.offline.TestDisk.Said;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.plugged.Board;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.StateStore;
@@ -255,6 +256,19 @@ class InspectTest {
       strings = {"--diff", "--log=5..2", "--log=x", "--at=3", "--log=1 --checksums", "other"})
   void badOptionsAreRefused(String options) throws IOException {
     inspect(2, (Object[]) ("nowhere " + options).split(" ", -1));
+  }
+
+  @Test
+  void everyMarkerShowsInTheSummary() throws IOException {
+    new TestDisk(work, "n1").close();
+    Path node = work.resolve("n1");
+    long lines = inspect(0, node).lines().count();
+    for (DataFile marker : DataFile.with(DataFile.Trait.MARKER)) {
+      Files.writeString(marker.in(node), "a reason");
+      assertThat(TestDisk.run(new InspectMain(), node).text().lines().count())
+          .as("lines with %s", marker)
+          .isEqualTo(++lines);
+    }
   }
 
   @Test

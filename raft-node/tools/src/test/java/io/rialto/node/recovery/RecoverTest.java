@@ -21,6 +21,7 @@ import io.rialto.node.machine.trading.AccountReader;
 import io.rialto.node.offline.NodeDisk;
 import io.rialto.node.offline.TestDisk;
 import io.rialto.node.offline.TestDisk.Said;
+import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.DirectoryMark;
 import io.rialto.node.ops.Identity;
 import io.rialto.node.ops.Member;
@@ -165,6 +166,21 @@ class RecoverTest {
     recovered("--from", directory, "--from", old.resolve("n2"));
 
     assertCash(63);
+  }
+
+  @Test
+  void aDisputeIsNamedAlsoIfItsMarkerIsDamaged() throws IOException {
+    Path n2 = sixAdds("n2").directory;
+    Files.writeString(
+        DataFile.DISPUTED.in(n2), "5\nn1 " + "a".repeat(64) + "\nn2 " + "b".repeat(64) + "\n");
+    assertThat(recovered("--from", n2))
+        .contains(
+            "disputed: the state hashes differ at log index 5 (n1=aaaa",
+            "WARNING: the state hashes were disputed, so the state of n2");
+
+    to = work.resolve("again");
+    Files.writeString(DataFile.DISPUTED.in(n2), "?");
+    assertThat(recovered("--from", n2)).contains("DISPUTED is damaged", "WARNING");
   }
 
   @Test

@@ -19,7 +19,7 @@ import java.util.Optional;
  * its reports again. The first line has the log index and, if it is known, this replica's hash
  * there. Each further line has a voter's id and hash. One thread at a time.
  */
-final class DisputeFile {
+public final class DisputeFile {
   private static final HexFormat HEX = HexFormat.of();
 
   private final Path file;
@@ -28,6 +28,13 @@ final class DisputeFile {
 
   DisputeFile(Path dataDirectory) {
     file = DataFile.DISPUTED.in(dataDirectory);
+  }
+
+  /** The dispute of a stopped node. Throws if the file is damaged. */
+  public static Optional<HashDispute> in(Path dataDirectory) throws IOException {
+    DisputeFile stored = new DisputeFile(dataDirectory);
+    stored.read();
+    return stored.dispute();
   }
 
   void read() throws IOException {
