@@ -132,6 +132,13 @@ def test_nothing_is_learned_from_another_cluster(members: Members, other: dict[s
     assert not members.strangers
 
 
+def test_a_stranger_that_is_named_first_is_not_taken_for_the_cluster() -> None:
+    members = Members(["a:1", "b:1"])
+    members.heard({"a:1": status("trial:1", cluster_life=8, ready=False), "b:1": status("a:1", "b:1")})
+    assert members.known() == ["a:1", "b:1"]
+    assert members.strangers == {"a:1"}
+
+
 def test_a_node_that_starts_is_no_stranger(members: Members) -> None:
     members.heard({"a:1": status("x:1", cluster_life=0), "b:1": status()})
     assert (members.reached, members.strangers) == (["a:1", "b:1"], set())

@@ -48,8 +48,9 @@ class Members:
 
     def _adopt_a_cluster(self, answers: Mapping[str, NodeStatus]) -> None:
         """The first one, or one that was made anew or restored at the given addresses."""
-        for endpoint in self._given:
-            if endpoint in answers and endpoint not in self.strangers:
+        # A node on another cluster's volume answers too, but is not ready.
+        for endpoint in sorted(filter(answers.__contains__, self._given), key=lambda each: not answers[each].ready):
+            if endpoint not in self.strangers:
                 self._cluster_id = answers[endpoint].cluster_id
                 self._life = answers[endpoint].cluster_life
                 self._named_log_index = 0

@@ -47,6 +47,9 @@ public final class ClusterLimits {
   /** How long one node may take to say how it is. */
   public static final Duration STATUS_MAX = Duration.ofSeconds(3);
 
+  /** How long after the latest answer a report waits for an endpoint that may be no member's. */
+  static final Duration ENDPOINT_GRACE = Duration.ofSeconds(1);
+
   /** How long a report asks again for late statuses and peer checks, and then for late hashes. */
   static final Duration SURVEY_MAX = Duration.ofSeconds(30);
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.ConnectionFailure;
+import io.rialto.proto.cluster.ClusterCensus;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Problem;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
  * @param hashes what the answering nodes hold, at one log index
  * @param quoteFigures what the quote proxy says of itself; empty if it does not answer
  * @param fullDisk a sentence, if a disk of a local cluster is full
+ * @param clusters all that have answered, this one first
  */
 public record ClusterReport(
     String clusterId,
@@ -36,7 +38,8 @@ public record ClusterReport(
     Service quoteProxy,
     Service quoteSimulator,
     Optional<QuoteProxyStatus> quoteFigures,
-    Optional<String> fullDisk) {
+    Optional<String> fullDisk,
+    List<ClusterCensus.Group> clusters) {
 
   /** Of a cluster whose disks are not known to be full. */
   public ClusterReport(
@@ -57,7 +60,8 @@ public record ClusterReport(
         quoteProxy,
         quoteSimulator,
         quoteFigures,
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 
   /**
@@ -143,7 +147,18 @@ public record ClusterReport(
   public boolean isHealthy() {
     return leader.isPresent()
         && nodes.stream().allMatch(node -> node.ready() && problems(node).isEmpty())
-        && hashes.agrees();
+        && hashes.agrees()
+        && !hasOtherClusters();
+  }
+
+  public boolean hasOtherClusters() {
+    return clusters.size() > 1;
+  }
+
+  /** Whether a node of another cluster answers at this member's address. */
+  public boolean isForeign(Node node) {
+    return node.status().isEmpty()
+        && clusters.stream().skip(1).anyMatch(other -> other.nodes().containsKey(node.endpoint()));
   }
 
   /** What is wrong with a node although it answers. */
@@ -204,7 +219,7 @@ public record ClusterReport(
   /** Looks at a cluster of this launcher, and at the nodes that joined it by hand. */
   public static ClusterReport of(ProcessCluster cluster) throws InterruptedException {
     ClusterFile file = cluster.file();
-    ClusterReport own = of(file, Optional.of(cluster));
+    ClusterReport own = of(file, Optional.of(cluster), Optional.empty());
     List<ClusterFile.Node> joined =
         own.leaderStatus()
             .flatMap(status -> NodeStatuses.nodesOf(status).stream())
@@ -213,7 +228,7 @@ public record ClusterReport(
     for (ClusterFile.Node node : joined) {
       file = file.withNewNode(node);
     }
-    return joined.isEmpty() ? own : of(file, Optional.of(cluster));
+    return joined.isEmpty() ? own : of(file, Optional.of(cluster), Optional.empty());
   }
 
   /**
@@ -223,16 +238,19 @@ public record ClusterReport(
    */
   public static ClusterReport at(ClientOptions reached)
       throws ClusterException, InterruptedException {
-    return of(NodeStatuses.clusterAt(reached), Optional.empty());
+    ClusterCensus census = Discovery.of(reached, ClusterLimits.ENDPOINT_GRACE);
+    return of(NodeStatuses.clusterOf(census, reached.tls()), Optional.empty(), Optional.of(census));
   }
 
-  private static ClusterReport of(ClusterFile file, Optional<ProcessCluster> cluster)
+  private static ClusterReport of(
+      ClusterFile file, Optional<ProcessCluster> cluster, Optional<ClusterCensus> discovered)
       throws InterruptedException {
-    try (NodeStatuses statuses = new NodeStatuses(file)) {
+    try (NodeStatuses statuses = new NodeStatuses(file, discovered)) {
       StatusSurvey survey =
           new StatusSurvey(
               statuses::ask, id -> mayAnswer(file.node(id), cluster), ClusterLimits.SURVEY_MAX);
       NodeStatuses.Round round = survey.statuses();
+      List<ClusterCensus.Group> clusters = statuses.census().groups();
       HashComparison hashes = survey.hashes();
       Map<String, NodeStatus> answers = round.answers();
       long applied =
@@ -251,7 +269,8 @@ public record ClusterReport(
           service(file.quoteProxy(), ProcessCluster.QUOTE_PROXY, cluster),
           service(file.quoteSimulator(), ProcessCluster.QUOTE_SIMULATOR, cluster),
           cluster.flatMap(ClusterReport::quoteFigures),
-          cluster.flatMap(FullDisk::of));
+          cluster.flatMap(FullDisk::of),
+          clusters);
     }
   }
 

@@ -2,6 +2,7 @@ package io.rialto.admin.cluster;
 
 import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.sdk.ClientOptions;
+import io.rialto.proto.cluster.ClusterCensus;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.shape.NodeIds;
@@ -24,21 +25,24 @@ public final class DistantMembers {
   private final ClientOptions reached;
   private final Duration patience;
   private final Consumer<String> progress;
+  private final Optional<ClusterCensus> discovered;
   private final NodeStatus statusBefore;
   private final ClusterFile before;
 
   /**
    * @param reached some of the nodes, with the log-in that counts there
    * @param patience for a new node to be started and to catch up
-   * @throws ClusterException if no node answers
+   * @throws ClusterException if no node answers, or it is not clear which cluster is meant
    */
   public DistantMembers(ClientOptions reached, Duration patience, Consumer<String> progress)
       throws ClusterException, InterruptedException {
     this.reached = reached;
     this.patience = patience;
     this.progress = progress;
-    statusBefore = NodeStatuses.statusAt(reached);
-    before = NodeStatuses.clusterOf(statusBefore, reached.tls());
+    ClusterCensus census = Discovery.ofOneCluster(reached);
+    discovered = Optional.of(census);
+    statusBefore = census.own().orElseThrow().head();
+    before = NodeStatuses.clusterOf(census, reached.tls());
   }
 
   /**
@@ -65,7 +69,7 @@ public final class DistantMembers {
   public String add(Optional<String> name, Optional<String> address, boolean isReadReplica)
       throws ClusterException, InterruptedException {
     if (isReadReplica) {
-      NodeOrders.requireReadReplicas(before);
+      NodeOrders.requireReadReplicas(before, discovered);
     }
     if (name.filter(ids()::contains).isPresent()) {
       throw new ClusterException(name.get() + " is a node already");
@@ -88,7 +92,7 @@ public final class DistantMembers {
             Optional.of(NodeIds.successor(id)),
             address,
             NodeStatuses.isReadReplica(id, statusBefore));
-    try (NodeOrders orders = new NodeOrders(with(successor), reached)) {
+    try (NodeOrders orders = new NodeOrders(with(successor), discovered, reached)) {
       orders.removeMember(id, true);
     }
     return successor.id();
@@ -125,7 +129,7 @@ public final class DistantMembers {
               + "; no node was removed");
     }
     // One that has a vote and is down again is no reason to let another go.
-    try (NodeStatuses statuses = new NodeStatuses(with(newcomer))) {
+    try (NodeStatuses statuses = new NodeStatuses(with(newcomer), discovered)) {
       NodeStatuses.Round round = statuses.ask();
       while (!round
           .answers()
@@ -148,7 +152,7 @@ public final class DistantMembers {
       Predicate<String> isMeant, boolean isReadReplica, long deadline)
       throws ClusterException, InterruptedException {
     Set<String> listeners = new HashSet<>();
-    try (NodeStatuses statuses = new NodeStatuses(before)) {
+    try (NodeStatuses statuses = new NodeStatuses(before, discovered)) {
       while (true) {
         NodeStatuses.Round round = statuses.ask().requireConnectable();
         NodeStatus latest =

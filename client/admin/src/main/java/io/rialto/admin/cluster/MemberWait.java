@@ -109,7 +109,7 @@ public final class MemberWait {
 
   private static String describe(NodeStatus status) {
     return status == null
-        ? "does not answer"
+        ? "does not answer for this cluster"
         : "is not ready in term " + status.getTerm() + ", at index " + status.getAppliedLogIndex();
   }
 

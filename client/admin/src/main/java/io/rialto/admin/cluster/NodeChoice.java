@@ -1,6 +1,7 @@
 package io.rialto.admin.cluster;
 
 import io.rialto.client.cli.ClusterFile;
+import io.rialto.proto.cluster.ClusterCensus;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.shape.NodeIds;
 import java.util.List;
@@ -22,27 +23,28 @@ public final class NodeChoice {
       throws ClusterException, InterruptedException {
     String word = said.toLowerCase(Locale.ROOT);
     return switch (word) {
-      case "leader" -> leader(cluster.file());
-      case "follower" -> follower(cluster.file(), cluster::isRunning);
+      case "leader" -> leader(cluster.file(), Optional.empty());
+      case "follower" -> follower(cluster.file(), Optional.empty(), cluster::isRunning);
       default -> named(word, cluster.members());
     };
   }
 
   /** The same among nodes whose processes are elsewhere. Their ids may have capitals. */
-  static String resolve(String said, ClusterFile cluster)
+  static String resolve(String said, ClusterFile cluster, Optional<ClusterCensus> discovered)
       throws ClusterException, InterruptedException {
     List<String> ids = cluster.nodes().stream().map(ClusterFile.Node::id).toList();
     if (ids.contains(said)) {
       return said;
     }
     String word = said.toLowerCase(Locale.ROOT);
-    try (NodeStatuses statuses = new NodeStatuses(cluster)) {
+    try (NodeStatuses statuses = new NodeStatuses(cluster, discovered)) {
       return switch (word) {
-        case "leader" -> leader(cluster);
+        case "leader" -> leader(cluster, discovered);
         case "follower" -> {
           Map<String, NodeStatus> answers = statuses.all();
           yield follower(
               cluster,
+              discovered,
               id -> answers.containsKey(id) && !NodeStatuses.isReadReplica(id, answers.get(id)));
         }
         default -> named(word, ids);
@@ -62,15 +64,17 @@ public final class NodeChoice {
                         + ", leader, follower"));
   }
 
-  private static String leader(ClusterFile cluster) throws ClusterException, InterruptedException {
-    try (NodeStatuses statuses = new NodeStatuses(cluster)) {
+  private static String leader(ClusterFile cluster, Optional<ClusterCensus> discovered)
+      throws ClusterException, InterruptedException {
+    try (NodeStatuses statuses = new NodeStatuses(cluster, discovered)) {
       return statuses.requireReadyLeader();
     }
   }
 
-  private static String follower(ClusterFile cluster, Predicate<String> isRunning)
+  private static String follower(
+      ClusterFile cluster, Optional<ClusterCensus> discovered, Predicate<String> isRunning)
       throws ClusterException, InterruptedException {
-    String leader = leader(cluster);
+    String leader = leader(cluster, discovered);
     Optional<String> follower =
         cluster.voters().stream()
             .map(ClusterFile.Node::id)

@@ -4,6 +4,7 @@ import io.rialto.client.cli.ClusterFile;
 import io.rialto.client.cli.LogInFile;
 import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.proto.cluster.ClusterCensus;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.RewindTimeReply;
 import io.rialto.proto.cluster.ScrubReply;
@@ -30,14 +31,16 @@ public final class NodeOrders implements AutoCloseable {
   private static final Duration SCRUB_MAX = Duration.ofDays(1);
 
   private final ClusterFile cluster;
+  private final Optional<ClusterCensus> discovered;
   private final RialtoClient client;
 
   /** With the latest log-in that there is for the cluster. */
   public NodeOrders(ClusterFile cluster) throws ClusterException {
-    this(cluster, options(cluster));
+    this(cluster, Optional.empty(), options(cluster));
   }
 
-  NodeOrders(ClusterFile cluster, ClientOptions options) {
+  NodeOrders(ClusterFile cluster, Optional<ClusterCensus> discovered, ClientOptions options) {
+    this.discovered = discovered;
     this.cluster = cluster;
     this.client = RialtoClient.connectFailFast(options.withDeadline(ClusterLimits.ORDER_MAX));
   }
@@ -56,17 +59,26 @@ public final class NodeOrders implements AutoCloseable {
    * @param reached some of them, with the log-in that counts there
    */
   public static NodeOrders at(ClientOptions reached) throws ClusterException, InterruptedException {
-    return new NodeOrders(NodeStatuses.clusterAt(reached), reached);
+    ClusterCensus census = Discovery.ofOneCluster(reached);
+    return new NodeOrders(
+        NodeStatuses.clusterOf(census, reached.tls()), Optional.of(census), reached);
   }
 
   /** The id of the node that a user means by a number, an id, "leader" or "follower". */
   public String resolve(String said) throws ClusterException, InterruptedException {
-    return NodeChoice.resolve(said, cluster);
+    return NodeChoice.resolve(said, cluster, discovered);
+  }
+
+  /** Fails if a node of another cluster answers at this member's address. */
+  public void requireOwn(String node) throws ClusterException, InterruptedException {
+    try (NodeStatuses statuses = new NodeStatuses(cluster, discovered)) {
+      statuses.requireOwn(node);
+    }
   }
 
   /** Has whoever leads hand over to a node; returns when that one leads and is ready. */
   public void lead(String node) throws ClusterException, InterruptedException {
-    try (NodeStatuses statuses = new NodeStatuses(cluster)) {
+    try (NodeStatuses statuses = new NodeStatuses(cluster, discovered)) {
       String leader = statuses.requireReadyLeader();
       if (!leader.equals(node)) {
         String endpoint = cluster.node(leader).endpoint();
@@ -103,12 +115,13 @@ public final class NodeOrders implements AutoCloseable {
     String endpoint = cluster.node(node).endpoint();
     // A paused node would hold the long call for its whole deadline.
     await(client.status(endpoint, 0), "it does not answer");
+    requireOwn(node);
     return await(client.scrub(endpoint, SCRUB_MAX), "the scrub did not finish", SCRUB_MAX);
   }
 
   /** Has whoever leads bring the rows of all nodes into the newest form, at one log index. */
   public UpgradeRowsReply upgradeRows() throws ClusterException, InterruptedException {
-    try (NodeStatuses statuses = new NodeStatuses(cluster)) {
+    try (NodeStatuses statuses = new NodeStatuses(cluster, discovered)) {
       String leader = statuses.requireReadyLeader();
       requireNewVersion(statuses);
       String endpoint = cluster.node(leader).endpoint();
@@ -119,7 +132,7 @@ public final class NodeOrders implements AutoCloseable {
 
   /** Has whoever leads set log time back to the clocks. */
   public RewindTimeReply rewindTime() throws ClusterException, InterruptedException {
-    try (NodeStatuses statuses = new NodeStatuses(cluster)) {
+    try (NodeStatuses statuses = new NodeStatuses(cluster, discovered)) {
       String endpoint = cluster.node(statuses.requireReadyLeader()).endpoint();
       if (await(client.status(endpoint, 0), "the leader did not answer").getNewestRowForm()
           < REWIND_FORMAT) {
@@ -133,7 +146,7 @@ public final class NodeOrders implements AutoCloseable {
 
   /** Which symbols the leader accepts. */
   public SymbolRules symbols() throws ClusterException, InterruptedException {
-    try (NodeStatuses statuses = new NodeStatuses(cluster)) {
+    try (NodeStatuses statuses = new NodeStatuses(cluster, discovered)) {
       String leader = statuses.requireReadyLeader();
       NodeStatus status =
           await(client.status(cluster.node(leader).endpoint(), 0), leader + " did not answer");
@@ -144,7 +157,7 @@ public final class NodeOrders implements AutoCloseable {
 
   /** Has whoever leads switch the cluster to exchange symbols, and returns that setting. */
   public SymbolRules switchToExchangeSymbols() throws ClusterException, InterruptedException {
-    try (NodeStatuses statuses = new NodeStatuses(cluster)) {
+    try (NodeStatuses statuses = new NodeStatuses(cluster, discovered)) {
       String endpoint = cluster.node(statuses.requireReadyLeader()).endpoint();
       if (await(client.status(endpoint, 0), "the leader did not answer").getRowForm()
           < SYMBOLS_FORMAT) {
@@ -187,7 +200,7 @@ public final class NodeOrders implements AutoCloseable {
    */
   public void removeMember(String node, boolean isForced)
       throws ClusterException, InterruptedException {
-    try (NodeStatuses statuses = new NodeStatuses(cluster)) {
+    try (NodeStatuses statuses = new NodeStatuses(cluster, discovered)) {
       if (!isMember(node, statuses)) {
         throw new ClusterException(node + " is not a member; nothing was changed");
       }
@@ -267,9 +280,9 @@ public final class NodeOrders implements AutoCloseable {
   }
 
   /** Fails unless a node leads and the cluster's storage format has read replicas. */
-  static void requireReadReplicas(ClusterFile cluster)
+  static void requireReadReplicas(ClusterFile cluster, Optional<ClusterCensus> discovered)
       throws ClusterException, InterruptedException {
-    try (NodeStatuses statuses = new NodeStatuses(cluster)) {
+    try (NodeStatuses statuses = new NodeStatuses(cluster, discovered)) {
       if (statuses
           .of(statuses.requireReadyLeader())
           .filter(leader -> leader.getRowForm() < READ_REPLICA_FORMAT)

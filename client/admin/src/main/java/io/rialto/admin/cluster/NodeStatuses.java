@@ -2,9 +2,10 @@ package io.rialto.admin.cluster;
 
 import com.google.protobuf.ByteString;
 import io.rialto.client.cli.ClusterFile;
-import io.rialto.client.sdk.ClientOptions;
 import io.rialto.client.sdk.ConnectionFailure;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.proto.cluster.ClusterCensus;
+import io.rialto.proto.cluster.Incarnations;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Role;
@@ -59,58 +60,24 @@ public final class NodeStatuses implements AutoCloseable {
   private final ClusterFile cluster;
   private final RialtoClient client;
 
+  /** Which cluster is meant. Without it, the answers of each round decide that. */
+  private final Optional<ClusterCensus> discovered;
+
+  private volatile ClusterCensus census = new ClusterCensus(Map.of(), List.of());
+
   public NodeStatuses(ClusterFile cluster) {
+    this(cluster, Optional.empty());
+  }
+
+  NodeStatuses(ClusterFile cluster, Optional<ClusterCensus> discovered) {
     this.cluster = cluster;
+    this.discovered = discovered;
     this.client = RialtoClient.connectFailFast(cluster.clientOptions());
   }
 
-  /**
-   * The cluster as the first of some nodes that answers knows it; without processes, files or
-   * roles.
-   */
-  static ClusterFile clusterAt(ClientOptions reached)
-      throws ClusterException, InterruptedException {
-    return clusterOf(statusAt(reached), reached.tls());
-  }
-
-  /** The status of the first of some nodes that answers. */
-  static NodeStatus statusAt(ClientOptions reached) throws ClusterException, InterruptedException {
-    List<String> endpoints = reached.endpoints();
-    long deadline = System.nanoTime() + ClusterLimits.LEADER_MAX.toNanos();
-    Map<String, ConnectionFailure> failures = new LinkedHashMap<>();
-    // A status needs no login, and a node would refuse one that has ended.
-    try (RialtoClient client = RialtoClient.connectFailFast(reached.withToken(""))) {
-      // A busy node listens long before it answers in time.
-      do {
-        Optional<NodeStatus> answer = firstAnswer(client, endpoints, failures);
-        if (answer.isPresent()) {
-          return answer.get();
-        }
-        TimeUnit.NANOSECONDS.sleep(ClusterLimits.LOOK_EVERY.toNanos());
-      } while (System.nanoTime() < deadline
-          && endpoints.stream()
-              .anyMatch(node -> !failures.get(node).isPermanent() && Ports.answers(node)));
-    }
-    throw new ClusterException(ConnectionFailure.cannotConnect(failures));
-  }
-
-  private static Optional<NodeStatus> firstAnswer(
-      RialtoClient client, List<String> endpoints, Map<String, ConnectionFailure> failures)
-      throws InterruptedException {
-    long deadline = System.nanoTime() + ClusterLimits.STATUS_MAX.toNanos();
-    Map<String, CompletableFuture<NodeStatus>> asked = new LinkedHashMap<>();
-    endpoints.forEach(endpoint -> asked.put(endpoint, client.status(endpoint, 0)));
-    for (String endpoint : asked.keySet()) {
-      Optional<NodeStatus> answer =
-          await(asked.get(endpoint), deadline, why -> failures.put(endpoint, why));
-      if (answer.isPresent()) {
-        return answer;
-      }
-    }
-    return Optional.empty();
-  }
-
-  static ClusterFile clusterOf(NodeStatus status, Path tls) {
+  /** The cluster that is meant, without processes, files or roles. */
+  static ClusterFile clusterOf(ClusterCensus discovered, Path tls) {
+    NodeStatus status = discovered.own().orElseThrow().head();
     List<ClusterFile.Node> nodes = nodesOf(status);
     return new ClusterFile(
         status.getClusterId(), null, nodes, null, null, tls == null ? null : tls.toString());
@@ -149,24 +116,64 @@ public final class NodeStatuses implements AutoCloseable {
 
   /** The same, with the hash after a log index. */
   Round ask(long hashAtLogIndex) throws InterruptedException {
-    Map<String, CompletableFuture<NodeStatus>> asked = new TreeMap<>();
-    for (ClusterFile.Node node : cluster.nodes()) {
-      asked.put(node.id(), client.status(node.endpoint(), hashAtLogIndex));
-    }
-    Map<String, NodeStatus> answers = new TreeMap<>();
+    return ask(hashAtLogIndex, id -> true);
+  }
+
+  /** The same for some of the nodes. One of another cluster counts as failed. */
+  Round ask(long hashAtLogIndex, Predicate<String> isAsked) throws InterruptedException {
+    Map<ClusterFile.Node, CompletableFuture<NodeStatus>> asked = new LinkedHashMap<>();
+    cluster.nodes().stream()
+        .filter(node -> isAsked.test(node.id()))
+        .forEach(node -> asked.put(node, client.status(node.endpoint(), hashAtLogIndex)));
+    Map<String, NodeStatus> byEndpoint = new LinkedHashMap<>();
     Map<String, ConnectionFailure> failures = new TreeMap<>();
     long deadline = System.nanoTime() + ClusterLimits.STATUS_MAX.toNanos();
-    for (Map.Entry<String, CompletableFuture<NodeStatus>> entry : asked.entrySet()) {
-      String node = entry.getKey();
+    for (ClusterFile.Node node : asked.keySet()) {
       Optional<NodeStatus> answer =
-          await(entry.getValue(), deadline, why -> failures.put(node, why));
-      if (answer.isPresent() && isFrom(node, answer.get())) {
-        answers.put(node, answer.get());
+          await(asked.get(node), deadline, why -> failures.put(node.id(), why));
+      if (answer.isPresent() && isFrom(node.id(), answer.get())) {
+        byEndpoint.put(node.endpoint(), answer.get());
       } else {
-        answer.ifPresent(other -> failures.put(node, portTakenBy(other)));
+        answer.ifPresent(other -> failures.put(node.id(), portTakenBy(other)));
+      }
+    }
+    ClusterCensus now =
+        discovered.orElseGet(() -> new ClusterCensus(byEndpoint, byEndpoint.keySet()));
+    census = now;
+    Map<String, NodeStatus> answers = new TreeMap<>();
+    for (NodeStatus status : byEndpoint.values()) {
+      if (now.isForeign(status)) {
+        failures.put(status.getNodeId(), foreign(status));
+      } else {
+        answers.put(status.getNodeId(), status);
       }
     }
     return new Round(answers, failures);
+  }
+
+  /** The clusters by which the latest round was judged. */
+  ClusterCensus census() {
+    return census;
+  }
+
+  /** Fails if another node than this member answers at its address. */
+  void requireOwn(String node) throws ClusterException, InterruptedException {
+    if (of(node).isPresent()) {
+      ConnectionFailure failure =
+          ask(0, id -> discovered.isEmpty() || id.equals(node)).failures().get(node);
+      Discovery.requireUnambiguous(census);
+      if (failure != null && failure.kind() == ConnectionFailure.Kind.OTHER) {
+        throw new ClusterException("nothing was sent to " + node + ": " + failure.reason());
+      }
+    }
+  }
+
+  private static ConnectionFailure foreign(NodeStatus other) {
+    return new ConnectionFailure(
+        ConnectionFailure.Kind.OTHER,
+        "it belongs to another cluster ("
+            + ClusterCensus.name(other.getClusterId(), Incarnations.of(other))
+            + ")");
   }
 
   private static ConnectionFailure portTakenBy(NodeStatus other) {
@@ -227,6 +234,7 @@ public final class NodeStatuses implements AutoCloseable {
       Round round = ask().requireConnectable();
       Optional<String> leader = readyLeader(round.answers());
       if (leader.isPresent()) {
+        Discovery.requireUnambiguous(census);
         return leader.get();
       }
       if (System.nanoTime() >= deadline) {
@@ -313,7 +321,7 @@ public final class NodeStatuses implements AutoCloseable {
   }
 
   /** An answer, or nothing from a node that is away, paused or slow. */
-  private static Optional<NodeStatus> await(
+  static Optional<NodeStatus> await(
       CompletableFuture<NodeStatus> asked, long deadline, Consumer<ConnectionFailure> whyNot)
       throws InterruptedException {
     try {

@@ -22,9 +22,9 @@ import java.util.function.Predicate;
  * report, on one thread.
  */
 final class StatusSurvey {
-  /** Asks every node once. */
+  /** Asks some of the nodes once. */
   interface Rounds {
-    Round ask(long hashAtLogIndex) throws InterruptedException;
+    Round ask(long hashAtLogIndex, Predicate<String> isAsked) throws InterruptedException;
   }
 
   /** A node closes a connection whose TLS handshake takes too long. */
@@ -60,7 +60,7 @@ final class StatusSurvey {
 
   private void ask() throws InterruptedException {
     long beganNanos = System.nanoTime();
-    Round round = rounds.ask(0);
+    Round round = rounds.ask(0, id -> true);
     for (Map.Entry<String, NodeStatus> answer : round.answers().entrySet()) {
       String id = answer.getKey();
       answers.put(id, answer.getValue());
@@ -110,7 +110,7 @@ final class StatusSurvey {
     Set<String> missing = new HashSet<>(answers.keySet());
     long deadline = System.nanoTime() + patience.toNanos();
     do {
-      Round round = rounds.ask(common);
+      Round round = rounds.ask(common, missing::contains);
       for (String id : missing) {
         hashes.put(
             id, round.answers().getOrDefault(id, NodeStatus.getDefaultInstance()).getHashAt());

@@ -34,7 +34,7 @@ class StatusSurveyTest {
 
   private StatusSurvey survey(Round... script) {
     Iterator<Round> rounds = List.of(script).iterator();
-    return new StatusSurvey(index -> rounds.next(), id -> mayAnswer, patience);
+    return new StatusSurvey((index, isAsked) -> rounds.next(), id -> mayAnswer, patience);
   }
 
   private static Round linked(boolean reached, String error, long ageMillis) {

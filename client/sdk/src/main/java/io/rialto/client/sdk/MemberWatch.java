@@ -1,5 +1,6 @@
 package io.rialto.client.sdk;
 
+import io.rialto.proto.cluster.Incarnations;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
 import java.util.HashSet;
@@ -17,6 +18,12 @@ final class MemberWatch {
   private List<String> members = List.of();
   private final boolean wantsReplicas;
   private int turn;
+
+  /** The latest status that was believed and had an incarnation; null before the first. */
+  private NodeStatus known;
+
+  /** The looks since a node of that cluster was ready. */
+  private long looksUnserved;
 
   MemberWatch(Wires wires, boolean wantsReplicas) {
     this.wantsReplicas = wantsReplicas;
@@ -40,10 +47,13 @@ final class MemberWatch {
   }
 
   private void heard(NodeStatus status) {
-    if (status == null) {
+    looksUnserved++;
+    if (status == null || !isBelieved(status)) {
       turn++;
     } else {
       turn = 0;
+      known = Incarnations.of(status) == 0 ? known : status;
+      looksUnserved = status.getReady() ? 0 : looksUnserved;
       if (status.getMembersCount() > 0) {
         learn(status);
         if (wantsReplicas) {
@@ -52,6 +62,18 @@ final class MemberWatch {
       }
     }
     lookLater();
+  }
+
+  /**
+   * A node on another cluster's volume names that cluster's members, and says that it waits.
+   * Another cluster counts only if it serves and the known one does not, as after a restore.
+   */
+  private boolean isBelieved(NodeStatus status) {
+    if (known == null) {
+      return status.getReady() || status.getWaits().isEmpty();
+    }
+    return Incarnations.isSameCluster(known, status)
+        || (status.getReady() && looksUnserved > wires.ring().size());
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.rialto.client.sdk;
 
 import io.rialto.proto.cluster.ClusterGrpc;
+import io.rialto.proto.cluster.Incarnations;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.StatusRequest;
 import java.util.function.Consumer;
@@ -62,13 +63,12 @@ final class Routes {
           if (found == null) {
             return;
           }
-          boolean hasSameId = found.getClusterId().equals(own.getClusterId());
-          if (hasSameId && found.getClusterLife() == own.getClusterLife()) {
+          // A node that is starting names no incarnation yet, and is neither.
+          if (!Incarnations.isSameCluster(own, found)) {
+            wires.ring().foreign(endpoint);
+          } else if (found.getClusterLife() == own.getClusterLife()) {
             wires.ring().verified(endpoint);
             whenVerified.run();
-          } else if (!hasSameId || (found.getClusterLife() != 0 && own.getClusterLife() != 0)) {
-            // A node that is starting names no incarnation yet, and is neither.
-            wires.ring().foreign(endpoint);
           }
         });
   }

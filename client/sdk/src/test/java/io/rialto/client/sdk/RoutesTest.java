@@ -93,4 +93,40 @@ class RoutesTest {
     assertThat(wires.ring().size()).isEqualTo(2);
     assertThat(wires.ring().after(1)).isEqualTo(other.endpoint());
   }
+
+  @Test
+  void aNodeOnAnotherClustersVolumeTeachesNoMembers() {
+    other.status = NodeStatus.newBuilder().setClusterLife(8).build();
+    given.status =
+        other.status.toBuilder()
+            .setWaits("its data is another cluster's")
+            .addMembers(Member.newBuilder().setEndpoint(other.endpoint()))
+            .build();
+    Wires wires = virtual.wires(options);
+    new MemberWatch(wires, false).start();
+
+    virtual.advance(Duration.ofMillis(5 * ClientLimits.MEMBERS_ASKED_MILLIS));
+    assertThat(wires.ring().size()).isEqualTo(1);
+  }
+
+  @Test
+  void anotherClusterIsFollowedOnlyOnceItServesInPlaceOfTheKnownOne() {
+    Duration severalLooks = Duration.ofMillis(5 * ClientLimits.MEMBERS_ASKED_MILLIS);
+    given.status = NodeStatus.newBuilder().setClusterLife(7).setReady(true).build();
+    other.status = NodeStatus.newBuilder().setClusterLife(8).build();
+    Wires wires = virtual.wires(options);
+    new MemberWatch(wires, false).start();
+    virtual.advance(severalLooks);
+
+    given.status =
+        other.status.toBuilder()
+            .addMembers(Member.newBuilder().setEndpoint(other.endpoint()))
+            .build();
+    virtual.advance(severalLooks);
+    assertThat(wires.ring().size()).isEqualTo(1);
+
+    given.status = given.status.toBuilder().setReady(true).build();
+    virtual.advance(severalLooks);
+    assertThat(wires.ring().size()).isEqualTo(2);
+  }
 }

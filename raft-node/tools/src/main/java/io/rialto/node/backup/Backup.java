@@ -14,6 +14,7 @@ import io.rialto.proto.cluster.BackupContents;
 import io.rialto.proto.cluster.BackupFile;
 import io.rialto.proto.cluster.BackupRecord;
 import io.rialto.proto.cluster.BackupRequest;
+import io.rialto.proto.cluster.Incarnations;
 import io.rialto.proto.cluster.NodeStatus;
 import io.rialto.proto.cluster.Role;
 import java.io.Closeable;
@@ -416,11 +417,11 @@ final class Backup {
             + " holds backups of another cluster ("
             + before.getClusterId()
             + ", incarnation "
-            + before.getClusterLife()
+            + Incarnations.text(before.getClusterLife())
             + "; this is "
             + status.getClusterId()
             + ", incarnation "
-            + life
+            + Incarnations.text(life)
             + "): name another folder");
   }
 }

@@ -13,6 +13,7 @@ import io.rialto.proto.cluster.BackupContents;
 import io.rialto.proto.cluster.BackupFile;
 import io.rialto.proto.cluster.BackupPart;
 import io.rialto.proto.cluster.BackupRequest;
+import io.rialto.proto.cluster.Incarnations;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -64,6 +65,15 @@ final class Download {
       BackupContents contents = parts.next().getContents();
       if (!RecordFile.isPlausible(contents)) {
         throw unusable("what it sent describes no backup");
+      }
+      // Behind a load balancer, another node may answer than the one that gave the status.
+      if (!contents.getClusterId().equals(node.status().getClusterId())
+          || Incarnations.differ(
+              Incarnations.of(contents.getClusterId(), contents.getClusterLife()),
+              Incarnations.of(node.status()))) {
+        throw Status.ABORTED
+            .withDescription("it sent the data of another cluster")
+            .asRuntimeException();
       }
       while (parts.hasNext()) {
         take(parts.next());

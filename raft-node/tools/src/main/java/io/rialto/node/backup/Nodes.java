@@ -12,11 +12,10 @@ import io.rialto.proto.access.LogOutRequest;
 import io.rialto.proto.cluster.BackupPart;
 import io.rialto.proto.cluster.BackupRequest;
 import io.rialto.proto.cluster.BackupTakenRequest;
+import io.rialto.proto.cluster.ClusterCensus;
 import io.rialto.proto.cluster.ClusterGrpc;
 import io.rialto.proto.cluster.ClusterGrpc.ClusterBlockingStub;
-import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
-import io.rialto.proto.cluster.Role;
 import io.rialto.proto.cluster.ScrubRequest;
 import io.rialto.proto.cluster.StatusRequest;
 import io.rialto.proto.trading.ResultCode;
@@ -31,7 +30,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,13 +45,13 @@ final class Nodes implements Sources, AutoCloseable {
   private static final Duration LOGIN_MAX = Duration.ofSeconds(30);
 
   private final ClientOptions options;
-  private final NodeClient client;
+  private NodeClient client;
   private final boolean hasCertificate;
   private String token;
   private boolean hasLoggedIn;
 
   /** Null until they were asked. */
-  private List<Node> members;
+  private ClusterCensus census;
 
   /**
    * Connects to none of them yet.
@@ -74,34 +72,48 @@ final class Nodes implements Sources, AutoCloseable {
 
   @Override
   public List<Node> members() throws IOException {
-    if (members == null) {
+    if (census == null) {
       try {
-        members = ask(ANSWER_MILLIS_MAX);
+        census = ask(ANSWER_MILLIS_MAX);
       } catch (IOException silent) {
         LOG.debug("asking again", silent);
       }
       // The first call of a cold JVM can time out, and may have been the one to the leader.
-      if (members == null
-          || members.stream().noneMatch(node -> node.status().getRole() == Role.LEADER)) {
-        members = ask(SLOW_ANSWER_MILLIS_MAX);
+      if (census == null || census.own().flatMap(ClusterCensus.Group::leader).isEmpty()) {
+        census = ask(SLOW_ANSWER_MILLIS_MAX);
       }
     }
-    return members;
+    if (census.ambiguity().isPresent()) {
+      throw new IOException(census.ambiguity().get());
+    }
+    Map<String, Node> members = new LinkedHashMap<>();
+    census
+        .own()
+        .orElseThrow()
+        .nodes()
+        .forEach(
+            (endpoint, status) ->
+                members.putIfAbsent(status.getNodeId(), new Node(endpoint, status)));
+    return List.copyOf(members.values());
   }
 
-  private List<Node> ask(long waitMillis) throws IOException {
-    Map<String, Node> answering = new LinkedHashMap<>();
+  /** The clusters that {@link #members} has left out. */
+  List<ClusterCensus.Group> others() {
+    return census.groups().stream().skip(1).toList();
+  }
+
+  private ClusterCensus ask(long waitMillis) throws IOException {
+    Map<String, NodeStatus> answering = new LinkedHashMap<>();
     Map<String, ConnectionFailure> failures = new LinkedHashMap<>();
     List<String> known = new ArrayList<>(options.endpoints());
     for (int i = 0; i < known.size(); i++) {
       String endpoint = known.get(i);
       try {
         NodeStatus status = status(endpoint, waitMillis);
-        Stream.concat(status.getMembersList().stream(), status.getReadReplicasList().stream())
-            .map(Member::getEndpoint)
+        ClusterCensus.endpointsNamedBy(status).stream()
             .filter(member -> !known.contains(member))
             .forEach(known::add);
-        answering.putIfAbsent(status.getNodeId(), new Node(endpoint, status));
+        answering.put(endpoint, status);
       } catch (StatusRuntimeException silent) {
         failures.put(endpoint, ConnectionFailure.of(silent));
       }
@@ -109,7 +121,7 @@ final class Nodes implements Sources, AutoCloseable {
     if (answering.isEmpty()) {
       throw new IOException(ConnectionFailure.cannotConnect(failures));
     }
-    return List.copyOf(answering.values());
+    return new ClusterCensus(answering, options.endpoints());
   }
 
   @Override
@@ -117,6 +129,13 @@ final class Nodes implements Sources, AutoCloseable {
     Credentials who = options.credentials();
     if (hasLoggedIn || (!hasCertificate && who.user().isEmpty())) {
       return;
+    }
+    List<String> own = members().stream().map(Node::endpoint).toList();
+    if (!others().isEmpty()) {
+      // A login goes to any of a client's endpoints.
+      client.close();
+      client =
+          NodeClient.connect(ClientOptions.of(own).withTls(options.tls()).withDeadline(LOGIN_MAX));
     }
     AccessClient access = client.access("");
     LogInReply reply =

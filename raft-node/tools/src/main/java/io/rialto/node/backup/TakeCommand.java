@@ -228,6 +228,7 @@ final class TakeCommand implements Callable<Integer> {
               + String.join(", ", deaf)
               + " could not be told of it, and may keep more log until the next one");
     }
+    nodes.others().forEach(other -> remark("skipped the nodes of another cluster (" + other + ")"));
     say(taken);
     return Outcome.TAKEN;
   }

@@ -10,6 +10,7 @@ import io.rialto.node.offline.History.Replay;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Reasons;
 import io.rialto.node.raft.ratis.StoredLog.Range;
+import io.rialto.proto.cluster.ClusterCensus;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -42,6 +43,13 @@ final class Comparison {
    * @param at the log index at which rows are compared; empty to choose one
    */
   boolean print(OptionalLong at) throws IOException {
+    if (!a.isSameCluster(b)) {
+      out.println(
+          "WARNING: these are of different clusters, so a difference is no divergence. A: "
+              + ClusterCensus.name(a.clusterId(), a.incarnation())
+              + "; B: "
+              + ClusterCensus.name(b.clusterId(), b.incarnation()));
+    }
     DivergenceRange range = DivergenceRange.of(hashesOfA, hashesOfB);
     long index = at.isPresent() ? at.getAsLong() : commonIndex(range);
     boolean rowsDiffer;

@@ -27,7 +27,9 @@ final class KnownHashes {
     NavigableMap<Long, ByteString> hashes = new TreeMap<>(replica.recordedHashes());
     // Two copies of one node's directory share its id, so each has only its own log.
     boolean isPeer =
-        replica.clusterId().equals(other.clusterId()) && !replica.nodeId().equals(other.nodeId());
+        replica.clusterId().equals(other.clusterId())
+            && replica.isSameCluster(other)
+            && !replica.nodeId().equals(other.nodeId());
     for (Replica holder : isPeer ? List.of(other, replica) : List.of(replica)) {
       holder
           .history()

@@ -16,6 +16,7 @@ import io.rialto.node.store.StateStore;
 import io.rialto.proto.cluster.BackupCheckpoint;
 import io.rialto.proto.cluster.BackupContents;
 import io.rialto.proto.cluster.BackupRecord;
+import io.rialto.proto.cluster.Incarnations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ import java.util.TreeMap;
  *
  * @param nodeId under which it reports hashes; empty for a backup, and if it is unknown
  * @param clusterId empty if it is unknown
+ * @param incarnation 0 if it is unknown
  * @param facts what only this kind of replica has, for the summary, by label
  * @param recordedHashes the hashes after entries that backups have recorded
  * @param work a scratch directory
@@ -40,6 +42,7 @@ record Replica(
     Path directory,
     String nodeId,
     String clusterId,
+    long incarnation,
     Map<String, String> facts,
     Map<Long, ByteString> recordedHashes,
     History history,
@@ -94,6 +97,7 @@ record Replica(
         disk.directory(),
         nodeId,
         disk.identity().map(Identity::clusterId).orElse(""),
+        disk.incarnation().id(),
         facts,
         Map.of(),
         disk.history(),
@@ -142,11 +146,18 @@ record Replica(
         directory,
         "",
         contents.getClusterId(),
+        Incarnations.of(contents.getClusterId(), contents.getClusterLife()),
         facts,
         hashes,
         history,
         ReplicaMachine.of(history, work, jar),
         work);
+  }
+
+  /** False only if the two are known to belong to different clusters. */
+  boolean isSameCluster(Replica other) {
+    return (clusterId.isEmpty() || other.clusterId.isEmpty() || clusterId.equals(other.clusterId))
+        && !Incarnations.differ(incarnation, other.incarnation);
   }
 
   /** The indexes whose rows can be shown: without the state machine's code, only stored ones. */

@@ -17,6 +17,7 @@ import io.rialto.node.plugged.PluggedRows;
 import io.rialto.node.raft.ratis.StoredLog;
 import io.rialto.node.raft.ratis.StoredLog.Range;
 import io.rialto.node.trading.TradingReplies;
+import io.rialto.proto.cluster.Incarnations;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.ByteBuffer;
@@ -37,6 +38,9 @@ record ReplicaReport(Replica replica, PrintWriter out) {
     Map<Checkpoint, Header> headers = history.headers(replica.work());
     replica.facts().forEach(this::line);
     line("cluster id", replica.clusterId().isEmpty() ? "unknown" : replica.clusterId());
+    line(
+        "incarnation",
+        replica.incarnation() == 0 ? "unknown" : Incarnations.text(replica.incarnation()));
     line("state machine", replica.machine().mark().toString());
     headers.values().stream()
         .findFirst()

@@ -4,6 +4,7 @@ import io.rialto.node.offline.History;
 import io.rialto.node.offline.NodeDisk;
 import io.rialto.node.ops.DataFile;
 import io.rialto.node.ops.Identity;
+import io.rialto.proto.cluster.Incarnations;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -75,6 +76,24 @@ record DiskChoice(List<NodeDisk> disks, boolean isNamed) {
             .collect(Collectors.toCollection(TreeSet::new));
     if (clusters.size() > 1) {
       throw new IOException("these are of several clusters: " + String.join(", ", clusters));
+    }
+    List<NodeDisk> known = disks.stream().filter(disk -> disk.incarnation().id() != 0).toList();
+    if (known.stream()
+        .anyMatch(
+            disk ->
+                Incarnations.differ(disk.incarnation().id(), known.get(0).incarnation().id()))) {
+      throw new IOException(
+          known.stream()
+              .map(
+                  disk ->
+                      disk.directory()
+                          + " has incarnation "
+                          + Incarnations.text(disk.incarnation().id()))
+              .collect(
+                  Collectors.joining(
+                      ", ",
+                      "these are of several clusters: ",
+                      ". Name only those of one cluster in --from")));
     }
   }
 

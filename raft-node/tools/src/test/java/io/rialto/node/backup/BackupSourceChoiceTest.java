@@ -72,6 +72,13 @@ class BackupSourceChoiceTest {
         .hasMessageContainingAll("n1: ", "n2: ", DISPUTE);
   }
 
+  @Test
+  void theDataOfAnotherClusterIsNotStored() throws IOException {
+    folder.backUp(new Disputed(sent -> sent.setClusterLife(8), SOUND));
+
+    assertThat(folder.remarks).contains("skipped n1: it sent the data of another cluster");
+  }
+
   private record Disputed(Consumer<BackupContents.Builder> n1, Consumer<BackupContents.Builder> n2)
       implements Sources {
     @Override

@@ -1,6 +1,7 @@
 package io.rialto.node.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Server;
 import io.grpc.Status;
@@ -30,7 +31,31 @@ class NodesTest {
     }
   }
 
+  @Test
+  void aStrangerIsSkippedAtAMembersAddressAndRefusedElsewhere() throws IOException {
+    NodeStatus.Builder leader = NodeStatus.newBuilder().setRole(Role.LEADER).setReady(true);
+    Server stranger = node(leader.setNodeId("n1").setClusterLife(8).build(), 0);
+    Server apart = node(leader.setNodeId("n2").setClusterLife(7).build(), 0);
+    leader.addMembersBuilder().setNodeId("n1").setEndpoint(at(stranger));
+    Server own = node(leader.build(), 0);
+    try (Nodes clear = new Nodes(ClientOptions.of(List.of(at(stranger), at(own))));
+        Nodes mixed = new Nodes(ClientOptions.of(List.of(at(stranger), at(apart))))) {
+      assertThat(clear.members()).map(Sources.Node::endpoint).containsExactly(at(own));
+      assertThatThrownBy(mixed::members).hasMessageContaining("different clusters");
+    } finally {
+      List.of(stranger, apart, own).forEach(Server::shutdownNow);
+    }
+  }
+
+  private static String at(Server node) {
+    return "127.0.0.1:" + node.getPort();
+  }
+
   private static Server node(Role role, int timeouts) throws IOException {
+    return node(NodeStatus.newBuilder().setNodeId(role.name()).setRole(role).build(), timeouts);
+  }
+
+  private static Server node(NodeStatus status, int timeouts) throws IOException {
     AtomicInteger calls = new AtomicInteger();
     return NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
         .addService(
@@ -41,8 +66,7 @@ class NodesTest {
                   replies.onError(Status.DEADLINE_EXCEEDED.asException());
                   return;
                 }
-                replies.onNext(
-                    NodeStatus.newBuilder().setNodeId(role.name()).setRole(role).build());
+                replies.onNext(status);
                 replies.onCompleted();
               }
             })

@@ -9,6 +9,7 @@ import io.rialto.node.machine.rows.Table;
 import io.rialto.node.offline.TestDisk;
 import io.rialto.node.offline.TestDisk.Said;
 import io.rialto.node.ops.DataFile;
+import io.rialto.node.ops.Identity;
 import io.rialto.node.plugged.Board;
 import io.rialto.node.store.Directories;
 import io.rialto.node.store.StateStore;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -298,5 +300,14 @@ class InspectTest {
     assertThat(inspect(0, work.resolve("n1"), "--log", ".."))
         .contains(
             "MakeTransfer {client_id: \"later\" type: \"deposit\" amount_cents: 700} for bob");
+  }
+
+  @Test
+  void aDiffSaysThatItComparesTwoClusters() throws IOException {
+    divergeInEntryFour();
+    new Identity("rialto", "n2", UUID.randomUUID(), 8).write(work.resolve("n2"));
+
+    assertThat(inspect(1, "--diff", work.resolve("n1"), work.resolve("n2")))
+        .contains("different clusters", "A: cluster rialto, incarnation 7");
   }
 }

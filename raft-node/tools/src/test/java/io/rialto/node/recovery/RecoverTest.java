@@ -45,6 +45,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -181,6 +182,16 @@ class RecoverTest {
     to = work.resolve("again");
     Files.writeString(DataFile.DISPUTED.in(n2), "?");
     assertThat(recovered("--from", n2)).contains("DISPUTED is damaged", "WARNING");
+  }
+
+  @Test
+  void twoClustersWithOneIdAreNotMixed() throws IOException {
+    Path own = sixAdds("n1").directory;
+    Path foreign = sixAdds("n2").directory;
+    new Identity("rialto", "n2", UUID.randomUUID(), 8).write(foreign);
+
+    assertThat(refused("--from", own, "--from", foreign, "--at", 7))
+        .contains(own + " has incarnation 7", foreign + " has incarnation 8");
   }
 
   @Test

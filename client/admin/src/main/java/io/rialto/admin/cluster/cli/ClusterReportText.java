@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rialto.admin.cluster.ClusterReport;
 import io.rialto.client.sdk.ConnectionFailure;
+import io.rialto.proto.cluster.ClusterCensus;
+import io.rialto.proto.cluster.Incarnations;
 import io.rialto.proto.cluster.MachineStatus;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
@@ -52,7 +54,7 @@ final class ClusterReportText {
           row(
               width,
               node.id(),
-              node.role(),
+              report.isForeign(node) ? "FOREIGN" : node.role(),
               node.isSilent()
                   ? "-"
                   : node.ready() && node.notReadyReasons().isEmpty() ? "yes" : "no",
@@ -253,6 +255,8 @@ final class ClusterReportText {
     for (ClusterReport.Node node : report.nodes()) {
       nodes.add(json(node, report));
     }
+    ArrayNode clusters = json.putArray("clusters");
+    report.clusters().forEach(cluster -> addCluster(clusters.addObject(), cluster));
     addMembers(json.putArray("listeners"), report.listeners());
     addMembers(json.putArray("readReplicas"), report.readReplicas());
     ObjectNode quoteProxy = json(report.quoteProxy());
@@ -269,6 +273,19 @@ final class ClusterReportText {
     return json;
   }
 
+  private static void addCluster(ObjectNode json, ClusterCensus.Group cluster) {
+    long incarnation = Incarnations.of(cluster.head());
+    json.put("clusterId", cluster.head().getClusterId());
+    json.put("incarnation", incarnation == 0 ? null : Incarnations.text(incarnation));
+    json.put("leader", cluster.leader().orElse(null));
+    ArrayNode nodes = json.putArray("nodes");
+    cluster
+        .nodes()
+        .forEach(
+            (endpoint, node) ->
+                nodes.addObject().put("id", node.getNodeId()).put("endpoint", endpoint));
+  }
+
   private static void addMembers(ArrayNode json, List<Member> members) {
     members.forEach(
         one -> json.addObject().put("id", one.getNodeId()).put("endpoint", one.getEndpoint()));
@@ -281,6 +298,7 @@ final class ClusterReportText {
     json.put("ready", node.ready());
     json.put("alive", node.alive());
     json.put("paused", node.paused());
+    json.put("foreign", report.isForeign(node));
     json.put("hash", report.hashes().hex(node.id()));
     json.put("lag", node.lag());
     json.put("processId", node.processId());

@@ -19,6 +19,11 @@ final class ClusterVerdict {
     }
     boolean isAnswered = report.nodes().stream().anyMatch(node -> node.status().isPresent());
     lines.add(isAnswered ? verdict(report) : unanswered(report));
+    if (report.hasOtherClusters()) {
+      lines.add(
+          "The endpoints belong to different clusters, and the table shows the first (docs/operating/sick-nodes.md):");
+      report.clusters().forEach(cluster -> lines.add("  " + cluster));
+    }
     return lines;
   }
 
@@ -52,12 +57,12 @@ final class ClusterVerdict {
 
   private static String verdict(ClusterReport report) {
     String leaderless =
-        report.nodes().stream().anyMatch(ClusterReport.Node::isSilent)
+        report.nodes().stream().anyMatch(node -> node.isSilent() && !report.isForeign(node))
             ? "no node that answered is a ready leader"
             : "no leader is ready";
     String sick =
         report.nodes().stream()
-            .filter(node -> !report.problems(node).isEmpty())
+            .filter(node -> !report.problems(node).isEmpty() || report.isForeign(node))
             .map(ClusterReport.Node::id)
             .collect(Collectors.joining(", "));
     return report.leader().map(leader -> leader + " leads").orElse(leaderless)

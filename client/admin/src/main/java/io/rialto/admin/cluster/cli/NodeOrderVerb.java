@@ -25,6 +25,7 @@ abstract class NodeOrderVerb extends MemberVerb {
     }
     try (NodeOrders orders = byHand.orders()) {
       String id = orders.resolve(said);
+      orders.requireOwn(id);
       order(orders, id);
       return id;
     }
@@ -34,6 +35,7 @@ abstract class NodeOrderVerb extends MemberVerb {
   final void act(ProcessCluster cluster, String id) throws ClusterException, InterruptedException {
     requireNode(cluster, id);
     try (NodeOrders orders = new NodeOrders(cluster.file())) {
+      orders.requireOwn(id);
       order(orders, id);
     }
   }

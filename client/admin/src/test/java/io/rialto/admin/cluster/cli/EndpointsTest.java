@@ -2,6 +2,7 @@ package io.rialto.admin.cluster.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,6 +37,8 @@ import picocli.CommandLine;
 class EndpointsTest {
   private final Map<String, Server> nodes = new ConcurrentSkipListMap<>();
   private final List<String> snapshots = new CopyOnWriteArrayList<>();
+  private final List<String> removers = new CopyOnWriteArrayList<>();
+  private final Map<String, Consumer<NodeStatus.Builder>> quirks = new ConcurrentSkipListMap<>();
   private volatile String leader = "n1";
 
   @BeforeEach
@@ -59,13 +63,18 @@ class EndpointsTest {
   }
 
   private String run(int exitCode, String subcommand, String node) {
+    return execute(exitCode, subcommand, node, "--endpoints", endpoint("n2"));
+  }
+
+  private String runOnBoth(int exitCode, String words) {
+    return execute(
+        exitCode, (words + " --endpoints " + endpoint("n1") + "," + endpoint("n2")).split(" "));
+  }
+
+  private String execute(int exitCode, String... words) {
     StringWriter said = new StringWriter();
     PrintWriter writer = new PrintWriter(said, true);
-    int ended =
-        new CommandLine(new ClusterVerb())
-            .setOut(writer)
-            .setErr(writer)
-            .execute(subcommand, node, "--endpoints", endpoint("n2"));
+    int ended = new CommandLine(new ClusterVerb()).setOut(writer).setErr(writer).execute(words);
     assertThat(ended).as("%s", said).isEqualTo(exitCode);
     return said.toString();
   }
@@ -125,6 +134,59 @@ class EndpointsTest {
     assertThat(run(1, "remove", "n9")).contains("n9 is not a member").doesNotContain("stays");
   }
 
+  /** n1 leads a cluster of its own, and n2 one that lists both. */
+  private void split(long incarnationOfN1, long termOfN1) {
+    leader = "n2";
+    quirks.put(
+        "n1",
+        status ->
+            status
+                .setClusterLife(incarnationOfN1)
+                .setTerm(termOfN1)
+                .setRole(Role.LEADER)
+                .setLeaderId("n1")
+                .clearHashAt()
+                .removeMembers(1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {7, 8})
+  void statusFailsAndNamesBothClusters(long incarnation) {
+    assertThat(runOnBoth(0, "status")).doesNotContain("different clusters");
+    split(incarnation, 0);
+
+    assertThat(runOnBoth(1, "status"))
+        .contains(
+            "FOREIGN",
+            "n2 leads; the 1 that answer hold identical state",
+            "incarnation 7, led by n2: n2 at " + endpoint("n2"),
+            "incarnation " + incarnation + ", led by n1: n1 at " + endpoint("n1"));
+    assertThat(run(1, "status", "--json"))
+        .contains("\"foreign\":true", "\"hashesAgree\":true", "\"incarnation\":\"7\"");
+  }
+
+  @Test
+  void aStrangerGetsNoOrderAndTheLeaderIsAskedToRemoveIt() {
+    split(8, 9);
+
+    assertThat(runOnBoth(1, "snapshot n1")).contains("another cluster");
+    assertThat(runOnBoth(1, "lead n1")).contains("another cluster");
+    assertThat(runOnBoth(1, "scrub n1")).contains("another cluster");
+    runOnBoth(0, "snapshot leader");
+    runOnBoth(1, "remove n1");
+    assertThat(snapshots).containsExactly("n2");
+    assertThat(removers).containsOnly("n2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"status", "add", "remove n1", "replace n1", "lead n1", "upgrade"})
+  void theEndpointsOfTwoHealthyClustersAreRefused(String subcommand) {
+    split(8, 9);
+    quirks.put("n2", status -> status.removeMembers(0));
+
+    assertThat(runOnBoth(1, subcommand)).contains("belong to different clusters");
+  }
+
   private final class ScriptedNode extends ClusterGrpc.ClusterImplBase {
     private final String id;
 
@@ -142,6 +204,9 @@ class EndpointsTest {
       NodeStatus.Builder status =
           NodeStatus.newBuilder()
               .setClusterId("c1")
+              .setClusterLife(7)
+              .setAppliedLogIndex(5)
+              .setHashAt(ByteString.copyFrom(new byte[32]))
               .setNodeId(id)
               .setRole(id.equals(leader) ? Role.LEADER : Role.FOLLOWER)
               .setLeaderId(leader)
@@ -149,6 +214,7 @@ class EndpointsTest {
       for (String member : nodes.keySet()) {
         status.addMembersBuilder().setNodeId(member).setEndpoint(endpoint(member));
       }
+      quirks.getOrDefault(id, none -> {}).accept(status);
       answer(replies, status.build());
     }
 
@@ -169,6 +235,7 @@ class EndpointsTest {
     @Override
     public void removeMember(
         RemoveMemberRequest request, StreamObserver<RemoveMemberReply> replies) {
+      removers.add(id);
       replies.onError(
           Status.FAILED_PRECONDITION.withDescription("none could fail").asRuntimeException());
     }

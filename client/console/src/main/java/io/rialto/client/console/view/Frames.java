@@ -149,6 +149,7 @@ public final class Frames {
     json.put("id", node.id());
     json.put("endpoint", node.endpoint());
     json.put("answers", node.answers());
+    json.put("foreign", node.isForeign());
     json.put("serves", node.serves());
     json.put("heardMillis", node.heardMillis());
     json.put("role", lower(node.latest().getRole()));

@@ -3,6 +3,7 @@ package io.rialto.client.console.view;
 import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.sdk.ConnectionFailure;
 import io.rialto.client.sdk.RialtoClient;
+import io.rialto.proto.cluster.ClusterCensus;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
 import java.util.Collection;
@@ -11,6 +12,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -83,8 +85,21 @@ public final class NodePoller implements AutoCloseable {
   private void beat() {
     try {
       long now = System.currentTimeMillis();
-      List.copyOf(questions.keySet()).forEach(endpoint -> hear(endpoint, now));
-      forgetFormerMembers();
+      Map<String, Question> answered = new TreeMap<>();
+      for (String endpoint : List.copyOf(questions.keySet())) {
+        hear(endpoint, now).ifPresent(question -> answered.put(endpoint, question));
+      }
+      Set<String> own = ownEndpoints(answered);
+      answered.forEach((endpoint, question) -> take(endpoint, question, own, now));
+      nodes.replaceAll(
+          (endpoint, node) ->
+              (node.answers() || answered.containsKey(endpoint)) && !own.contains(endpoint)
+                  ? node.foreign(now)
+                  : node);
+      // The first node to answer may be of another cluster.
+      if (!isMeeting(now)) {
+        forgetFormerMembers();
+      }
       ClusterView view = view(now);
       boolean isMeeting = isMeeting(now);
       if (!isMeeting) {
@@ -131,29 +146,57 @@ public final class NodePoller implements AutoCloseable {
         endpoint, node -> new Question(hashLogIndex, client.status(node, hashLogIndex)));
   }
 
-  private void hear(String endpoint, long now) {
+  /** Returns the question if it has been answered. */
+  private Optional<Question> hear(String endpoint, long now) {
     Question question = questions.get(endpoint);
     NodeView node = nodes.get(endpoint);
     if (node == null) {
       questions.remove(endpoint);
-      return;
+      return Optional.empty();
     }
     if (!question.answer().isDone()) {
       if (now - node.heardMillis() > ConsoleLimits.SILENCE_MILLIS) {
         nodes.put(endpoint, node.silent());
       }
-      return;
+      return Optional.empty();
     }
     questions.remove(endpoint);
     if (question.answer().isCompletedExceptionally()) {
       failures.put(
           endpoint, question.answer().handle((none, why) -> ConnectionFailure.of(why)).join());
       nodes.put(endpoint, node.silent());
+      return Optional.empty();
+    }
+    hasReachedANode = true;
+    failures.remove(endpoint);
+    return Optional.of(question);
+  }
+
+  /**
+   * A node that was found foreign does not become the cluster by outliving it, unless it serves.
+   */
+  private Set<String> ownEndpoints(Map<String, Question> answered) {
+    Map<String, NodeStatus> all = new TreeMap<>();
+    nodes.values().stream()
+        .filter(NodeView::answers)
+        .forEach(node -> all.put(node.endpoint(), node.latest()));
+    answered.forEach((endpoint, question) -> all.put(endpoint, question.answer().join()));
+    List<String> candidates =
+        all.keySet().stream()
+            .filter(endpoint -> !nodes.get(endpoint).isForeign() || all.get(endpoint).getReady())
+            .toList();
+    return new ClusterCensus(all, candidates)
+        .own()
+        .map(own -> own.nodes().keySet())
+        .orElse(Set.of());
+  }
+
+  private void take(String endpoint, Question question, Set<String> own, long now) {
+    NodeView node = nodes.get(endpoint);
+    if (node == null || !own.contains(endpoint)) {
       return;
     }
     NodeStatus status = question.answer().join();
-    hasReachedANode = true;
-    failures.remove(endpoint);
     if (status.getReadReplica()) {
       // The page judges the quorum, in which it has no part.
       nodes.remove(endpoint);
@@ -189,7 +232,10 @@ public final class NodePoller implements AutoCloseable {
             .map(Member::getEndpoint)
             .collect(Collectors.toSet());
     if (!members.isEmpty()) {
-      nodes.values().removeIf(node -> !node.answers() && !members.contains(node.endpoint()));
+      nodes
+          .values()
+          .removeIf(
+              node -> !node.answers() && !node.isForeign() && !members.contains(node.endpoint()));
     }
   }
 

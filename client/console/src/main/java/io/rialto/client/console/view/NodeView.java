@@ -13,6 +13,8 @@ import java.util.List;
  * @param latest its last answer; empty if there is none
  * @param before the answer before that one, for how much happened in between
  * @param hashLogIndex the entry behind which it was asked for its hash
+ * @param isForeign whether a node of another cluster answers at its address, which counts as
+ *     silence
  */
 public record NodeView(
     String id,
@@ -21,21 +23,28 @@ public record NodeView(
     long heardMillis,
     NodeStatus latest,
     NodeStatus before,
-    long hashLogIndex) {
+    long hashLogIndex,
+    boolean isForeign) {
 
   static NodeView unheard(String id, String endpoint) {
     NodeStatus none = NodeStatus.getDefaultInstance();
-    return new NodeView(id, endpoint, false, 0, none, none, 0);
+    return new NodeView(id, endpoint, false, 0, none, none, 0, false);
   }
 
   NodeView silent() {
-    return new NodeView(id, endpoint, false, heardMillis, latest, before, hashLogIndex);
+    return new NodeView(id, endpoint, false, heardMillis, latest, before, hashLogIndex, false);
+  }
+
+  NodeView foreign(long nowMillis) {
+    NodeStatus none = NodeStatus.getDefaultInstance();
+    return new NodeView(id, endpoint, false, nowMillis, none, none, 0, true);
   }
 
   NodeView answered(NodeStatus status, long nowMillis, long atLogIndex) {
     boolean isSameProcess = status.getProcessId() == latest.getProcessId();
     NodeStatus earlier = isSameProcess ? latest : status;
-    return new NodeView(status.getNodeId(), endpoint, true, nowMillis, status, earlier, atLogIndex);
+    return new NodeView(
+        status.getNodeId(), endpoint, true, nowMillis, status, earlier, atLogIndex, false);
   }
 
   HostLoad load() {

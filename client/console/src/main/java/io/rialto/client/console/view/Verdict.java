@@ -50,6 +50,15 @@ record Verdict(Level level, String text, String help) {
       ClusterView cluster, Map<String, Set<String>> over, Function<String, String> remedy) {
     List<NodeView> silent = cluster.nodes().stream().filter(node -> !node.answers()).toList();
     int answering = cluster.nodes().size() - silent.size();
+    List<NodeView> foreign = silent.stream().filter(NodeView::isForeign).toList();
+    if (!foreign.isEmpty()) {
+      return new Verdict(
+          answering < cluster.majority() || cluster.leader().isEmpty()
+              ? Level.TROUBLE
+              : Level.WARNING,
+          there(answering, cluster) + ". Another cluster answers for " + names(foreign) + ".",
+          RUNBOOK);
+    }
     if (answering < cluster.majority()) {
       NodeView first = furthest(silent);
       return new Verdict(

@@ -123,6 +123,7 @@ function standing({ answers, role }) {
  * @param {Frame} now
  */
 function does(node, now) {
+  if (node.foreign) return "of another cluster";
   if (!node.answers) {
     return node.heardMillis === 0 ? "unreachable" : `unreachable for ${age(now.timeMillis - node.heardMillis)}`;
   }

@@ -6,7 +6,8 @@
  * @typedef {{ processor: number | null, memory: number | null, disk: number | null,
  *   networkBytes: number | null, celsius: number | null, heat: number | null, over: string[] }} Host
  * @typedef {{ id: string, endpoint: string, answers: boolean, serves: boolean, heardMillis: number, role: string,
- *   logIndex: number, lag: number, hash: string, waits: string, problems: { cause: string, detail: string }[], host: Host }} Node
+ *   foreign: boolean, logIndex: number, lag: number, hash: string, waits: string,
+ *   problems: { cause: string, detail: string }[], host: Host }} Node
  * @typedef {{ id: string, name: string, answers: boolean, heardMillis: number, host: Host }} Machine
  * @typedef {{ timeMillis: number, text: string }} Happening
  * @typedef {{ source: string, proxyAnswers: boolean, keyRejected: boolean, pausedMillis: number, perMinute: number | null,
