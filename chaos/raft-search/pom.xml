@@ -27,6 +27,11 @@
     </dependency>
     <dependency>
       <groupId>io.rialto</groupId>
+      <artifactId>node-tools</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.rialto</groupId>
       <artifactId>checker</artifactId>
       <scope>test</scope>
     </dependency>

@@ -52,6 +52,7 @@ final class Clients implements AutoCloseable {
   private final List<CompletableFuture<?>> closings = new ArrayList<>();
   private final Set<Long> terms = new HashSet<>();
   private final AtomicLong acknowledgedIndex = new AtomicLong();
+  private int connections;
 
   /** For each deposit with an unknown outcome, the call that settles it. */
   private final Queue<Function<RecordingClient, CompletableFuture<?>>> unknown =
@@ -139,7 +140,7 @@ final class Clients implements AutoCloseable {
     clients.add(
         new Client(
             RecordingClient.of(
-                RialtoClient.connect(options(leader), reads), history, "client" + terms.size())));
+                RialtoClient.connect(options(leader), reads), history, "client" + ++connections)));
   }
 
   private void dismiss(Client client) {
@@ -167,8 +168,7 @@ final class Clients implements AutoCloseable {
 
   /** Checks the history against the audit logs and state hashes of all members. */
   void check() throws IOException {
-    stopWork();
-    long index = finalIndex();
+    long index = settle();
     for (WholeNode member : cluster.members()) {
       trace.await(member + " reports its hash at index " + index, () -> recordHash(member, index));
       String audit = "audit-" + member + ".xml";
@@ -188,12 +188,15 @@ final class Clients implements AutoCloseable {
     require(Judgement.UNKNOWN);
   }
 
-  /** Of one more deposit, after all others are settled. */
-  private long finalIndex() {
+  /** Dismisses the clients and settles their deposits. Returns the log index of one more. */
+  long settle() {
+    stopWork();
+    terms.clear();
     ClientOptions all =
         ClientOptions.of(cluster.voters().stream().map(WholeNode::endpoint).toList());
-    try (RecordingClient last = RecordingClient.connect(all, history, "last")) {
+    try (RecordingClient last = RecordingClient.connect(all, history, "last" + ++connections)) {
       unknown.forEach(settle -> settle.apply(last).join());
+      unknown.clear();
       CommandResult result = last.execute(Commands.add(USERS.get(0), 100));
       trace.require(
           result.kind() == CommandResult.Kind.DONE, () -> "the last deposit ends as " + result);

@@ -35,7 +35,7 @@ final class ClusterSearch {
   private static final Duration STRAY_WAIT = Duration.ofSeconds(3);
 
   /** Longer than a repair waits for other nodes, and than a reservation for one lasts. */
-  private static final Duration RECOVERY_WAIT = Duration.ofSeconds(100);
+  static final Duration RECOVERY_WAIT = Duration.ofSeconds(100);
 
   /** For voters that all run Ratis, and have no faults any more. */
   private static final Duration ELECTION_WAIT = ELECTION_TIMEOUT.multipliedBy(150);
@@ -61,6 +61,7 @@ final class ClusterSearch {
   private final int faultsPerEpisodeMax;
 
   private boolean hasJustChanged;
+  private boolean isDown;
 
   private ClusterSearch(WholeCluster cluster, Clients clients, Random random) {
     this.cluster = cluster;
@@ -87,7 +88,15 @@ final class ClusterSearch {
           search.schedule.runUntil(START_WAIT, () -> search.servesAfter(0)),
           () -> "the new cluster does not serve");
       // How many numbers an episode draws depends on timing, and must not affect the next one.
-      random.longs(EPISODES).mapToObj(Random::new).forEach(search::episode);
+      for (long episodeSeed : random.longs(EPISODES).toArray()) {
+        Random own = new Random(episodeSeed);
+        // A disaster waits for a sound cluster, which ends all overlaps. So most seeds have none.
+        if (seed % 5 >= 3 && own.nextBoolean()) {
+          search.disaster(own);
+        } else {
+          search.episode(own);
+        }
+      }
       search.finish();
     }
   }
@@ -111,6 +120,42 @@ final class ClusterSearch {
     } else {
       awaitProcedures();
     }
+  }
+
+  private void disaster(Random random) throws IOException {
+    int choice = random.nextInt(4);
+    if (choice == 0) {
+      if (settleWith(random.nextInt(1, 4))) {
+        new Restore(cluster, operator, clients).run();
+        schedule.addFaults(random.nextInt(faultsPerEpisodeMax + 1), random);
+        trace.require(awaitService(), () -> "the restored cluster does not serve");
+      }
+    } else if (choice == 1 && cluster.id.equals(TestNode.CLUSTER)) {
+      // No other cluster has the id of a restored one.
+      if (settleWith(2)) {
+        new ForeignDirectory(cluster, operator, schedule, clients).run(random);
+      }
+    } else if (settleWith(random.nextInt(4) == 0 ? 3 : 4)) {
+      LostLeader.run(cluster, operator, schedule, clients, random);
+    }
+  }
+
+  /**
+   * Ends faults and procedures, and grows the cluster. False in an outage that the manual allows.
+   */
+  private boolean settleWith(int votersMin) {
+    schedule.endFaults();
+    while (!isDown && awaitService()) {
+      if (cluster.voters().size() >= votersMin) {
+        return true;
+      }
+      operator.join(cluster.newAddress(), WholeNode.Role.JOINED);
+    }
+    if (!isDown) {
+      requireExplainedWait();
+      isDown = true;
+    }
+    return false;
   }
 
   /** They may need a sleeping node. */

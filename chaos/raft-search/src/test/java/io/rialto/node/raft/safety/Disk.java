@@ -215,6 +215,20 @@ final class Disk implements AutoCloseable {
     crash(() -> root = new Inode(true));
   }
 
+  /** Puts a durable copy of another data directory in place of this one. */
+  void replaceWith(Path other) {
+    crash(
+        () -> {
+          root = read(other, true);
+          syncTree(root);
+        });
+  }
+
+  private static void syncTree(Inode inode) {
+    inode.entries.values().forEach(Disk::syncTree);
+    inode.sync();
+  }
+
   /** Exchanges the volume and what lies below its mount point, which is empty at first. */
   void switchVolume() {
     crash(
@@ -225,7 +239,7 @@ final class Disk implements AutoCloseable {
         });
   }
 
-  private void crash(Runnable loss) {
+  private void crash(CheckedRunnable<IOException> loss) {
     locked(
         () -> {
           // What cannot be reached from the root any more has been deleted.

@@ -35,7 +35,12 @@ record DurableState(
           0, "", new TreeMap<>(), TermIndex.INITIAL_VALUE, LogEntryProto.getDefaultInstance());
 
   static DurableState of(Inode root) throws IOException {
-    Inode group = root.child("raft").child(TestNode.GROUP.getUuid().toString());
+    // The name of the one Raft group changes with a restore.
+    Inode group =
+        root.child("raft").syncedEntries.values().stream()
+            .filter(child -> child.isDirectory)
+            .findFirst()
+            .orElseGet(() -> new Inode(true));
     Inode current = group.child("current");
     Properties metadata = new Properties();
     metadata.load(new ByteArrayInputStream(current.child("raft-meta").syncedBytes));

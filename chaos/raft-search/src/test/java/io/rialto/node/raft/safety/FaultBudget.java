@@ -18,6 +18,8 @@ import java.util.stream.Stream;
  *       is never the only voter.
  *   <li>No directory is replaced by an older copy, except that a node may return to the one that it
  *       had before it started empty. One of two voters does not start empty for that during a join.
+ *   <li>A node that never returns, or runs on another cluster's directory, lacks data too. The
+ *       former is one of at least three voters, before and after any change in progress.
  *   <li>A node with {@code --bootstrap} has the current voters in its {@code --members}.
  *   <li>A second process with a member's id has an empty directory, and another voter has data.
  *   <li>{@code --risk-data-loss-without} is given only to a node that has lost no fsynced data.

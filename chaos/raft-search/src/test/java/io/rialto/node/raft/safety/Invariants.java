@@ -43,11 +43,13 @@ final class Invariants {
   private final Map<Long, String> leaders = new HashMap<>();
   private final NavigableMap<Long, Long> committedTerms = new TreeMap<>();
   private final Map<TermIndex, RaftConfigurationProto> configurations = new HashMap<>();
+  private long restoredIndex = -1;
 
   private static final class History {
     DurableState durable = DurableState.EMPTY;
     boolean isBeingDamaged;
     boolean mayLoseData;
+    boolean isForeign;
     final Set<TermIndex> everDurable = new HashSet<>();
     final Set<String> everDurableVotes = new HashSet<>();
     final Set<TermIndex> received = new HashSet<>();
@@ -75,6 +77,10 @@ final class Invariants {
 
   synchronized void synced(String id, DurableState now) {
     History node = history(id);
+    if (node.isForeign) {
+      node.durable = now;
+      return;
+    }
     if (node.mayLoseData) {
       if (now.term() < node.durable.term() || !now.holds(node.durable.last())) {
         release(id);
@@ -156,6 +162,22 @@ final class Invariants {
   /** For a damaged node, whose repair may discard files at any time. */
   synchronized void setMayLoseData(String id, boolean mayLoseData) {
     history(id).mayLoseData = mayLoseData;
+  }
+
+  /** For a disk of another cluster, whose entries say nothing about this one. */
+  synchronized void setForeign(String id) {
+    history(id).isForeign = true;
+  }
+
+  /**
+   * A restored cluster may use terms, and the indexes after this one, again. No node is running.
+   */
+  synchronized void beginIncarnation(long index) {
+    restoredIndex = index;
+    nodes.clear();
+    leaders.clear();
+    committedTerms.clear();
+    configurations.clear();
   }
 
   /** The newest configuration that is known to be committed, and is not a joint one. */
@@ -316,6 +338,9 @@ final class Invariants {
 
   /** A leader has said so, or a node has applied the entry. */
   synchronized void committed(TermIndex entry) {
+    if (entry.getIndex() <= restoredIndex) {
+      return;
+    }
     Long before = committedTerms.putIfAbsent(entry.getIndex(), entry.getTerm());
     if (before != null) {
       trace.require(

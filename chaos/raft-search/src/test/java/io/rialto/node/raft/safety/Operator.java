@@ -49,12 +49,13 @@ final class Operator {
   private final RialtoClient admin;
   private final Set<WholeNode> bootstrapping = new HashSet<>();
   private final Set<WholeNode> joining = new LinkedHashSet<>();
+  private final Set<WholeNode> misconfigured = new HashSet<>();
   private final List<WholeNode> leaving = new ArrayList<>();
   private final Map<WholeNode, WholeNode> successors = new HashMap<>();
   private CompletableFuture<?> removal = CompletableFuture.completedFuture(null);
   private CompletableFuture<ScrubReply> scrub;
 
-  /** A node with {@code --join} that has lost its directory, and cannot be started. */
+  /** It cannot be started: its host is gone, or it has {@code --join} and lost its directory. */
   private WholeNode lost;
 
   /** Starts the founders. */
@@ -146,6 +147,41 @@ final class Operator {
     bootstrapping.add(node);
   }
 
+  /** The node never starts again. It is removed, and a newcomer takes its address. */
+  void loseForGood(WholeNode node) {
+    trace.add(node + " is lost for good");
+    expectRepair(node);
+    node.stop();
+    lost = node;
+  }
+
+  /** Only {@code --join} is replaced. An outdated {@code --members} stays until its node exits. */
+  void startRestored(List<WholeNode> voters) {
+    cluster.nodes.stream().filter(node -> !voters.contains(node)).forEach(this::retire);
+    for (WholeNode node : voters) {
+      boolean hasJoined = node.role == WholeNode.Role.JOINED;
+      node.role = WholeNode.Role.LISTED;
+      List<String> options = hasJoined ? cluster.commandLine(node) : node.options();
+      if (!options.containsAll(cluster.commandLine(node))) {
+        misconfigured.add(node);
+        node.expectHalts(Set.of(ExitCode.IDENTITY), true);
+      }
+      node.start(options);
+    }
+  }
+
+  private void correctMembers(WholeNode node) {
+    trace.require(
+        node.raft().isEmpty(), () -> node + " runs on restored data with " + node.options());
+    if (node.exitedWith(Set.of(ExitCode.IDENTITY))) {
+      trace.reach(RareState.RESTORE_WITH_OUTDATED_MEMBERS);
+      misconfigured.remove(node);
+      node.expectHalts(Set.of(ExitCode.IDENTITY), false);
+      node.kill();
+      node.start(cluster.commandLine(node));
+    }
+  }
+
   /** What is not finished yet. */
   List<String> pending() {
     return Stream.of(
@@ -169,6 +205,7 @@ final class Operator {
       }
     }
     bootstrapping.removeIf(WholeNode::isReady);
+    List.copyOf(misconfigured).forEach(this::correctMembers);
     continueRemovals(random);
     budget.damaged().ifPresent(node -> continueRepair(node, random));
     for (WholeNode node : cluster.nodes) {

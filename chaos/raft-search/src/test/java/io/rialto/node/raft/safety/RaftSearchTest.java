@@ -42,6 +42,8 @@ class RaftSearchTest {
     new SeedRunner("clusters", true, ClusterSearch::run)
         .run(
             Map.of(
+                167948L,
+                RareState.LEAVING_VOTER_OUTLIVES_LEADER,
                 1798790286666L,
                 RareState.EMPTY_LOG_DECIDES_ELECTION,
                 1798786987072L,

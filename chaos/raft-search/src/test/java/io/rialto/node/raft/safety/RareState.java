@@ -33,6 +33,10 @@ enum RareState {
   PARTIAL_LOG_NAMES_ONE_VOTER,
   JOIN_AT_A_MEMBERS_ADDRESS,
   SECOND_PROCESS_WITH_A_MEMBERS_ID,
+  /** The leader is lost for good when a removal has reached the voter that it removes. */
+  LEAVING_VOTER_OUTLIVES_LEADER,
+  FOREIGN_DIRECTORY,
+  RESTORE_WITH_OUTDATED_MEMBERS,
   RETRIED_DEPOSIT;
 
   static Set<RareState> ofOneNode() {

@@ -19,6 +19,9 @@ final class WholeCluster {
 
   final Testbed testbed;
 
+  /** A restore changes it. */
+  volatile String id = TestNode.CLUSTER;
+
   /** Those that all nodes have. */
   final List<String> options;
 
@@ -37,7 +40,6 @@ final class WholeCluster {
     loopback = "127.82." + (run / 250 % 250) + "." + (1 + run % 250);
     options =
         List.of(
-            "--cluster-id=" + TestNode.CLUSTER,
             "--election-timeout-min=" + electionTimeout.toMillis(),
             "--log-segment-bytes=" + segmentBytes,
             "--log-entries-kept=" + entriesKept,

@@ -6,6 +6,7 @@ import io.rialto.node.NodeCluster;
 import io.rialto.node.NodeConfig;
 import io.rialto.node.NodeHooks;
 import io.rialto.node.StartException;
+import io.rialto.node.machine.chassis.Entry;
 import io.rialto.node.machine.trading.MachineLimits;
 import io.rialto.node.ops.DamageRecord;
 import io.rialto.node.ops.ExitCode;
@@ -13,6 +14,7 @@ import io.rialto.node.ops.FailStop;
 import io.rialto.node.raft.InProcessCluster;
 import io.rialto.node.raft.RaftNode;
 import io.rialto.node.raft.ratis.RaftPort;
+import io.rialto.node.raft.ratis.StoredReplica;
 import io.rialto.node.repair.Restart;
 import io.rialto.node.repair.RestartRepair;
 import io.rialto.node.trading.HostedTrading;
@@ -165,6 +167,11 @@ final class WholeNode extends Host {
   }
 
   @Override
+  Path group() {
+    return StoredReplica.group(disk.directory(), cluster.id);
+  }
+
+  @Override
   void wipe() {
     super.wipe();
     run.nextPurpose = null;
@@ -266,14 +273,22 @@ final class WholeNode extends Host {
       }
     }
 
+    /** What a crashed node still applies may be from before a restore. */
+    private Entry applies(Entry entry) {
+      return isAlive.get() ? WholeNode.this.applies(entry) : entry;
+    }
+
     private NodeConfig config() {
       ClientPort port = new ClientPort(testbed.network, id, isAlive::get);
       return NodeCluster.config(
-          Stream.of(List.of("--id=" + name, "--data=" + directory), options, cluster.options)
+          Stream.of(
+                  List.of("--id=" + name, "--data=" + directory, "--cluster-id=" + cluster.id),
+                  options,
+                  cluster.options)
               .flatMap(List::stream),
           new HostedTrading(MachineLimits.standard()),
           new NodeHooks(
-              WholeNode.this::applies,
+              this::applies,
               new RaftPort(testbed.network.portOf(id, isAlive::get)),
               transport -> transport.intercepted(port, port)));
     }
