@@ -3,6 +3,7 @@ package io.rialto.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import com.google.common.base.Splitter;
 import io.rialto.admin.cluster.Installation;
 import io.rialto.admin.cluster.Programs;
 import io.rialto.chaos.promises.TrialCluster;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
@@ -21,8 +23,31 @@ import java.util.stream.Stream;
 /** The programs of earlier releases. */
 public final class Releases {
   private static final int EXIT_NO_HISTORY = 3;
+  private static final int NODE_COLUMN = 2;
 
   private Releases() {}
+
+  /** The commit of the newest release. */
+  public static String newest() throws IOException {
+    List<String> all = commits();
+    return all.get(all.size() - 1);
+  }
+
+  /** The commits of the other releases that can be built. */
+  public static List<String> older() throws IOException {
+    List<String> all = commits();
+    return all.subList(0, all.size() - 1);
+  }
+
+  /** The commits of all releases that can be built, oldest first. */
+  public static List<String> commits() throws IOException {
+    return Files.readAllLines(BuiltPrograms.root().resolve(".ci/releases")).stream()
+        .filter(line -> !line.isBlank() && !line.startsWith("#"))
+        .map(Splitter.on(' ').omitEmptyStrings()::splitToList)
+        .filter(columns -> !columns.get(NODE_COLUMN).equals("-"))
+        .map(columns -> columns.get(0))
+        .toList();
+  }
 
   /** Builds a release from Git history, and skips the test if the history lacks it. */
   public static Programs build(String commit) throws IOException, InterruptedException {

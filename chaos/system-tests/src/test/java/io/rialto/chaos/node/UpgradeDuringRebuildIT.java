@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 /** One node changes its version in the middle of a rebuild. The other two run 0.2.0. */
 @Tag("P1")
 @Tag("full")
+@Tag("suite-repair")
 class UpgradeDuringRebuildIT {
   private static final String RELEASE = "16ac20f";
 

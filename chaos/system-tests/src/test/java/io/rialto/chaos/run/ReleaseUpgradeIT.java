@@ -21,6 +21,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Chaos runs with TLS and authentication whose one fault is an {@link UpgradeCycle} between a
@@ -39,40 +41,22 @@ class ReleaseUpgradeIT {
   private static final Quota QUOTA = new Quota(300, 1, 1);
 
   @Test
-  void tradingSurvivesUpgradeRollbackAndUpgradeFrom16ac20f() throws Exception {
-    requirePass(Releases.build("16ac20f"), Optional.empty());
+  void tradingSurvivesUpgradeRollbackAndUpgradeFromTheNewestRelease() throws Exception {
+    requirePass(Releases.build(Releases.newest()), Optional.empty());
   }
 
   @Tag("extended")
-  @Test
-  void theBookstoreSurvivesUpgradeRollbackAndUpgradeFrom16ac20f() throws Exception {
-    Programs release = Releases.build("16ac20f");
-    requirePass(release, Optional.of(release.machine("bookstore")));
+  @ParameterizedTest
+  @MethodSource("io.rialto.chaos.Releases#older")
+  void tradingSurvivesUpgradeRollbackAndUpgradeFrom(String commit) throws Exception {
+    requirePass(Releases.build(commit), Optional.empty());
   }
 
   @Tag("extended")
-  @Test
-  void tradingSurvivesUpgradeRollbackAndUpgradeFrom7d54067() throws Exception {
-    requirePass(Releases.build("7d54067"), Optional.empty());
-  }
-
-  @Tag("extended")
-  @Test
-  void theBookstoreSurvivesUpgradeRollbackAndUpgradeFrom7d54067() throws Exception {
-    Programs release = Releases.build("7d54067");
-    requirePass(release, Optional.of(release.machine("bookstore")));
-  }
-
-  @Tag("extended")
-  @Test
-  void tradingSurvivesUpgradeRollbackAndUpgradeFrom9b0dc7b() throws Exception {
-    requirePass(Releases.build("9b0dc7b"), Optional.empty());
-  }
-
-  @Tag("extended")
-  @Test
-  void theBookstoreSurvivesUpgradeRollbackAndUpgradeFrom9b0dc7b() throws Exception {
-    Programs release = Releases.build("9b0dc7b");
+  @ParameterizedTest
+  @MethodSource("io.rialto.chaos.Releases#commits")
+  void theBookstoreSurvivesUpgradeRollbackAndUpgradeFrom(String commit) throws Exception {
+    Programs release = Releases.build(commit);
     requirePass(release, Optional.of(release.machine("bookstore")));
   }
 
