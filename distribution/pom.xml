@@ -340,6 +340,15 @@
                     </data>
                     <data>
                       <type>directory</type>
+                      <src>${project.basedir}/src/main/debian/share</src>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/share/rialto</prefix>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>directory</type>
                       <src>${project.basedir}/src/main/debian/completions</src>
                       <mapper>
                         <type>perm</type>

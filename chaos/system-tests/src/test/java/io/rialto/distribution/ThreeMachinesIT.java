@@ -117,5 +117,8 @@ class ThreeMachinesIT {
         .until(
             () ->
                 yours.run(ROOT, "bash -c ': </dev/tcp/" + ADDRESSES + "11/7400'").exitCode() == 0);
+
+    DebianFirstStartIT.loseVolume(machines.get(0));
+    DebianFirstStartIT.requireRefusal(machines.get(0));
   }
 }

@@ -1,0 +1,129 @@
+package io.rialto.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The Debian package under systemd lets a node bootstrap once. */
+@Tag("full")
+@Tag("suite-packages")
+@Timeout(600)
+class DebianFirstStartIT {
+  private static final String ROOT = "root";
+  private static final String FIRST_START = "/var/lib/rialto-host/first-start.conf";
+
+  /** Without a terminal, a conffile prompt fails. */
+  private static final String INSTALL = "dpkg --install /rialto.deb";
+
+  private Box host;
+
+  @BeforeEach
+  void boot() throws IOException, InterruptedException {
+    host =
+        Box.boot(
+            DebianPackageIT.DEBIAN,
+            "--network=none",
+            "--volume=" + Box.built(".deb") + ":/rialto.deb:ro");
+    awaitOutput(host, "systemctl show --property=ActiveState basic.target", "=active");
+    // Each installation would spend half a minute on class data archives.
+    host.ok(ROOT, "ln -sf /bin/true /usr/sbin/runuser");
+  }
+
+  @AfterEach
+  void end() throws IOException {
+    if (host != null) {
+      host.close();
+    }
+  }
+
+  @Test
+  void aMissingVolumeIsRefusedAlsoAfterAPurgeUntilTheOperatorAllowsIt() throws Exception {
+    host.ok(ROOT, INSTALL);
+    bootstrap();
+
+    loseVolume(host);
+    requireRefusal(host);
+    host.ok(ROOT, "dpkg --purge rialto && test ! -e /etc/rialto && " + INSTALL);
+    requireRefusal(host);
+
+    host.ok(ROOT, "echo --bootstrap >" + FIRST_START);
+    bootstrap();
+  }
+
+  @Test
+  void aNodeThatIsKilledWhileItWaitsForItsPeersStillBootstraps() throws Exception {
+    host.ok(ROOT, INSTALL);
+    host.ok(
+        ROOT, "sed -i '/^--members/s|$|,n2=127.0.0.1:7102/127.0.0.1:7002|' /etc/rialto/node.conf");
+    host.ok(ROOT, "systemctl start rialto-node");
+    awaitOutput(host, "journalctl -u rialto-node", "waiting for n2");
+    host.ok(
+        ROOT,
+        "kill -9 $(systemctl show --value --property=MainPID rialto-node) && systemctl stop rialto-node");
+
+    host.ok(ROOT, "echo --without n2 >>" + FIRST_START);
+    bootstrap();
+
+    host.ok(ROOT, "systemctl restart rialto-node");
+    awaitOutput(host, "bash -c ': </dev/tcp/127.0.0.1/7001' && echo serving", "serving");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"true", "echo --symbols exchange >>node.conf", "dpkg --remove rialto"})
+  void anUpgradeKeepsTheOptionsThatWereAConffile(String meanwhile) throws Exception {
+    host.ok(
+        ROOT,
+        """
+        set -e
+        mkdir -p /old/DEBIAN /old/etc/rialto && cd /old
+        dpkg-deb --field /rialto.deb | sed 's/^Version:.*/Version: 0.1/' >DEBIAN/control
+        echo /etc/rialto/node.conf >DEBIAN/conffiles
+        echo --bootstrap >etc/rialto/node.conf
+        dpkg-deb --build /old /old.deb
+        dpkg --install /old.deb
+        """);
+    host.ok(ROOT, "cd /etc/rialto && " + meanwhile);
+    String options = host.ok(ROOT, "cat /etc/rialto/node.conf");
+
+    host.ok(ROOT, INSTALL);
+
+    assertThat(host.ok(ROOT, "cat /etc/rialto/node.conf " + FIRST_START)).isEqualTo(options);
+    host.ok(ROOT, "dpkg --install /old.deb");
+    assertThat(host.ok(ROOT, "cat /etc/rialto/node.conf"))
+        .as("after a rollback")
+        .isEqualTo(options);
+  }
+
+  private void bootstrap() throws IOException, InterruptedException {
+    host.ok(ROOT, "test -s " + FIRST_START + " && systemctl start rialto-node");
+    awaitOutput(
+        host,
+        "stat --format %F " + FIRST_START + "; journalctl -u rialto-node",
+        "regular empty file");
+  }
+
+  static void loseVolume(Box host) throws IOException, InterruptedException {
+    host.ok(ROOT, "systemctl stop rialto-node && mv /var/lib/rialto /var/lib/unmounted");
+  }
+
+  static void requireRefusal(Box host) throws IOException, InterruptedException {
+    host.ok(ROOT, "systemctl start rialto-node");
+    awaitOutput(host, "systemctl show --property=ExecMainStatus rialto-node", "=20\n");
+  }
+
+  private static void awaitOutput(Box host, String command, String wanted) {
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .pollInterval(Duration.ofSeconds(1))
+        .untilAsserted(() -> assertThat(host.run(ROOT, command).words()).contains(wanted));
+  }
+}
