@@ -6,7 +6,9 @@ import io.rialto.node.ops.ExitCode;
 import io.rialto.node.raft.membership.MemberChanges;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +26,7 @@ class JointScenariosTest {
     cluster.close();
   }
 
-  /** Until {@link #requireRemoval}, no other node gets a further configuration. */
+  /** Returns the follower that has the change. The network keeps it from all others. */
   private TestNode loseLeader(boolean reachesLeavingVoter) throws IOException {
     cluster = new TestCluster(4);
     TestNode leader = cluster.testbed.nodes.get(0);
@@ -85,6 +87,17 @@ class JointScenariosTest {
     loseLeader(true);
     leaving.cutPower();
     leaving.start();
+    AtomicBoolean hasHandedOver = new AtomicBoolean();
+    cluster.testbed.network.watch(
+        (id, request) -> {
+          if (request instanceof StartLeaderElectionRequestProto) {
+            hasHandedOver.set(true);
+          }
+          return hasHandedOver.get() || Messages.sender(request).equals(leaving.id)
+              ? request
+              : null;
+        });
+    cluster.trace.await("it asks a successor to stand", hasHandedOver::get);
 
     requireRemoval();
 

@@ -70,12 +70,6 @@ final class ElectionPatches {
   @Replaces(call = "decideVote", in = "RaftServerImpl.requestVote")
   static boolean decideVote(
       VoteContext vote, RaftPeer candidate, TermIndex candidateLast, RaftServerImpl server) {
-    if (candidate != null
-        && JointPatches.isLeaving(candidate.getId(), server.getRaftConf())
-        && candidateLast.equals(server.getState().getLastEntry())) {
-      // It would lead only to pass its log on, and this server can stand with the same log.
-      return false;
-    }
     return voteFloor(server).map(floor -> candidateLast.compareTo(floor) >= 0).orElse(true)
         && vote.decideVote(candidate, candidateLast);
   }

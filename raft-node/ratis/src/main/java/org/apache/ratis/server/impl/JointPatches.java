@@ -3,6 +3,7 @@ package org.apache.ratis.server.impl;
 import io.rialto.ratis.Replaces;
 import io.rialto.ratis.Replaces.CallerField;
 import java.lang.reflect.Field;
+import java.util.Comparator;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.leader.LeaderState.StepDownReason;
 
@@ -40,12 +41,22 @@ final class JointPatches {
       return state.updateCommitIndex(quorumIndex, term, isLeader);
     }
     if (quorumIndex >= latest.getLogEntryIndex()) {
+      handOver(leader, latest);
       leader.submitStepDownEvent(StepDownReason.FORCE);
     }
     return false;
   }
 
-  static boolean isLeaving(RaftPeerId voter, RaftConfigurationImpl configuration) {
+  /** Otherwise the leaving voter would be elected again and again, since it times out first. */
+  private static void handOver(LeaderStateImpl leader, RaftConfigurationImpl latest) {
+    leader
+        .getLogAppenders()
+        .filter(sender -> latest.containsInConf(sender.getFollowerId()))
+        .max(Comparator.comparingLong(sender -> sender.getFollower().getMatchIndex()))
+        .ifPresent(serverOf(leader).getTransferLeadership()::start);
+  }
+
+  private static boolean isLeaving(RaftPeerId voter, RaftConfigurationImpl configuration) {
     return configuration.containsInOldConf(voter) && !configuration.containsInConf(voter);
   }
 
