@@ -39,9 +39,13 @@ public record Barrier(long term, long logIndex, long incarnation, List<Member> v
     return Floor.at(term, logIndex);
   }
 
-  /** Makes the cluster that has committed it the node's own. */
+  /**
+   * Makes the cluster that has committed it the node's own, unless the node knows that already: a
+   * stored barrier has no checksum for it.
+   */
   public void adopt(OwnCluster cluster) throws IOException {
-    cluster.adopt(new Incarnation(incarnation, logIndex));
+    long known = cluster.incarnation();
+    cluster.adopt(new Incarnation(known == 0 ? incarnation : known, logIndex));
   }
 
   /**

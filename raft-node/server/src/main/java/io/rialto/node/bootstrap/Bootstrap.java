@@ -4,7 +4,6 @@ import io.grpc.Channel;
 import io.rialto.node.bootstrap.MemberSurvey.Disk;
 import io.rialto.node.ops.Floor;
 import io.rialto.node.ops.Identity.ForeignDirectoryException;
-import io.rialto.node.ops.Incarnation;
 import io.rialto.node.ops.Limits;
 import io.rialto.node.ops.Member;
 import io.rialto.node.ops.Membership;
@@ -128,7 +127,7 @@ public final class Bootstrap implements AutoCloseable {
     if (floor.isPresent()) {
       NodeStatus other = only.orElseThrow().status();
       floors.set(floor.get(), other.getMembersList().stream().map(JoinRecord::member).toList());
-      membership.cluster().adopt(new Incarnation(Incarnations.of(other), floor.get().logIndex()));
+      membership.cluster().adopt(only.orElseThrow().incarnation());
     } else {
       floor = barrierFloor(of(holders, statuses), incarnations.chosen(), floors);
     }

@@ -1,6 +1,8 @@
 package io.rialto.node.bootstrap;
 
 import io.rialto.node.ops.Floor;
+import io.rialto.node.ops.Incarnation;
+import io.rialto.proto.cluster.Incarnations;
 import io.rialto.proto.cluster.LogTail;
 import io.rialto.proto.cluster.Member;
 import io.rialto.proto.cluster.NodeStatus;
@@ -47,6 +49,14 @@ record OtherVoter(String nodeId, NodeStatus status) {
     return objection().isEmpty()
         ? Optional.of(new Floor(tail.getTerm(), tail.getLogIndex(), status.getTerm()))
         : Optional.empty();
+  }
+
+  /** Just after a restore, even the states above the floor may have the former incarnation. */
+  Incarnation incarnation() {
+    long id = Incarnations.of(status);
+    return Incarnations.differ(id, status.getClusterLife())
+        ? Incarnation.restored(id)
+        : new Incarnation(id, status.getLogTail().getLogIndex());
   }
 
   /** Why the other's log may lack a committed entry, and what to do. */

@@ -21,7 +21,7 @@ public record Incarnation(long id, long logIndex) {
   private static final int BYTES = 2 * Long.BYTES + Integer.BYTES;
 
   /** One that a restore or recovery has drawn. No state overrules it. */
-  static Incarnation restored(long id) {
+  public static Incarnation restored(long id) {
     return new Incarnation(id, Long.MAX_VALUE);
   }
 

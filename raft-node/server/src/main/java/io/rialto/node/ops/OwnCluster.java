@@ -51,17 +51,17 @@ public final class OwnCluster {
 
   /** For a node without a log: the incarnation of the cluster that has given it its vote floor. */
   public synchronized void adopt(Incarnation next) throws IOException {
-    boolean isRestored = next.id() != 0 && next.id() == Incarnations.namedBy(clusterId);
+
     if (next.id() == 0 && own.id() != 0) {
       return;
     }
-    Incarnation adopted = isRestored ? Incarnation.restored(next.id()) : next;
-    if (adopted.id() != 0
+
+    if (next.id() != 0
         && group.isPresent()
-        && !Incarnation.recorded(Optional.empty(), group.get()).equals(Optional.of(adopted))) {
-      adopted.write(group.get());
+        && !Incarnation.recorded(Optional.empty(), group.get()).equals(Optional.of(next))) {
+      next.write(group.get());
     }
-    own = adopted;
+    own = next;
   }
 
   /**

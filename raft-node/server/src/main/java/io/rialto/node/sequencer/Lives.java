@@ -24,6 +24,7 @@ public final class Lives {
   private final RandomGenerator chance;
   private final long recoveredFor;
   private List<CompletableFuture<Long>> upgrades = new ArrayList<>();
+  private long drawnId;
   private boolean due;
   private boolean endsSessions;
 
@@ -105,10 +106,7 @@ public final class Lives {
       rowForm = Math.max(rowForm, Feature.INCARNATIONS.firstFormat());
       entry.begin(
           ClusterLife.newBuilder()
-              .setId(
-                  endsSessions
-                      ? recoveredFor
-                      : chance.nextLong(1, io.rialto.node.machine.chassis.ClusterLife.ID_MAX))
+              .setId(endsSessions ? recoveredFor : drawnId())
               .setFirstSession(
                   chance.nextLong(
                       io.rialto.node.machine.chassis.ClusterLife.FIRST_SESSION_MIN,
@@ -134,6 +132,14 @@ public final class Lives {
       newerMark.ifPresent(entry::name);
     }
     isMarkDue = false;
+  }
+
+  /** An entry that seems lost may still commit, and nodes with different ids refuse each other. */
+  private long drawnId() {
+    if (drawnId == 0) {
+      drawnId = chance.nextLong(1, io.rialto.node.machine.chassis.ClusterLife.ID_MAX);
+    }
+    return drawnId;
   }
 
   /**

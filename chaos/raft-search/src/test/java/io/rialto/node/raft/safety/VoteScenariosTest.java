@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rialto.ratis.PatchContext;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.Test;
 
 class VoteScenariosTest extends Scenario {
@@ -116,6 +117,9 @@ class VoteScenariosTest extends Scenario {
     assertThat(peers.tellsToStop("n3", leader.at(30))).as("a deposed leader's entries").isTrue();
     assertThat(peers.tellsToStop("n2", leader.at(5))).as("a voter").isFalse();
     assertThat(peers.tellsToStop("n4", successor.at(8))).as("a later member").isFalse();
+    assertThat(peers.tellsToStop("n4", TermIndex.valueOf(0, 30)))
+        .as("one that leaves, on 0.3.0")
+        .isFalse();
     assertThat(peers.tellsToStop(PatchContext.PROBE.toString(), leader.at(0))).isFalse();
   }
 

@@ -114,13 +114,16 @@ final class ElectionPatches {
             && !latest.containsInConf(candidate, RaftPeerRole.LISTENER);
   }
 
-  /** A deposed leader's entries can make a log longer than the one that removed its node. */
+  /**
+   * A deposed leader's entries can make a log longer than the one that removed its node. Term 0
+   * proves nothing: a leaving voter of 0.3.0 claims it.
+   */
   private static boolean lacksCommittedConfiguration(TermIndex last, RaftServerImpl server) {
     return last.getIndex() < server.getRaftConf().getLogEntryIndex()
         || PatchContext.of(server)
             .configuration()
             .committed()
-            .filter(applied -> last.getTerm() < applied.getTerm())
+            .filter(applied -> last.getTerm() > 0 && last.getTerm() < applied.getTerm())
             .isPresent();
   }
 

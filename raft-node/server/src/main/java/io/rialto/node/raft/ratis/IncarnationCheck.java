@@ -5,6 +5,7 @@ import io.rialto.node.ops.OwnCluster;
 import io.rialto.ratis.PatchContext;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.Message;
@@ -20,6 +21,8 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the Raft requests of another incarnation from Ratis and from {@link FloorGossip}. The
@@ -27,11 +30,14 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
  * request is stamped, because a node may learn its incarnation while a stream is open. Thread-safe.
  */
 public final class IncarnationCheck implements ServerInterceptor, ClientInterceptor {
+  private static final Logger LOG = LoggerFactory.getLogger(IncarnationCheck.class);
+
   /** Ratis defines no field with this number, so earlier releases ignore it. */
   private static final int FIELD = 1_001;
 
   private final Membership membership;
   private final OwnCluster cluster;
+  private final AtomicReference<String> warned = new AtomicReference<>();
 
   public IncarnationCheck(Membership membership) {
     this.membership = membership;
@@ -74,11 +80,18 @@ public final class IncarnationCheck implements ServerInterceptor, ClientIntercep
   }
 
   Optional<Status> refusal(Message request) {
-    if (stampOf(request) == cluster.incarnation()) {
+    long stamp = stampOf(request);
+    if (stamp == cluster.incarnation() && !cluster.isFounding()) {
       return Optional.empty();
     }
-
-    if (!disturbsFounding(request) && cluster.includes(sender(request), stampOf(request))) {
+    String sender = sender(request);
+    if ((stamp == 0 || cluster.isFounding()) && isFromOutsider(request, sender)) {
+      if (!sender.equals(warned.getAndSet(sender))) {
+        LOG.warn(
+            "{} is no member, and is ignored: it may be left over from another cluster. If it has joined this one with an earlier release, upgrade it",
+            sender);
+      }
+    } else if (cluster.includes(sender, stamp)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -87,13 +100,15 @@ public final class IncarnationCheck implements ServerInterceptor, ClientIntercep
   }
 
   /**
-   * Founders would elect a node that is left over from a former cluster on their hosts. They follow
-   * any leader, since they may lag behind its join, unless they are the only founder.
+   * Where the incarnations cannot be compared, a node that this one has never heard of gets no
+   * vote. As a leader it is followed, since any node but a sole founder may lag behind its join.
    */
-  private boolean disturbsFounding(Message request) {
-    return cluster.isFounding()
-        && (mayBeLeftOver(request) || membership.others().isEmpty())
-        && !sender(request).equals(PatchContext.PROBE.toString());
+  private boolean isFromOutsider(Message request, String sender) {
+    return (request instanceof RequestVoteRequestProto
+            || (cluster.isFounding() && membership.others().isEmpty()))
+        && !membership.has(sender)
+        && !membership.formerIds().contains(sender)
+        && !sender.equals(PatchContext.PROBE.toString());
   }
 
   /**

@@ -55,7 +55,7 @@ class IncarnationCheckTest {
 
   @ParameterizedTest
   @CsvSource({"7, 7, false", "7, 8, true", "7, 0, false", "0, 7, false", "0, 0, false"})
-  void aRequestIsRefusedOnlyIfBothKnowThatTheyDiffer(long own, long other, boolean isRefused)
+  void aMembersRequestIsRefusedOnlyIfBothKnowThatTheyDiffer(long own, long other, boolean isRefused)
       throws IOException {
     for (Message kind :
         List.of(
@@ -64,16 +64,29 @@ class IncarnationCheckTest {
             InstallSnapshotRequestProto.getDefaultInstance(),
             StartLeaderElectionRequestProto.getDefaultInstance())) {
       assertThat(node(own).refusal(sent(kind, "n2", other)).isPresent()).isEqualTo(isRefused);
-      assertThat(node(own).refusal(sent(kind, "n4", other)).isPresent()).isEqualTo(isRefused);
     }
   }
 
   @Test
   void aFounderElectsNoOutsiderButFollowsALeaderThatHasJoinedMeanwhile() throws IOException {
     assertThat(founder(PAIR).refusal(sent(VOTE, "n4", 7))).isPresent();
+    assertThat(founder(PAIR).refusal(sent(VOTE, "n4", 0))).isPresent();
     assertThat(founder(PAIR).refusal(sent(VOTE, "n2", 7))).isEmpty();
     assertThat(founder(PAIR).refusal(sent(VOTE, PatchContext.PROBE.toString(), 7))).isEmpty();
     assertThat(founder(PAIR).refusal(sent(APPEND, "n4", 7))).isEmpty();
+  }
+
+  @Test
+  void aCandidateWithoutAnIncarnationMustHaveBeenHeardOf() throws IOException {
+    Membership membership = new Membership("rialto", "n1", PAIR);
+    membership.cluster().applied(1, 7);
+    IncarnationCheck check = new IncarnationCheck(membership);
+
+    assertThat(check.refusal(sent(VOTE, "n4", 0))).isPresent();
+    assertThat(check.refusal(sent(VOTE, "n4", 7))).isEmpty();
+    assertThat(check.refusal(sent(APPEND, "n4", 0))).isEmpty();
+    membership.setListeners(Member.parseAll("n4=h:5/h:6"));
+    assertThat(check.refusal(sent(VOTE, "n4", 0))).isEmpty();
   }
 
   @Test

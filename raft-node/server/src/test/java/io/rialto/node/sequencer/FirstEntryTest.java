@@ -1,0 +1,32 @@
+package io.rialto.node.sequencer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rialto.node.machine.chassis.AppliedMark;
+import io.rialto.node.machine.chassis.MachineMark;
+import io.rialto.node.machine.chassis.Standing;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+class FirstEntryTest {
+  private static final Standing EMPTY =
+      new Standing(
+          new AppliedMark(0, 0, 0, new byte[32]), 0, 4, MachineMark.BUILT_IN, "", 0, null, null);
+
+  private final Lives lives = new Lives(new SplittableRandom(1), 0);
+
+  @Test
+  void aLeaderThatWritesItAgainNamesTheSameIncarnation() {
+    long first = incarnationOfAnAttempt();
+
+    assertThat(incarnationOfAnAttempt()).isEqualTo(first).isPositive();
+  }
+
+  private long incarnationOfAnAttempt() {
+    EntryBuilder entry = new EntryBuilder("n1", 0);
+    lives.elected(EMPTY, Optional.empty(), Optional.empty());
+    lives.mark(entry);
+    return entry.build().getLife().getId();
+  }
+}
