@@ -50,7 +50,7 @@ class OptionFilesTest {
         "make-transfer -- id deposit 5 @~word",
         "transfers deposit alice 5 --client-id @~missing",
         "transfers deposit alice 5 --client-id @~",
-        "transfers deposit alice 5 --client-id=@~word",
+        "transfers deposit alice 5 --client-id=@~missing",
         "add @~missing 5",
         "backup -- @~word",
         "console --environment @~word"
@@ -89,6 +89,7 @@ class OptionFilesTest {
       strings = {
         "transfers deposit alice 5 --client-id @~word",
         "add alice 5 --request-id @~word",
+        "transfers deposit alice 5 --client-id=@~word",
         "make-transfer @~word deposit 5 memo",
         "make-transfer -- @~word deposit 5 memo",
         "orders cancel @~word",
@@ -98,7 +99,14 @@ class OptionFilesTest {
         "quote alice @~word"
       })
   void anIdOrSymbolIsReadFromItsFile(String typed) {
-    assertThat(parsed(typed)).containsExactly(words(typed.replace("@~word", "private")));
+    assertThat(parsed(typed)).containsExactly(words(typed.replaceFirst("[ =]@~word", " private")));
+  }
+
+  @Test
+  void anEmptyFileDoesNotMakeTheNextArgumentTheId() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> parsed("transfers deposit --client-id @~empty alice 5"))
+        .withMessageContaining("empty is empty");
   }
 
   @ParameterizedTest

@@ -3,11 +3,14 @@ package io.rialto.client.cli;
 import io.rialto.proto.shape.SavedText;
 import java.io.File;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -42,6 +45,9 @@ public final class OptionFiles {
   /** What each word that is text stands for, by its index. */
   private final Map<Integer, ArgSpec> texts = new TreeMap<>();
 
+  /** The indexes of the words {@code --option=@FILE} whose value is read from the file. */
+  private final Set<Integer> joinedIds = new HashSet<>();
+
   private CommandSpec command;
 
   private OptionFiles(CommandSpec command, String[] arguments) {
@@ -52,7 +58,8 @@ public final class OptionFiles {
   /**
    * The arguments as the command line must be given them, with users' text escaped.
    *
-   * @throws IllegalArgumentException if a user name names a file, or an id's file is unreadable
+   * @throws IllegalArgumentException if a user name names a file, or an id's file is unreadable or
+   *     empty
    */
   public static String[] resolve(CommandLine line, String... arguments) {
     OptionFiles files = new OptionFiles(line.getCommandSpec(), arguments);
@@ -65,7 +72,11 @@ public final class OptionFiles {
       }
     }
     files.texts.forEach(files::resolveText);
-    return SavedText.withOptionFiles(files.words);
+    return SavedText.withOptionFiles(
+        IntStream.range(0, arguments.length)
+            .boxed()
+            .flatMap(i -> Stream.of(files.words[i].split("=", files.joinedIds.contains(i) ? 2 : 1)))
+            .toArray(String[]::new));
   }
 
   /** Returns the index of {@code --}, or of the end. */
@@ -78,7 +89,11 @@ public final class OptionFiles {
         positionals.clear();
       } else if (option == null) {
         positionals.add(i);
-      } else if (option.arity().min() > 0 && !words[i].contains("=") && i + 1 < words.length) {
+      } else if (words[i].contains("=")) {
+        if (isText(option) && isIdFile(words[i].split("=", 2)[1], option)) {
+          joinedIds.add(i);
+        }
+      } else if (option.arity().min() > 0 && i + 1 < words.length) {
         i++;
         if (isText(option)) {
           texts.put(i, option);
@@ -118,24 +133,41 @@ public final class OptionFiles {
 
   private void resolveText(int index, ArgSpec argument) {
     String word = words[index];
-    if (!mayBeFile(word)) {
-      return;
-    }
-    File file = new File(word.substring(1));
-    boolean exists = file.exists() && !file.isDirectory();
-    if (exists && argument.paramLabel().equals("USER")) {
+    if (namesFile(word) && argument.paramLabel().equals("USER")) {
       throw new IllegalArgumentException(
           word
               + " names a file, but a user name is not read from one. Give the name itself, or @"
               + word
               + " for a user of that name");
     }
-    if (!exists || !IDS.matcher(argument.paramLabel()).matches()) {
+    if (!isIdFile(word, argument)) {
       escape(index);
-    } else if (!file.canRead()) {
+    }
+  }
+
+  private static boolean isIdFile(String word, ArgSpec argument) {
+    if (!namesFile(word) || !IDS.matcher(argument.paramLabel()).matches()) {
+      return false;
+    }
+    File file = new File(word.substring(1));
+    if (!file.canRead()) {
       // picocli would take the path for the id.
       throw new IllegalArgumentException(file + ": permission denied");
     }
+    if (file.isFile() && SavedText.firstWords(file.toPath()).filter(List::isEmpty).isPresent()) {
+      // picocli would take the next argument for the id.
+      throw new IllegalArgumentException(
+          file + " is empty, but should hold the " + argument.paramLabel());
+    }
+    return true;
+  }
+
+  private static boolean namesFile(String word) {
+    if (!mayBeFile(word)) {
+      return false;
+    }
+    File file = new File(word.substring(1));
+    return file.exists() && !file.isDirectory();
   }
 
   private boolean isText(ArgSpec argument) {
