@@ -146,7 +146,7 @@ record DataDirectory(
         new InetSocketAddress(self.service().host(), self.service().port()),
         membership.endpoints(),
         NodeClock.SYSTEM,
-        identity.life(),
+        () -> identity.life() != 0 ? identity.life() : membership.cluster().restoredIncarnation(),
         transport,
         recoveryPassword,
         path);

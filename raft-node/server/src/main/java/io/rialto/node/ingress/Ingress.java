@@ -95,7 +95,7 @@ public final class Ingress implements AutoCloseable {
             reporter,
             new ArchiveStores(),
             options.dataDirectory(),
-            options.recoveredFor());
+            options.recoveredFor().getAsLong());
     Reads reads =
         new Reads(
             machine,

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.LongSupplier;
 
 /**
  * How a node is reached.
@@ -27,7 +28,7 @@ public record IngressOptions(
     InetSocketAddress listen,
     Map<String, String> endpoints,
     NodeClock clock,
-    long recoveredFor,
+    LongSupplier recoveredFor,
     Transport transport,
     Optional<String> recoveryPassword,
     Path dataDirectory) {
@@ -44,7 +45,7 @@ public record IngressOptions(
         listen,
         endpoints,
         clock,
-        recoveredFor,
+        () -> recoveredFor,
         Transport.plainText(),
         Optional.empty(),
         Path.of(System.getProperty("java.io.tmpdir"), "rialto-" + UUID.randomUUID()));

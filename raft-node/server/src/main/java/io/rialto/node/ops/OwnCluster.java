@@ -28,12 +28,10 @@ public final class OwnCluster {
   private final String clusterId;
 
   /** The incarnations of the strangers that were met lately, by node id. */
-  private final Map<String, Long> strangers =
-      CacheBuilder.newBuilder()
-          .maximumSize(STRANGERS_MAX)
-          .expireAfterWrite(STRANGER_MEMORY)
-          .<String, Long>build()
-          .asMap();
+  private final Map<String, Long> strangers = shortMemory();
+
+  /** Why nodes without a comparable incarnation were refused lately, by node id. */
+  private final Map<String, String> outsiders = shortMemory();
 
   private volatile Incarnation own = Incarnation.UNKNOWN;
   private volatile boolean isFounder;
@@ -81,6 +79,12 @@ public final class OwnCluster {
     return own.id();
   }
 
+  /** The same if a restore has drawn it, so that this node may have to log it; otherwise 0. */
+  public long restoredIncarnation() {
+    Incarnation known = own;
+    return known.equals(Incarnation.restored(known.id())) ? known.id() : 0;
+  }
+
   /** All members have been found empty. */
   public void beginFounding() {
     isFounder = true;
@@ -108,10 +112,27 @@ public final class OwnCluster {
     return false;
   }
 
+  /** A node was refused although its incarnation could not be compared. */
+  public void ignored(String nodeId, String cause) {
+    if (outsiders.put(nodeId, cause) == null) {
+      LOG.warn("{}", cause);
+    }
+  }
+
   /** Names the strangers that were met lately, and says what to do. */
   public Optional<String> strangers() {
     Map<String, Long> met = new TreeMap<>(strangers);
-    return met.isEmpty() ? Optional.empty() : Optional.of(describe(met));
+    return met.isEmpty()
+        ? outsiders.values().stream().sorted().findFirst()
+        : Optional.of(describe(met));
+  }
+
+  private static <V> Map<String, V> shortMemory() {
+    return CacheBuilder.newBuilder()
+        .maximumSize(STRANGERS_MAX)
+        .expireAfterWrite(STRANGER_MEMORY)
+        .<String, V>build()
+        .asMap();
   }
 
   private String describe(Map<String, Long> met) {

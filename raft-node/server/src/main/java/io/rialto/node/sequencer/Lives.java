@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -22,7 +23,7 @@ import java.util.random.RandomGenerator;
  */
 public final class Lives {
   private final RandomGenerator chance;
-  private final long recoveredFor;
+  private final LongSupplier recoveredFor;
   private List<CompletableFuture<Long>> upgrades = new ArrayList<>();
   private long drawnId;
   private boolean due;
@@ -51,7 +52,7 @@ public final class Lives {
    * @param chance nobody else draws the same numbers from it
    * @param recoveredFor the life for which this node's data was recovered; 0 if it never was
    */
-  public Lives(RandomGenerator chance, long recoveredFor) {
+  public Lives(RandomGenerator chance, LongSupplier recoveredFor) {
     this.chance = chance;
     this.recoveredFor = recoveredFor;
   }
@@ -74,7 +75,8 @@ public final class Lives {
     upload = isMarkDue ? jar.map(JarUpload::new).orElse(null) : null;
     isLastPartInFlight = false;
     isFormatDue = logIsEmpty;
-    endsSessions = recoveredFor != 0 && clusterLife != recoveredFor;
+    long restored = recoveredFor.getAsLong();
+    endsSessions = restored != 0 && clusterLife != restored;
     due = logIsEmpty || endsSessions;
     rowForm = applied;
     appliedRowForm = applied;
@@ -106,7 +108,7 @@ public final class Lives {
       rowForm = Math.max(rowForm, Feature.INCARNATIONS.firstFormat());
       entry.begin(
           ClusterLife.newBuilder()
-              .setId(endsSessions ? recoveredFor : drawnId())
+              .setId(endsSessions ? recoveredFor.getAsLong() : drawnId())
               .setFirstSession(
                   chance.nextLong(
                       io.rialto.node.machine.chassis.ClusterLife.FIRST_SESSION_MIN,

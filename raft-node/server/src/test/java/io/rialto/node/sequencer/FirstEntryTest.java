@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rialto.node.machine.chassis.AppliedMark;
 import io.rialto.node.machine.chassis.MachineMark;
 import io.rialto.node.machine.chassis.Standing;
+import io.rialto.node.ops.Incarnation;
+import io.rialto.node.ops.OwnCluster;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -14,7 +17,15 @@ class FirstEntryTest {
       new Standing(
           new AppliedMark(0, 0, 0, new byte[32]), 0, 4, MachineMark.BUILT_IN, "", 0, null, null);
 
-  private final Lives lives = new Lives(new SplittableRandom(1), 0);
+  private final OwnCluster cluster = new OwnCluster("rialto");
+  private final Lives lives = new Lives(new SplittableRandom(1), cluster::restoredIncarnation);
+
+  @Test
+  void aNodeThatWasRebuiltFromARestoredVoterBeginsThatVotersIncarnation() throws IOException {
+    cluster.adopt(Incarnation.restored(7));
+
+    assertThat(incarnationOfAnAttempt()).isEqualTo(7);
+  }
 
   @Test
   void aLeaderThatWritesItAgainNamesTheSameIncarnation() {

@@ -5,7 +5,6 @@ import io.rialto.node.ops.OwnCluster;
 import io.rialto.ratis.PatchContext;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.Message;
@@ -21,8 +20,6 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the Raft requests of another incarnation from Ratis and from {@link FloorGossip}. The
@@ -30,14 +27,12 @@ import org.slf4j.LoggerFactory;
  * request is stamped, because a node may learn its incarnation while a stream is open. Thread-safe.
  */
 public final class IncarnationCheck implements ServerInterceptor, ClientInterceptor {
-  private static final Logger LOG = LoggerFactory.getLogger(IncarnationCheck.class);
 
   /** Ratis defines no field with this number, so earlier releases ignore it. */
   private static final int FIELD = 1_001;
 
   private final Membership membership;
   private final OwnCluster cluster;
-  private final AtomicReference<String> warned = new AtomicReference<>();
 
   public IncarnationCheck(Membership membership) {
     this.membership = membership;
@@ -86,17 +81,25 @@ public final class IncarnationCheck implements ServerInterceptor, ClientIntercep
     }
     String sender = sender(request);
     if ((stamp == 0 || cluster.isFounding()) && isFromOutsider(request, sender)) {
-      if (!sender.equals(warned.getAndSet(sender))) {
-        LOG.warn(
-            "{} is no member, and is ignored: it may be left over from another cluster. If it has joined this one with an earlier release, upgrade it",
-            sender);
-      }
-    } else if (cluster.includes(sender, stamp)) {
+      return Optional.of(outsiderRefusal(sender));
+    }
+    if (cluster.includes(sender, stamp)) {
       return Optional.empty();
     }
     return Optional.of(
         Status.FAILED_PRECONDITION.withDescription(
             membership.nodeId() + " belongs to another cluster"));
+  }
+
+  private Status outsiderRefusal(String sender) {
+    String cause =
+        "%s is not among the members that %s knows, and is ignored. If it was removed, or is left over from another cluster, stop it. If it is a member, %s"
+            .formatted(
+                sender,
+                membership.nodeId(),
+                cluster.isFounding() ? "restart " + membership.nodeId() : "upgrade it");
+    cluster.ignored(sender, cause);
+    return Status.FAILED_PRECONDITION.withDescription(cause);
   }
 
   /**

@@ -82,7 +82,9 @@ class IncarnationCheckTest {
     membership.cluster().applied(1, 7);
     IncarnationCheck check = new IncarnationCheck(membership);
 
-    assertThat(check.refusal(sent(VOTE, "n4", 0))).isPresent();
+    assertThat(check.refusal(sent(VOTE, "n4", 0)).orElseThrow().getDescription())
+        .startsWith("n4 is not among the members that n1 knows")
+        .isEqualTo(membership.cluster().strangers().orElseThrow());
     assertThat(check.refusal(sent(VOTE, "n4", 7))).isEmpty();
     assertThat(check.refusal(sent(APPEND, "n4", 0))).isEmpty();
     membership.setListeners(Member.parseAll("n4=h:5/h:6"));
