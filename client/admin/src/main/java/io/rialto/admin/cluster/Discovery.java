@@ -5,6 +5,7 @@ import io.rialto.client.sdk.ConnectionFailure;
 import io.rialto.client.sdk.RialtoClient;
 import io.rialto.proto.cluster.ClusterCensus;
 import io.rialto.proto.cluster.NodeStatus;
+import io.rialto.proto.cluster.Role;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,7 +46,7 @@ final class Discovery {
   /**
    * Fails if no endpoint answers.
    *
-   * @param grace how long after the latest answer it waits for another
+   * @param grace how long after the latest answer it waits for another, once a leader has answered
    */
   static ClusterCensus of(ClientOptions reached, Duration grace)
       throws ClusterException, InterruptedException {
@@ -73,12 +74,16 @@ final class Discovery {
       throws InterruptedException {
     long deadline = System.nanoTime() + ClusterLimits.STATUS_MAX.toNanos();
     endpoints.forEach(this::ask);
+    boolean hasLeader = false;
     for (int count = 0; count < asked.size(); count++) {
       CompletableFuture<NodeStatus> call =
           ended.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
       if (call != null && !call.isCompletedExceptionally()) {
         ClusterCensus.endpointsNamedBy(call.join()).forEach(this::ask);
-        deadline = System.nanoTime() + grace.toNanos();
+        hasLeader |= call.join().getRole() == Role.LEADER && call.join().getReady();
+        // A stranger is idle, and may answer long before the cluster that is meant.
+        long soon = System.nanoTime() + grace.toNanos();
+        deadline = hasLeader ? soon : Math.max(deadline, soon);
       }
     }
     Map<String, NodeStatus> answers = new LinkedHashMap<>();

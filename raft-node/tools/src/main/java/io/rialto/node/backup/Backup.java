@@ -158,7 +158,14 @@ final class Backup {
     if (ready.isEmpty()) {
       throw new IOException(
           members.stream()
-              .map(node -> node.status().getNodeId() + " is not ready")
+              .map(Node::status)
+              .map(
+                  node ->
+                      node.getNodeId()
+                          + " is not ready"
+                          + (node.getNotReadyReasonsCount() == 0
+                              ? ""
+                              : " (" + String.join("; ", node.getNotReadyReasonsList()) + ")"))
               .collect(Collectors.joining("; ", "no node is ready: ", "")));
     }
     return ready;

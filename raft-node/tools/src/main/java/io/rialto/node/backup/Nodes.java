@@ -193,6 +193,8 @@ final class Nodes implements Sources, AutoCloseable {
         LOG.debug("{} was not told", node.endpoint(), e);
       }
     }
+    others()
+        .forEach(other -> other.nodes().values().forEach(node -> deaf.remove(node.getNodeId())));
     return List.copyOf(deaf);
   }
 

@@ -34,6 +34,7 @@ public final class NodePoller implements AutoCloseable {
   private record Question(long hashLogIndex, CompletableFuture<NodeStatus> answer) {}
 
   private final RialtoClient client;
+  private final Set<String> given;
   private final Consumer<ClusterView> listener;
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(
@@ -64,6 +65,7 @@ public final class NodePoller implements AutoCloseable {
       RialtoClient client, Collection<String> endpoints, Consumer<ClusterView> listener) {
     this.client = client;
     this.listener = listener;
+    given = Set.copyOf(endpoints);
     endpoints.forEach(endpoint -> nodes.put(endpoint, NodeView.unheard(endpoint, endpoint)));
   }
 
@@ -235,7 +237,10 @@ public final class NodePoller implements AutoCloseable {
       nodes
           .values()
           .removeIf(
-              node -> !node.answers() && !node.isForeign() && !members.contains(node.endpoint()));
+              node ->
+                  !node.answers()
+                      && !(node.isForeign() && given.contains(node.endpoint()))
+                      && !members.contains(node.endpoint()));
     }
   }
 

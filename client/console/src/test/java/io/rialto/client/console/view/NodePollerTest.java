@@ -50,6 +50,11 @@ class NodePollerTest {
 
       n2.status = n1.status.toBuilder().setNodeId("n2").setRole(Role.FOLLOWER).build();
       await().atMost(Duration.ofMinutes(1)).until(() -> latest.get().serving() == 2);
+
+      // Once it is no member, its address is anybody's.
+      n2.status = n2.status.toBuilder().setClusterLife(8).build();
+      n1.status = n1.status.toBuilder().removeMembers(1).build();
+      await().atMost(Duration.ofMinutes(1)).until(() -> latest.get().nodes().size() == 1);
     }
   }
 }
