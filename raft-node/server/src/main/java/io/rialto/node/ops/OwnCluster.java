@@ -121,6 +121,10 @@ public final class OwnCluster {
 
   /** Names the strangers that were met lately, and says what to do. */
   public Optional<String> strangers() {
+    // Each read asks.
+    if (strangers.isEmpty() && outsiders.isEmpty()) {
+      return Optional.empty();
+    }
     Map<String, Long> met = new TreeMap<>(strangers);
     return met.isEmpty()
         ? outsiders.values().stream().sorted().findFirst()

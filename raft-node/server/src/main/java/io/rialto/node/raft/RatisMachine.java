@@ -105,6 +105,11 @@ final class RatisMachine implements ReplicatedMachine {
   }
 
   @Override
+  public Optional<String> whyForeign() {
+    return membership.cluster().strangers().filter(any -> leadership().leaderId() == null);
+  }
+
+  @Override
   public List<Member> readReplicas() {
     return membership.readReplicas();
   }

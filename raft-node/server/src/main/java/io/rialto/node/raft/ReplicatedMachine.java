@@ -123,6 +123,11 @@ public interface ReplicatedMachine {
     return false;
   }
 
+  /** Why this node's data may be another cluster's: it has no leader, and meets strangers. */
+  default Optional<String> whyForeign() {
+    return Optional.empty();
+  }
+
   /** The cluster's read replicas, as of the applied configuration. */
   default List<Member> readReplicas() {
     return List.of();

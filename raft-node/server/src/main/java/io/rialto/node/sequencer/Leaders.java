@@ -48,6 +48,11 @@ public final class Leaders {
         : Optional.of(Refusal.notLeader(hint()));
   }
 
+  /** For a read of this node's own state: see {@link ReplicatedMachine#whyForeign}. */
+  public Optional<Refusal> ifForeign() {
+    return machine.whyForeign().map(Refusal::unavailable);
+  }
+
   /** The leader if it is another node; empty if this one leads or none is known. */
   public Optional<Leader> elsewhere() {
     return Optional.ofNullable(hint()).filter(leader -> !leader.getNodeId().equals(nodeId));

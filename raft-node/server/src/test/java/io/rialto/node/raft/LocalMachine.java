@@ -51,6 +51,7 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
   private volatile boolean replaying;
   private volatile boolean logShowsOpen;
   private volatile Optional<HashDispute> dispute = Optional.empty();
+  public volatile String whyForeign;
   private volatile boolean isReadReplica;
   private long index;
 
@@ -166,6 +167,11 @@ public final class LocalMachine implements ReplicatedMachine, AutoCloseable {
   @Override
   public boolean isReadReplica() {
     return isReadReplica;
+  }
+
+  @Override
+  public Optional<String> whyForeign() {
+    return Optional.ofNullable(whyForeign);
   }
 
   private void requireOpen() {

@@ -7,6 +7,8 @@ import io.rialto.node.InMemoryTempDir;
 import io.rialto.node.starts.Cell.Contents;
 import io.rialto.node.starts.Hosts.Options;
 import io.rialto.node.starts.Volumes.Origin;
+import io.rialto.proto.trading.Consistency;
+import io.rialto.proto.trading.SummaryRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -59,6 +61,9 @@ class StartsTest {
     hosts.awaitServing(VOTERS);
     hosts.deposit("n1", 5);
     hosts.awaitSaying("n4", "belongs to another cluster than that of n1 .*, n2 .*, n3");
+    SummaryRequest stale =
+        SummaryRequest.newBuilder().setUser("alice").setConsistency(Consistency.STALE).build();
+    assertThat(hosts.node("n4").trading().summary(stale).getMessage()).contains("another cluster");
 
     for (String id : VOTERS) {
       assertThat(hosts.cashCents(id)).isEqualTo(5);

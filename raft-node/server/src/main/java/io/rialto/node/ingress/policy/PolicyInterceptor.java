@@ -84,6 +84,13 @@ public final class PolicyInterceptor implements ServerInterceptor {
           ? serve(policy, null, call, headers, service)
           : refuseAsNoNode(call, origin);
     }
+    // Before the login is judged, which another cluster's data would reject for good.
+    if (policy.route() == Route.REPLICA || policy.route() == Route.BY_CONSISTENCY) {
+      Optional<Refusal> foreign = leaders.ifForeign();
+      if (foreign.isPresent()) {
+        return refusals.refuse(call, foreign.get());
+      }
+    }
     ServerCallHandler<Q, R> here = (same, its) -> authorize(policy, same, its, service);
     return authentication.authenticate(
         policy.route(),

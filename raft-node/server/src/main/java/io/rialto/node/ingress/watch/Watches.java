@@ -120,6 +120,7 @@ public final class Watches implements AutoCloseable {
 
   private void tell(Watcher watcher, WatchView look) {
     try {
+      Reads.require(machine.whyForeign().map(Refusal::unavailable).orElse(null));
       if (watcher.isMuch(look)) {
         tellElsewhere(watcher);
       } else {

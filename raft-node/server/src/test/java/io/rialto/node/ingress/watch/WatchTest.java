@@ -104,6 +104,17 @@ class WatchTest {
   }
 
   @Test
+  void aWatchEndsWhenTheNodeFindsItselfAmongStrangers() throws Exception {
+    Iterator<WatchReply> replies = watch(EVERYBODY);
+    news(replies);
+
+    node.machine.whyForeign = "another cluster";
+
+    assertThatThrownBy(() -> news(replies))
+        .hasMessageContainingAll("UNAVAILABLE", "another cluster");
+  }
+
+  @Test
   void whoComesAgainIsToldOnlyWhatChangedMeanwhile() throws Exception {
     node.execute(add("alice", 100_00));
     node.execute(add("bob", 50_00));
