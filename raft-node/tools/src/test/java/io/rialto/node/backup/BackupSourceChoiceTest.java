@@ -27,9 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class BackupSourceChoiceTest {
   private static final String DISPUTE = "the state hashes differ at log index 105 (n1=aa n2=bb)";
-  private static final Consumer<BackupContents.Builder> SOUND = sent -> {};
-  private static final Consumer<BackupContents.Builder> DIVERGED =
-      sent -> sent.setHash(ByteString.copyFrom(new byte[32]));
 
   private static RecordedCluster cluster;
   private TestFolder folder;
@@ -47,7 +44,7 @@ class BackupSourceChoiceTest {
 
   @Test
   void theLeaderIsPreferredAndEveryToolNamesTheDispute() throws IOException {
-    folder.backUp(new Disputed(SOUND, SOUND));
+    folder.backUp(new Disputed(sent -> {}, sent -> {}));
     folder.restore(100);
     assertThat(folder.remarks).hasSize(1);
     folder.restore(Moment.LATEST);
@@ -60,7 +57,7 @@ class BackupSourceChoiceTest {
 
   @Test
   void aLeaderWhoseStateTheLogDoesNotGiveIsSkipped() throws IOException {
-    folder.backUp(new Disputed(DIVERGED, SOUND));
+    folder.backUp(new Disputed(Disputed::diverge, sent -> {}));
 
     assertThat(folder.remarks.toString()).contains("skipped n1", "the state of n2");
     assertThat(folder.verify().findings()).isEmpty();
@@ -68,19 +65,23 @@ class BackupSourceChoiceTest {
 
   @Test
   void ifTheLogGivesNeitherStateTheFailureNamesTheDispute() {
-    assertThatThrownBy(() -> folder.backUp(new Disputed(DIVERGED, DIVERGED)))
+    assertThatThrownBy(() -> folder.backUp(new Disputed(Disputed::diverge, Disputed::diverge)))
         .hasMessageContainingAll("n1: ", "n2: ", DISPUTE);
   }
 
   @Test
   void theDataOfAnotherClusterIsNotStored() throws IOException {
-    folder.backUp(new Disputed(sent -> sent.setClusterLife(8), SOUND));
+    folder.backUp(new Disputed(sent -> sent.setClusterLife(8), sent -> {}));
 
     assertThat(folder.remarks).contains("skipped n1: it sent the data of another cluster");
   }
 
   private record Disputed(Consumer<BackupContents.Builder> n1, Consumer<BackupContents.Builder> n2)
       implements Sources {
+    static void diverge(BackupContents.Builder sent) {
+      sent.setHash(ByteString.copyFrom(new byte[32]));
+    }
+
     @Override
     public List<Node> members() throws IOException {
       NodeStatus.Builder status = cluster.at(110).members().get(0).status().toBuilder();
