@@ -37,6 +37,8 @@
             <excludes>
               <!-- A new field of a message is a new method of this interface, which only protoc implements. -->
               <exclude>io.rialto.proto.*OrBuilder</exclude>
+              <!-- Every message inherits it from protobuf, which japicmp does not see; only some protocs override it. -->
+              <exclude>io.rialto.proto.*#getDescriptorForType()</exclude>
             </excludes>
           </parameter>
         </configuration>

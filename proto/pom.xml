@@ -85,4 +85,39 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Applications choose their own protobuf. These classes run on 3.25 and on 4 only if they are both generated with
+         3.25 and compiled against it. The profile is inactive in a repository, so users still get the root pom's
+         version by default, as all other modules do. -->
+    <profile>
+      <id>oldest-protobuf</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main/protobuf</exists>
+        </file>
+      </activation>
+      <properties>
+        <protobuf.version>3.25.5</protobuf.version>
+      </properties>
+    </profile>
+    <!-- For distribution/release. -->
+    <profile>
+      <id>javadoc</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <configuration>
+              <!-- Most of the comments are protoc's. -->
+              <doclint>none</doclint>
+              <sourceFileExcludes>
+                <exclude>**/TradingCallsGrpc.java</exclude>
+              </sourceFileExcludes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
