@@ -142,7 +142,7 @@ public final class RuleGuard {
   public static long nextDueMillis(
       ServiceV2 service, Context context, RowReader rows, boolean hasChanged) {
     long dueMillis = service.nextDueMillis(context, rows);
-    return dueMillis < context.timeMillis() && !hasChanged
+    return dueMillis <= context.timeMillis() && !hasChanged
         ? Long.MAX_VALUE
         : Math.max(dueMillis, context.timeMillis());
   }

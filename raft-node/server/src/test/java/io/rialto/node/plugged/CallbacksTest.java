@@ -91,6 +91,13 @@ class CallbacksTest {
   }
 
   @Test
+  void workThatIsDueNowAndMakesNoProgressAsksForNoEntry() {
+    apply(10_000, null, null, due("due stuck", 10_100));
+
+    assertThat(apply(10_100, null, null).nextDueMillis()).isEqualTo(Long.MAX_VALUE);
+  }
+
+  @Test
   void overdueWorkAsksForEntriesOnlyWhileItMakesProgress() {
     assertThat(
             apply(10_000, null, null, due("due a", 10_100), due("due stuck", 10_100))
