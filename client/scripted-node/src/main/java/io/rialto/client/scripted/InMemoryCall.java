@@ -137,7 +137,7 @@ final class InMemoryCall<Q, R> extends ClientCall<Q, R> {
     end(Status.DEADLINE_EXCEEDED);
   }
 
-  private void end(Status status) {
+  void end(Status status) {
     if (!ended) {
       clock.cancel(expiry);
       ended = true;

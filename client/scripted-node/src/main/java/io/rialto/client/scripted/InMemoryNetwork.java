@@ -5,6 +5,8 @@ import io.grpc.ClientCall;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -40,6 +42,7 @@ public final class InMemoryNetwork {
   private final class InMemoryChannel extends ManagedChannel {
     private final String endpoint;
     private final Executor executor;
+    private final List<InMemoryCall<?, ?>> calls = new ArrayList<>();
     private boolean shutDown;
 
     InMemoryChannel(String endpoint, Executor executor) {
@@ -51,8 +54,10 @@ public final class InMemoryNetwork {
     public <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, CallOptions options) {
       InMemoryServer node =
           nodes.stream().filter(each -> each.endpoint().equals(endpoint)).findAny().orElse(null);
-      return new InMemoryCall<>(
-          clock, executor, node, () -> paused.contains(node), method, options);
+      InMemoryCall<Q, R> call =
+          new InMemoryCall<>(clock, executor, node, () -> paused.contains(node), method, options);
+      calls.add(call);
+      return call;
     }
 
     @Override
@@ -73,6 +78,7 @@ public final class InMemoryNetwork {
 
     @Override
     public ManagedChannel shutdownNow() {
+      List.copyOf(calls).forEach(call -> call.end(Status.UNAVAILABLE));
       return shutdown();
     }
 

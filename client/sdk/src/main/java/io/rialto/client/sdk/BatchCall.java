@@ -29,7 +29,7 @@ final class BatchCall extends ClientCall.Listener<BatchedResult> {
   /** By position in the batch. */
   private final Map<Integer, Attempt<?>> open = new LinkedHashMap<>();
 
-  /** Runs {@code answered} before each attempt's end, and {@code failed} if results are missing. */
+  /** Runs {@code answered} before each attempt's end, and {@code failed} if the batch breaks. */
   BatchCall(Wires wires, List<Attempt<?>> attempts, Runnable answered, Runnable failed) {
     this.wires = wires;
     this.answered = answered;
@@ -88,8 +88,12 @@ final class BatchCall extends ClientCall.Listener<BatchedResult> {
     boolean isUnstarted =
         status.getCode() == Status.Code.UNIMPLEMENTED
             || status.getCode() == Status.Code.INVALID_ARGUMENT;
-    for (Attempt<?> attempt : open.values()) {
+    // A slow price or a missing connection would have failed a call that went alone, too.
+    boolean isBatchAtFault = mark.isSent() && status.getCode() != Status.Code.DEADLINE_EXCEEDED;
+    if (!open.isEmpty() && (isUnstarted || isBatchAtFault)) {
       failed.run();
+    }
+    for (Attempt<?> attempt : open.values()) {
       if (isUnstarted) {
         wires.loop().guarded(() -> attempt.alone(answered)).run();
       } else {

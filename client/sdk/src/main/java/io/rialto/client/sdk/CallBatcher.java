@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Gathers a gateway's concurrent calls to one node into batches, because a gRPC call costs more
- * than the command in it. While the node keeps up, a call leaves at once and alone. Loop thread
- * only.
+ * Gathers concurrent calls to one node into batches, because a gRPC call costs more than the
+ * command in it. While the node keeps up, a call leaves at once and alone. Loop thread only.
  */
 final class CallBatcher {
 
@@ -21,7 +20,7 @@ final class CallBatcher {
   /** With fewer calls unanswered, none is held back. */
   static final int UNANSWERED_FEW = 4;
 
-  /** A call waits no longer for company: the answer ahead of it may take seconds. */
+  /** Calls gather for so long after a send at most: its answer may take seconds. */
   static final long HOLD_MILLIS_MAX = 5;
 
   /** After a failed batch, calls go alone for so long. The node may be of an earlier release. */
@@ -64,6 +63,7 @@ final class CallBatcher {
   private long sends;
   private boolean isLatestSendAnswered = true;
   private long restUntilNanos;
+  private long sentNanos;
 
   CallBatcher(Wires wires, String endpoint) {
     this.wires = wires;
@@ -79,14 +79,18 @@ final class CallBatcher {
       return;
     }
     held.add(attempt);
-    if (isLatestSendAnswered || unanswered < UNANSWERED_FEW || held.size() == CALLS_MAX) {
+    long holdMillis = HOLD_MILLIS_MAX - (wires.now() - sentNanos) / Wires.NANOS_PER_MILLI;
+    if (isLatestSendAnswered
+        || holdMillis <= 0
+        || unanswered < UNANSWERED_FEW
+        || held.size() == CALLS_MAX) {
       sendHeld();
     } else if (held.size() == 1) {
       long send = sends;
       wires
           .loop()
           .after(
-              HOLD_MILLIS_MAX,
+              holdMillis,
               () -> {
                 if (send == sends) {
                   sendHeld();
@@ -103,6 +107,7 @@ final class CallBatcher {
     held.clear();
     unanswered += attempts.size();
     isLatestSendAnswered = false;
+    sentNanos = wires.now();
     long send = ++sends;
     if (attempts.size() == 1) {
       attempts.get(0).alone(() -> answered(send));

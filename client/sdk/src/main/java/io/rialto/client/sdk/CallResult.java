@@ -4,7 +4,7 @@ import io.rialto.proto.trading.Reply;
 import java.util.Optional;
 
 /**
- * How a call of {@link TradingClient}, or {@link RialtoClient#call}, ended.
+ * How a call of {@link TradingClient}, or a typed call or query of {@link RialtoClient}, ended.
  *
  * @param reply its code, reason and message, and whether it is a duplicate
  * @param body present if the call is done, and for a rejection that concerns an order, a transfer
@@ -25,11 +25,11 @@ public record CallResult<T>(Reply reply, Optional<T> body) {
   /**
    * The body of a call that is done.
    *
-   * @throws IllegalStateException with the code and the message if it ended otherwise
+   * @throws CallFailedException with the reply if it ended otherwise
    */
   public T orElseThrow() {
     if (!isDone()) {
-      throw new IllegalStateException(reply.getCode() + ": " + reply.getMessage());
+      throw new CallFailedException(reply);
     }
     return body.orElseThrow();
   }

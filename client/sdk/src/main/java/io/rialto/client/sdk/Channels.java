@@ -6,21 +6,18 @@ import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
-import io.grpc.ConnectivityState;
-import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * One channel a node. A channel that failed to connect is replaced by a fresh one: gRPC would hold
- * new calls back for up to two minutes, the client paces its attempts itself. Thread-safe.
- */
+/** The connections to each node. Thread-safe. */
 final class Channels {
 
   private static final Pattern ENDPOINT =
@@ -28,15 +25,21 @@ final class Channels {
 
   private final Executor executor;
   private final Transport transport;
+  private final LongSupplier nanoTime;
   private final List<ClientInterceptor> interceptors;
-  private final Map<String, ManagedChannel> channels = new HashMap<>();
+  private final Map<String, NodeConnections> channels = new HashMap<>();
   private boolean closed;
 
   /**
    * @param identity shown with each call, unless the options name nobody
    */
   Channels(
-      Transport transport, Executor executor, ClientOptions options, CallCredentials identity) {
+      Transport transport,
+      Executor executor,
+      ClientOptions options,
+      CallCredentials identity,
+      LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     this.executor = executor;
     this.transport = transport;
     this.interceptors =
@@ -79,17 +82,12 @@ final class Channels {
   }
 
   /** Its calls carry no token, and cause no login. */
-  synchronized Channel anonymousTo(String endpoint) {
-    ManagedChannel channel = channels.get(endpoint);
-    if (channel != null && channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
-      channel.shutdown();
-      channel = null;
+  synchronized NodeConnections anonymousTo(String endpoint) {
+    if (closed) {
+      throw new IllegalStateException("the client is closed");
     }
-    if (channel == null) {
-      channel = open(endpoint);
-      channels.put(endpoint, channel);
-    }
-    return channel;
+    return channels.computeIfAbsent(
+        endpoint, first -> new NodeConnections(() -> transport.open(endpoint, executor), nanoTime));
   }
 
   /**
@@ -97,22 +95,17 @@ final class Channels {
    * not.
    */
   synchronized void discard(String endpoint) {
-    ManagedChannel channel = channels.remove(endpoint);
+    NodeConnections channel = channels.remove(endpoint);
     if (channel != null) {
-      channel.shutdownNow();
+      channel.close(Status.DEADLINE_EXCEEDED.withDescription(PulledStream.SILENCE + "too long"));
     }
-  }
-
-  private ManagedChannel open(String endpoint) {
-    if (closed) {
-      throw new IllegalStateException("the client is closed");
-    }
-    return transport.open(endpoint, executor);
   }
 
   synchronized void close() {
     closed = true;
-    channels.values().forEach(ManagedChannel::shutdownNow);
+    channels
+        .values()
+        .forEach(node -> node.close(Status.UNAVAILABLE.withDescription("the client is closed")));
     channels.clear();
   }
 }

@@ -10,6 +10,26 @@ final class ClientLimits {
   /** How far a sequence may be above the lowest unanswered one. */
   static final int SEQUENCE_WINDOW = 65_535;
 
+  /** The default of {@link ClientOptions#sessionlessCommandsMax}. */
+  static final int SESSIONLESS_COMMANDS_MAX = 50_000;
+
+  /** Orders at the nodes at once, and as many other trading commands; what a follower forwards. */
+  static final int COMMANDS_SENT_MAX = 1_024;
+
+  /** Long polls at the nodes at once; what a node holds. */
+  static final int WAITS_SENT_MAX = 3_072;
+
+  /** Other calls of one method at the nodes at once; the reads that a node takes from one user. */
+  static final int CALLS_SENT_MAX = 256;
+
+  /** The same for a {@link GatewayClient}; the reads that a node queues. */
+  static final int GATEWAY_CALLS_SENT_MAX = 1_024;
+
+  /** A node takes 256, and may still count some that have ended here. */
+  static final int CONNECTION_CALLS_MAX = 240;
+
+  static final int NODE_CONNECTIONS_MAX = 32;
+
   /** Between the pings of a {@link NodeClient}: twice the shortest interval that nodes accept. */
   static final int KEEP_ALIVE_SECONDS = 10;
 

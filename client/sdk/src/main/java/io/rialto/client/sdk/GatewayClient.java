@@ -10,7 +10,6 @@ import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.DumpLogChunk;
 import io.rialto.proto.trading.DumpLogRequest;
-import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummaryReply;
@@ -19,7 +18,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -28,10 +26,10 @@ import java.util.function.Supplier;
 
 /**
  * A connection for a server that acts for many users: each call carries its caller's token, and all
- * share one connection per node and two threads. It has no session and no rights of its own.
- * Thread-safe.
+ * share the connections and two threads. It has no session and no rights of its own. Thread-safe.
  *
- * <p>The methods behave as those of {@link RialtoClient}. An empty token is nobody's.
+ * <p>The methods behave as those of {@link RialtoClient}. An empty token is nobody's. Beyond {@link
+ * ClientOptions#sessionlessCommandsMax}, a command is refused instead of blocking.
  */
 public final class GatewayClient implements AutoCloseable {
   private final ClientOptions options;
@@ -39,12 +37,14 @@ public final class GatewayClient implements AutoCloseable {
   private final ResultThread resultThread;
   private final UnknownRequests unknownRequests = new UnknownRequests();
   private final SeenLog seenLog;
+  private final SessionlessCommands commands;
 
   private GatewayClient(ClientOptions options, ReadPreference reads) {
     this.options = options;
     this.wires = new Wires(options, reads);
     this.resultThread = new ResultThread(wires.scheduler(), () -> {});
     this.seenLog = new SeenLog();
+    this.commands = new SessionlessCommands(options, resultThread, seenLog);
   }
 
   private GatewayClient(GatewayClient shared, Duration deadline, BooleanSupplier hasCallerLeft) {
@@ -52,6 +52,7 @@ public final class GatewayClient implements AutoCloseable {
     this.wires = new Wires(shared.wires, "", hasCallerLeft);
     this.resultThread = shared.resultThread;
     this.seenLog = shared.seenLog;
+    this.commands = shared.commands;
   }
 
   /** Returns at once. The options' credentials are not used. */
@@ -97,21 +98,8 @@ public final class GatewayClient implements AutoCloseable {
   }
 
   private CompletableFuture<CommandResult> send(String token, String requestId, Command command) {
-    Optional<String> fault = Readings.whyNotSent(command);
-    if (fault.isPresent()) {
-      return invalid(fault.get());
-    }
-    ExecuteRequest request =
-        ExecuteRequest.newBuilder().setRequestId(requestId).setCommand(command).build();
-    ResultFuture<CommandResult> future = new ResultFuture<>(resultThread);
-    new RequestCall(new Wires(wires, token), unknownRequests, request)
-        .start(
-            options.deadlineNanos(),
-            result -> {
-              seenLog.seen(0, result.reply().getLogIndex());
-              future.deliver(result);
-            });
-    return future;
+    return commands.send(
+        new Wires(wires, token), unknownRequests, requestId, command, options.deadlineNanos());
   }
 
   /** See {@link RialtoClient#summary}. All callers share one session for {@code SESSION} reads. */

@@ -35,7 +35,7 @@ final class Identity extends CallCredentials {
   private final List<MetadataApplier> waiting = new ArrayList<>();
 
   /** Null while there is no log-in. */
-  private Metadata shown;
+  private String shown;
 
   private long madeNanos;
   private boolean underWay;
@@ -49,7 +49,7 @@ final class Identity extends CallCredentials {
     this.options = options;
     this.wires = wires;
     String token = options.credentials().token();
-    shown = token.isEmpty() ? null : header(token);
+    shown = token.isEmpty() ? null : token;
   }
 
   static Metadata header(String token) {
@@ -72,9 +72,18 @@ final class Identity extends CallCredentials {
     }
   }
 
+  /** Empty for nobody; null if a login must be made first. */
+  String token() {
+    if (!logsIn()) {
+      return options.credentials().token();
+    }
+    return millisOld() < ClientLimits.LOG_IN_MILLIS_MAX ? shown : null;
+  }
+
   private void show(MetadataApplier applier) {
-    if (shown != null && (!logsIn() || millisOld() < ClientLimits.LOG_IN_MILLIS_MAX)) {
-      applier.apply(shown);
+    String token = token();
+    if (token != null) {
+      applier.apply(header(token));
       return;
     }
     waiting.add(applier);
@@ -123,9 +132,9 @@ final class Identity extends CallCredentials {
     if (!ending.settled()) {
       tell(applier -> applier.fail(Status.UNAVAILABLE.withDescription(ending.trouble())));
     } else if (ending.reply().getCode() == ResultCode.OK) {
-      shown = header(ending.reply().getToken());
+      shown = ending.reply().getToken();
       madeNanos = wires.now();
-      tell(applier -> applier.apply(shown));
+      tell(applier -> applier.apply(header(shown)));
     } else {
       refusal = ending.reply();
       refusedNanos = wires.now();

@@ -1,8 +1,6 @@
 package io.rialto.client.sdk;
 
 import io.grpc.Status;
-import io.rialto.proto.cluster.ClusterGrpc;
-import io.rialto.proto.cluster.StatusRequest;
 import io.rialto.proto.trading.CommandBatch;
 import io.rialto.proto.trading.Leader;
 import io.rialto.proto.trading.Reply;
@@ -236,12 +234,7 @@ final class LeaderLink implements CommandStream.Owner {
       giveUp(stream, "gave no reply for " + wires.pace().silenceMax() + " ms");
     } else if (elapsed(stream.heardNanos, now) > wires.pace().silence() && !stream.probing) {
       stream.probing = true;
-      UnaryCall.start(
-          wires.channels().anonymousTo(stream.endpoint),
-          ClusterGrpc.getStatusMethod(),
-          StatusRequest.getDefaultInstance(),
-          wires.deadlineAfter(wires.pace().probe()),
-          answer -> wires.loop().guarded(() -> probed(stream, answer.status())).run());
+      SilenceWatch.probe(wires, stream.endpoint, isAlive -> probed(stream, isAlive));
     }
   }
 
@@ -257,20 +250,13 @@ final class LeaderLink implements CommandStream.Owner {
     }
   }
 
-  /**
-   * Silence may be a price that takes its time. A node that lives says so even if it does not know
-   * this question; a paused or cut off one says nothing.
-   */
-  private void probed(CommandStream stream, Status status) {
+  private void probed(CommandStream stream, boolean isAlive) {
     stream.probing = false;
-    switch (status.getCode()) {
-      case DEADLINE_EXCEEDED, UNAVAILABLE, CANCELLED -> {
-        if (elapsed(stream.heardNanos, wires.now()) > wires.pace().silence()) {
-          giveUp(stream, "is silent");
-          wires.channels().discard(stream.endpoint);
-        }
-      }
-      default -> stream.heardNanos = wires.now();
+    if (isAlive) {
+      stream.heardNanos = wires.now();
+    } else if (elapsed(stream.heardNanos, wires.now()) > wires.pace().silence()) {
+      giveUp(stream, "is silent");
+      wires.channels().discard(stream.endpoint);
     }
   }
 

@@ -28,6 +28,7 @@ final class PulledStream<R> extends ClientCall.Listener<R> implements AutoClosea
 
   private final BlockingQueue<Arrival<R>> arrivals = new LinkedBlockingQueue<>();
   private final Wires wires;
+  private final String endpoint;
   private final Runnable abandonment = this::wakeReader;
 
   /** Loop thread only; null if the client was closed before it began. */
@@ -38,7 +39,11 @@ final class PulledStream<R> extends ClientCall.Listener<R> implements AutoClosea
 
   private boolean hasTaken;
 
-  private PulledStream(Wires wires) {
+  /** Loop thread only. */
+  private boolean hasReply;
+
+  private PulledStream(Wires wires, String endpoint) {
+    this.endpoint = endpoint;
     this.wires = wires;
   }
 
@@ -52,12 +57,12 @@ final class PulledStream<R> extends ClientCall.Listener<R> implements AutoClosea
     if (fault.isPresent()) {
       throw new RejectedException(fault.get(), null);
     }
-    PulledStream<R> stream = new PulledStream<>(wires);
-    stream.whileOpen(() -> stream.begin(endpoint, method, request));
+    PulledStream<R> stream = new PulledStream<>(wires, endpoint);
+    stream.whileOpen(() -> stream.begin(method, request));
     return stream;
   }
 
-  private <Q> void begin(String endpoint, MethodDescriptor<Q, R> method, Q request) {
+  private <Q> void begin(MethodDescriptor<Q, R> method, Q request) {
     wires.whenClosed(abandonment);
     ClientCall<Q, R> started = wires.channelTo(endpoint).newCall(method, CallOptions.DEFAULT);
     call = started;
@@ -96,7 +101,7 @@ final class PulledStream<R> extends ClientCall.Listener<R> implements AutoClosea
     boolean isCaughtUp = !hasTaken || arrivals.isEmpty();
     Arrival<R> arrival;
     try {
-      arrival = wires.scheduler().poll(arrivals, timeoutMillis);
+      arrival = poll(timeoutMillis);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted while waiting for a node");
@@ -119,8 +124,28 @@ final class PulledStream<R> extends ClientCall.Listener<R> implements AutoClosea
     return null;
   }
 
+  /** Until its first reply another node can serve the call, so a silent one is probed. */
+  private Arrival<R> poll(long millis) throws InterruptedException {
+    long left = millis;
+    for (; !hasTaken && left > wires.pace().silence(); left -= wires.pace().silence()) {
+      Arrival<R> arrival = wires.scheduler().poll(arrivals, wires.pace().silence());
+      if (arrival != null) {
+        return arrival;
+      }
+      whileOpen(() -> SilenceWatch.probe(wires, endpoint, this::probed));
+    }
+    return wires.scheduler().poll(arrivals, left);
+  }
+
+  private void probed(boolean isAlive) {
+    if (!isAlive && !hasReply) {
+      call.cancel(SILENCE + "too long", null);
+    }
+  }
+
   @Override
   public void onMessage(R message) {
+    hasReply = true;
     arrivals.add(new Arrival<>(message, null));
   }
 

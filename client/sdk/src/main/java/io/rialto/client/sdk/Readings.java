@@ -56,7 +56,7 @@ final class Readings {
             && (!command.getCall().getSignature().isEmpty() || isCustom(command)));
   }
 
-  private static boolean isCustom(Command command) {
+  static boolean isCustom(Command command) {
     return command.hasCall() && !command.getCall().getType().startsWith("rialto.calls.");
   }
 

@@ -3,6 +3,7 @@ package io.rialto.client.sdk;
 import io.rialto.proto.shape.OrderTerms;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.Reply;
+import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.TradingGrpc;
 import java.util.function.Consumer;
 
@@ -54,6 +55,14 @@ final class RequestCall implements RetryingCall.Reading<Reply> {
                 result(new RetryingCall.Ending<>(refusal, false, false, 0, probe.trouble())));
           }
         });
+  }
+
+  /**
+   * Ends it unsent; as unknown if an earlier call may have applied the same request. Any thread.
+   */
+  CommandResult refuse(String why) {
+    Reply refusal = Reply.newBuilder().setCode(ResultCode.OVERLOADED).setMessage(why).build();
+    return result(new RetryingCall.Ending<>(refusal, false, false, 0, why));
   }
 
   private void send(long deadlineNanos, Consumer<CommandResult> whenDone) {

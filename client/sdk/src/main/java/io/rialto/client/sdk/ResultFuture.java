@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The future of a call. It normally completes on the {@link ResultThread}, where other callers'
@@ -18,50 +19,48 @@ final class ResultFuture<T> extends CompletableFuture<T> {
 
   private final ResultThread resultThread;
 
-  /** The future of the call, which is this one unless this is a dependent stage. */
-  private final ResultFuture<?> root;
-
-  /** Null until the call has ended. */
-  private volatile Runnable completion;
+  /**
+   * What completes the call's future, between the call's end and that. Dependent stages share it,
+   * and so do not keep the call's result in memory.
+   */
+  private final AtomicReference<Runnable> completion;
 
   ResultFuture(ResultThread resultThread) {
-    this.resultThread = resultThread;
-    this.root = this;
+    this(resultThread, new AtomicReference<>());
   }
 
-  private ResultFuture(ResultFuture<?> root) {
-    this.resultThread = root.resultThread;
-    this.root = root;
+  private ResultFuture(ResultThread resultThread, AtomicReference<Runnable> completion) {
+    this.resultThread = resultThread;
+    this.completion = completion;
   }
 
   /** Completes this future outside the event loop. */
   void deliver(T value) {
-    deliverBy(() -> complete(value));
+    deliver(value, () -> {});
   }
 
   /** The same, after a task that only the result thread runs. */
   void deliver(T value, Runnable before) {
-    Runnable task = () -> complete(value);
-    completion = task;
+    deliverBy(before, () -> complete(value));
+  }
+
+  void deliverFailure(Throwable failure) {
+    deliverBy(() -> {}, () -> completeExceptionally(failure));
+  }
+
+  private void deliverBy(Runnable before, Runnable task) {
+    completion.set(task);
     resultThread.run(
         () -> {
           before.run();
           task.run();
+          completion.set(null);
         });
-  }
-
-  void deliverFailure(Throwable failure) {
-    deliverBy(() -> completeExceptionally(failure));
-  }
-
-  private void deliverBy(Runnable task) {
-    completion = task;
-    resultThread.run(task);
   }
 
   @Override
   public <U> CompletableFuture<U> newIncompleteFuture() {
-    return new ResultFuture<>(root);
+    return new ResultFuture<>(resultThread, completion);
   }
 
   @Override
@@ -97,7 +96,7 @@ final class ResultFuture<T> extends CompletableFuture<T> {
     for (long left = nanos; left > 0 && !isDone(); left -= SLICE_NANOS) {
       resultThread.refuseToBlock();
       // Read before the wait: the result thread has a whole slice to keep the results in order.
-      Runnable overdue = root.completion;
+      Runnable overdue = completion.get();
       if (!isDoneWithin(Math.min(left, SLICE_NANOS)) && overdue != null) {
         resultThread.runInstead(overdue);
       }

@@ -74,6 +74,9 @@ final class RetryingCall<Q, R> {
   private boolean ended;
   private final Runnable abandonment = this::giveUp;
 
+  /** The queue whose slot it holds, or null. It keeps it while it looks for a leader. */
+  private CallQueue slot;
+
   /**
    * @param request asked for each attempt
    * @param abandoned asked before each attempt; true ends the call as if time were up
@@ -112,6 +115,37 @@ final class RetryingCall<Q, R> {
       // A request that is still under way when the client closes may take effect.
       doubt(underWay);
       whenDone.accept(new Ending<>(reply, settled, uncertain, attempts, trouble));
+      releaseSlot();
+    }
+  }
+
+  private boolean acquireSlot(Q asked, long millisLeft) {
+    CallKind kind = CallKind.of(method, asked, wires.isGateway());
+    CallQueue queue = wires.queueOf(kind);
+    if (queue.tryAcquire()) {
+      slot = queue;
+      return true;
+    }
+    // Sent at the last moment, it would end as unknown instead of as a retry.
+    long reserve = Math.min(wires.pace().attempt(), millisLeft / 4);
+    queue.await(
+        millisLeft - reserve,
+        () -> {
+          slot = queue;
+          attempt();
+        },
+        () -> {
+          trouble = "it was queued in the client behind " + kind.sentMax() + " unanswered calls";
+          giveUp();
+        });
+    return false;
+  }
+
+  private void releaseSlot() {
+    CallQueue held = slot;
+    slot = null;
+    if (held != null) {
+      held.release();
     }
   }
 
@@ -143,31 +177,34 @@ final class RetryingCall<Q, R> {
       reject(ResultCode.INVALID_ARGUMENT, fault.get());
       return;
     }
+    if (slot == null && !acquireSlot(asked, left)) {
+      return;
+    }
     underWay = true;
     begunNanos = wires.now();
     String endpoint =
         isRead() && !isRanking(asked) ? wires.ring().forRead() : wires.ring().preferred();
     attempts++;
     Consumer<UnaryCall.Answer<R>> whenAnswered = answer -> answered(endpoint, answer);
-    if (mayBeBatched(left) && asked instanceof MessageLite message) {
+    if (reading.mayRepeat()) {
+      wires.silenceOf(endpoint).add(this);
+    }
+    String token = wires.token();
+    if (token != null && mayBeBatched(left) && asked instanceof MessageLite message) {
       wires
           .batcherTo(endpoint)
           .add(
               new CallBatcher.Attempt<>(
-                  method,
-                  wires.token(),
-                  message,
-                  then -> send(endpoint, asked, then),
-                  whenAnswered));
+                  method, token, message, then -> send(endpoint, asked, then), whenAnswered));
     } else {
       send(endpoint, asked, whenAnswered);
     }
   }
 
-  /** The calls of a batch share its deadline, and its failure, so only first attempts join one. */
+  /** The calls of a batch share its deadline, and its failure, which one read's reply can cause. */
   private boolean mayBeBatched(long millisLeft) {
-    return wires.isRelay()
-        && failuresInARow == 0
+    return (method.equals(TradingGrpc.getExecuteMethod())
+            || (wires.isRelay() && failuresInARow == 0))
         && reading.mayRepeat()
         && millisLeft > wires.pace().attempt() + CallBatcher.HOLD_MILLIS_MAX;
   }
@@ -204,6 +241,7 @@ final class RetryingCall<Q, R> {
       return;
     }
     underWay = false;
+    wires.silenceOf(endpoint).remove(this);
     if (answer.reply() == null) {
       if (!answer.sent()) {
         attempts--;
@@ -286,6 +324,8 @@ final class RetryingCall<Q, R> {
               ? 0
               : wires.pace().pause(failuresInARow - ClientLimits.QUICK_MOVES_MAX - 1));
     } else if (note.retryAfterMillis() > 0) {
+      // One user's rate limit, or one missing price, must not hold up the calls behind it.
+      releaseSlot();
       again(wires.pace().jittered(note.retryAfterMillis()));
     } else {
       again(wires.pace().backoff(failuresInARow));

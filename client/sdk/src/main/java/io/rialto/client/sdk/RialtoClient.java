@@ -113,7 +113,8 @@ public final class RialtoClient implements Trader, AutoCloseable {
    * caller's choice, for as long as the service keeps it (10 minutes of log time). The future never
    * fails; an unknown outcome is settled by asking again with the same id. Nine minutes after an
    * attempt that may have been applied, this client sends it no more and answers unknown, whatever
-   * the deadline is: see {@link #safeToRepeatFor}.
+   * the deadline is: see {@link #safeToRepeatFor}. Blocks beyond {@link
+   * ClientOptions#sessionlessCommandsMax}, except in a continuation.
    *
    * @param requestId 1 to 64 printable ASCII characters, for example a UUID; if it is empty one is
    *     made up, which protects the retries of this call alone
@@ -178,6 +179,30 @@ public final class RialtoClient implements Trader, AutoCloseable {
   public CompletableFuture<QueryReply> query(
       Message query, Consistency consistency, Duration wait) {
     return sessionless.query(query, consistency, wait);
+  }
+
+  /** Asks a query of a custom state machine, and parses its reply. */
+  public <T> CompletableFuture<CallResult<T>> query(
+      Message query, Consistency consistency, Parser<T> replyParser) {
+    return parsed(query(query, consistency), replyParser);
+  }
+
+  /**
+   * The same with a wait, after which the result is the answer so far. Cancelling the future ends
+   * the wait with the current poll.
+   */
+  public <T> CompletableFuture<CallResult<T>> query(
+      Message query, Consistency consistency, Duration wait, Parser<T> replyParser) {
+    return parsed(query(query, consistency, wait), replyParser);
+  }
+
+  private static <T> CompletableFuture<CallResult<T>> parsed(
+      CompletableFuture<QueryReply> asked, Parser<T> parser) {
+    CompletableFuture<CallResult<T>> result =
+        asked.thenApply(
+            reply -> TradingClient.read(TradingClient.asReply(reply), parser, body -> body));
+    var unused = result.whenComplete((any, failure) -> asked.cancel(false));
+    return result;
   }
 
   /**

@@ -4,26 +4,21 @@ import com.google.protobuf.Message;
 import io.rialto.proto.shape.MachineCalls;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
-import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.QueryReply;
-import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.SummaryReply;
 import io.rialto.proto.trading.TradingGrpc;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Commands and reads that need no session and take no permit. Each is a unary call that is retried
- * until its deadline. Thread-safe.
- */
+/** Commands and reads that need no session. Each is retried until its deadline. Thread-safe. */
 final class SessionlessCalls {
 
   private final ClientOptions options;
   private final Wires wires;
   private final ResultThread resultThread;
   private final SeenLog seenLog;
+  private final SessionlessCommands commands;
   private final UnknownRequests unknownRequests = new UnknownRequests();
 
   SessionlessCalls(ClientOptions options, Wires wires, ResultThread resultThread, SeenLog seenLog) {
@@ -31,6 +26,7 @@ final class SessionlessCalls {
     this.wires = wires;
     this.resultThread = resultThread;
     this.seenLog = seenLog;
+    this.commands = new SessionlessCommands(options, resultThread, seenLog);
   }
 
   CompletableFuture<CommandResult> request(String requestId, Command command) {
@@ -44,23 +40,7 @@ final class SessionlessCalls {
   }
 
   private CompletableFuture<CommandResult> send(String id, Command command, long deadlineNanos) {
-    Optional<String> fault = Readings.whyNotSent(command);
-    if (fault.isPresent()) {
-      return CompletableFuture.completedFuture(
-          Readings.notSent(CommandResult.Kind.REJECTED, ResultCode.INVALID_ARGUMENT, fault.get()));
-    }
-    ExecuteRequest request =
-        ExecuteRequest.newBuilder().setRequestId(id).setCommand(command).build();
-    ResultFuture<CommandResult> future = new ResultFuture<>(resultThread);
-    new RequestCall(wires, unknownRequests, request)
-        .start(
-            deadlineNanos,
-            result -> {
-              // Before the caller learns of it, so that a later session read is not older.
-              seenLog.seen(0, result.reply().getLogIndex());
-              future.deliver(result);
-            });
-    return future;
+    return commands.send(wires, unknownRequests, id, command, deadlineNanos);
   }
 
   Duration safeToRepeatFor(String requestId) {

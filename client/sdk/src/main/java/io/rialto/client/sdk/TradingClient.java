@@ -63,9 +63,10 @@ import java.util.function.Function;
  * end at once as a retry. Thread-safe.
  *
  * <p>Futures complete as those of {@link RialtoClient} do: a rejection or an unknown outcome is a
- * result. Commands use no session, so concurrent ones are applied in any order, and the caller
- * bounds how many are in flight. To settle an unknown outcome, make the same call again, from any
- * client. Queries are linearizable, except that a node shares a large ranking for some seconds.
+ * result. Commands use no session, so concurrent ones are applied in any order. They block beyond
+ * {@link ClientOptions#sessionlessCommandsMax}, except in a continuation. To settle an unknown
+ * outcome, make the same call again, from any client. Queries are linearizable, except that a node
+ * shares a large ranking for some seconds.
  */
 public final class TradingClient {
   /** As {@code closes_millis} in {@link #setRules}: now, unless the contest is closed already. */
@@ -358,7 +359,7 @@ public final class TradingClient {
         .thenApply(reply -> read(asReply(reply), parser, part));
   }
 
-  private static Reply asReply(QueryReply reply) {
+  static Reply asReply(QueryReply reply) {
     boolean isUnknown = CommandResult.Kind.of(reply.getCodeValue()) == CommandResult.Kind.UNKNOWN;
     return Reply.newBuilder()
         .setCodeValue(isUnknown ? ResultCode.UNAVAILABLE_VALUE : reply.getCodeValue())

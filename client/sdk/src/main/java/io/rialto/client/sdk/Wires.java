@@ -43,6 +43,9 @@ final class Wires {
   /** By endpoint. Loop only. */
   private final Map<String, CallBatcher> batchers;
 
+  private final Map<String, SilenceWatch> silenceWatches;
+  private final Map<CallKind, CallQueue> queues;
+
   /** Shown with calls instead of the identity; null in a client's own wires. */
   private final String token;
 
@@ -76,10 +79,12 @@ final class Wires {
     this.loop = new Loop(scheduler);
     this.pace = Pace.standard(random);
     this.identity = new Identity(options, this);
-    this.channels = new Channels(transport, loop, options, identity);
+    this.channels = new Channels(transport, loop, options, identity, clock::nanoTime);
     this.ring = new EndpointRing(options.endpoints(), pace, clock::nanoTime);
     this.routes = new Routes(this);
     this.batchers = new HashMap<>();
+    this.silenceWatches = new HashMap<>();
+    this.queues = new HashMap<>();
     this.endings = Collections.synchronizedSet(new LinkedHashSet<>());
     this.closed = new AtomicBoolean();
     this.token = null;
@@ -103,6 +108,8 @@ final class Wires {
     this.ring = shared.ring;
     this.routes = shared.routes;
     this.batchers = shared.batchers;
+    this.silenceWatches = shared.silenceWatches;
+    this.queues = shared.queues;
     this.endings = shared.endings;
     this.closed = shared.closed;
     this.token = token;
@@ -132,8 +139,26 @@ final class Wires {
         endpoint, first -> new CallBatcher(new Wires(this, "", null), endpoint));
   }
 
+  /** The same for a node's watch. */
+  SilenceWatch silenceOf(String endpoint) {
+    return silenceWatches.computeIfAbsent(
+        endpoint, first -> new SilenceWatch(new Wires(this, "", null), endpoint));
+  }
+
+  /** The same for a queue. */
+  CallQueue queueOf(CallKind kind) {
+    return queues.computeIfAbsent(
+        kind, first -> new CallQueue(new Wires(this, "", null), kind.sentMax()));
+  }
+
+  /** The token of a call that is sent now; null if it must wait for a login. On the loop. */
   String token() {
-    return token;
+    return isGateway() ? token : identity.token();
+  }
+
+  /** Whether each call brings its caller's token. */
+  boolean isGateway() {
+    return token != null;
   }
 
   Scheduler scheduler() {

@@ -62,7 +62,10 @@ public final class Api implements AutoCloseable {
   private final GatewayClient cluster;
 
   private final EventStreams streams;
-  private final PollConnections waiting;
+
+  /** Its own client, so that printing the replies of waits delays no command's result. */
+  private final GatewayClient waiting;
+
   private final AccessCalls access;
   private final TokenOwners owners;
   private final Contract machine;
@@ -88,8 +91,8 @@ public final class Api implements AutoCloseable {
       ClientOptions nodes, ReadPreference reads, AccessCalls access, Optional<Contract> machine) {
     ClientOptions options = nodes.withDeadline(Duration.ofMillis(ConsoleLimits.CALL_MILLIS_MAX));
     this.cluster = GatewayClient.connect(options, reads);
-    this.streams = new EventStreams(() -> GatewayClient.connect(options, reads));
-    this.waiting = new PollConnections(() -> GatewayClient.connect(options, reads));
+    this.streams = new EventStreams(GatewayClient.connect(options, reads));
+    this.waiting = GatewayClient.connect(options, reads);
     this.access = access;
     this.owners = new TokenOwners(cluster);
     this.machine = machine.orElseGet(MachineVerbs::tradingCalls);

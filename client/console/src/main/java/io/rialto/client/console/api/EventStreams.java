@@ -5,17 +5,19 @@ import io.rialto.client.console.web.JsonAnswer;
 import io.rialto.client.sdk.GatewayClient;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
+import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 
 /** What a gateway's event streams share. Thread-safe. */
 final class EventStreams implements AutoCloseable {
-  private final PollConnections connections;
+  private final GatewayClient client;
+  private final AtomicInteger count = new AtomicInteger();
   private final PageBudget budget = new PageBudget(ConsoleLimits.STREAM_FETCHED_EVENTS_MAX);
 
-  EventStreams(Supplier<GatewayClient> connect) {
-    connections = new PollConnections(connect);
+  EventStreams(GatewayClient client) {
+    this.client = client;
   }
 
   /** Completes when the stream ends. If it never began, the answer is still to be written. */
@@ -26,14 +28,16 @@ final class EventStreams implements AutoCloseable {
     String resumed = request.http().getHeaders().get("Last-Event-ID");
     String after =
         resumed == null || resumed.isEmpty() ? ResourceOperations.filter(given, "after") : resumed;
-    TypedCalls calls = new TypedCalls(connections.reserve(request.http()), request);
+    count.incrementAndGet();
+    Request.addCompletionListener(request.http(), failure -> count.decrementAndGet());
+    TypedCalls calls = new TypedCalls(client, request);
     return calls.withUserOrAll(
         given.get("user"),
         user -> new EventStream(this, calls, response, isDraining).follow(user, after));
   }
 
   int count() {
-    return connections.count();
+    return count.get();
   }
 
   /** The least time between a stream's polls: one commit can wake all streams. */
@@ -47,6 +51,6 @@ final class EventStreams implements AutoCloseable {
 
   @Override
   public void close() {
-    connections.close();
+    client.close();
   }
 }

@@ -3,6 +3,7 @@ package io.rialto.client.console.api;
 import com.google.protobuf.Message;
 import io.rialto.client.console.ops.ConsoleLimits;
 import io.rialto.client.console.web.ClientProbe;
+import io.rialto.client.sdk.GatewayClient;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.QueryReply;
 import java.time.Duration;
@@ -14,7 +15,7 @@ import org.eclipse.jetty.server.Request;
  * Queries that wait for a change, without a thread. When the caller has left or the gateway drains,
  * a wait ends with its current long poll.
  */
-record QueryWaits(PollConnections connections, BooleanSupplier isDraining) {
+record QueryWaits(GatewayClient client, BooleanSupplier isDraining) {
 
   /** Reads the parameter {@code wait}; throws {@link IllegalArgumentException}. */
   static Duration parse(String millis) {
@@ -30,8 +31,7 @@ record QueryWaits(PollConnections connections, BooleanSupplier isDraining) {
       Request http, Message query, Consistency consistency, Duration wait) {
     // The silence is not the client's. A stalled write still times out.
     http.addIdleTimeoutListener(timeout -> false);
-    return connections
-        .reserve(http)
+    return client
         .relay(
             Duration.ofMillis(ConsoleLimits.CALL_MILLIS_MAX),
             () -> isDraining.getAsBoolean() || ClientProbe.hasLeft(http))

@@ -157,9 +157,6 @@ public final class ConsoleLimits {
   /** Events that are being fetched for streams that catch up. */
   public static final int STREAM_FETCHED_EVENTS_MAX = 800;
 
-  /** Event streams, or waiting queries, on one connection to a node, which takes 256 calls. */
-  public static final int STREAMS_PER_CONNECTION_MAX = 240;
-
   /** Polls for short pages, of all event streams together. */
   public static final int STREAM_POLLS_PER_SECOND_MAX = 500;
 
