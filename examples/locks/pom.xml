@@ -18,4 +18,18 @@
     <spotless.check.skip>${unknownJdk}</spotless.check.skip>
     <rialto.determinism.strict>true</rialto.determinism.strict>
   </properties>
+
+  <dependencies>
+    <!-- Only for HeldLock, which runs in a client. -->
+    <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>sdk</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.rialto</groupId>
+      <artifactId>scripted-node</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
 </project>
