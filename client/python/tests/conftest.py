@@ -10,10 +10,16 @@ import pytest
 from real_cluster import Cluster, started
 from scripted_node import ScriptedNode, Step
 
-from rialto import Client
+from rialto import Client, _limits
 
 StartNode = Callable[..., ScriptedNode]
 Connect = Callable[..., Client]
+
+
+@pytest.fixture(autouse=True)
+def patient_probes(monkeypatch: pytest.MonkeyPatch) -> None:
+    """No node counts as frozen because the host is busy."""
+    monkeypatch.setattr(_limits, "PROBE_SECONDS", 60.0)
 
 
 @pytest.fixture(scope="session")

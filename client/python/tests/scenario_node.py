@@ -76,7 +76,7 @@ class ScenarioNode(ScriptedNode):
         if token is not None and token not in self.valid_tokens:
             context.abort(grpc.StatusCode.UNAUTHENTICATED, "that login is over")
         reply = apply()
-        if user == USER:
+        if user == USER and not getattr(reply, "code", 0):
             self._applied_for_user.add(key or object())
         self.after.get(call, lambda _: None)(context)
         return reply

@@ -103,7 +103,7 @@ def test_a_command_that_never_arrived_is_resolved_to_never(start_node: StartNode
     assert cancelled.value.code == ResultCode.CANCELLED
 
 
-def test_the_next_command_of_the_user_waits_for_the_unknown_one(start_node: StartNode, connect: Connect) -> None:
+def test_only_the_callers_own_resolve_releases_a_stored_reply(start_node: StartNode, connect: Connect) -> None:
     node = start_node(*[Gone()] * 1000)
     client = connect(node, deadline_seconds=0.5)
     with pytest.raises(UnknownOutcomeError) as failure:
@@ -113,7 +113,6 @@ def test_the_next_command_of_the_user_waits_for_the_unknown_one(start_node: Star
     client.add("bob", 1)
     client.add("alice", 1)
     client.add("alice", 1)
-    assert [each.predecessor for each in node.commands] == [0, 1, 0]
     assert {each.lowest_unanswered for each in node.commands} == {1}, "it can still be resolved"
     with pytest.raises(RejectedError):
         client.resolve(failure.value.handle)
@@ -121,17 +120,24 @@ def test_the_next_command_of_the_user_waits_for_the_unknown_one(start_node: Star
     assert node.commands[-1].lowest_unanswered == node.commands[-1].sequence
 
 
-def test_a_command_that_is_refused_for_its_token_does_not_settle_the_unknown_one_before_it(
-    start_node: StartNode, connect: Connect
+@pytest.mark.parametrize(
+    "refusal", [trading.Reply(code="NOT_LOGGED_IN", log_index=5), trading.Reply(code="PERMISSION_DENIED")]
+)
+def test_a_resolve_that_is_refused_for_its_token_settles_nothing(
+    start_node: StartNode, connect: Connect, refusal: trading.Reply
 ) -> None:
-    node = start_node(Gone(), *[trading.Reply(code="NOT_LOGGED_IN", log_index=5)] * 2)
+    node = start_node(Gone(), refusal)
     client = connect(node, token="rialto_1")
-    with pytest.raises(UnknownOutcomeError):
+    with pytest.raises(UnknownOutcomeError) as failure:
         client.add("alice", 1)
+    node.resolves.extend([refusal, refusal, trading.Reply(log_index=9)])
+    with pytest.raises(UnknownOutcomeError):
+        client.resolve(failure.value.handle)
     with pytest.raises(RejectedError):
         client.add("alice", 2)
     client.add("alice", 3)
-    assert node.commands[-1].predecessor == 1
+    assert not node.resolves
+    assert client.resolve(failure.value.handle).log_index == 9
 
 
 def test_a_command_whose_session_has_ended_does_not_wait_for_another_thread_to_open_the_next(
@@ -147,19 +153,6 @@ def test_a_command_whose_session_has_ended_does_not_wait_for_another_thread_to_o
     node.whenever_asked = hold
     with pytest.raises(UnknownOutcomeError):
         client.add("alice", 1)
-
-
-def test_earlier_unknown_commands_of_the_user_are_resolved_first(start_node: StartNode, connect: Connect) -> None:
-    node = start_node(*[Gone()] * 1000)
-    client = connect(node, deadline_seconds=0.3)
-    handles = []
-    for _ in range(2):
-        with pytest.raises(UnknownOutcomeError) as failure:
-            client.add("alice", 1)
-        handles.append(failure.value.handle)
-    node.resolves.extend([trading.Reply(code="CANCELLED"), trading.Reply(log_index=9, amount_cents=2)])
-    assert client.resolve(handles[1]).log_index == 9
-    assert not node.resolves
 
 
 def test_a_session_that_has_ended_is_followed_by_a_new_one(start_node: StartNode, connect: Connect) -> None:

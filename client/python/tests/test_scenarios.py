@@ -22,9 +22,11 @@ from scenario_node import EARLIER_SESSION, USER, ScenarioNode
 from rialto import Client, CommandKind, Handle, RejectedError, ResultCode, RetryError, RialtoError, UnknownOutcomeError
 from rialto import _limits as limits
 from rialto._connections import Connection
+from rialto._contract import trading_pb2 as trading
 
 OUTAGE_SECONDS = 11 * 60
 BEYOND_THE_OUTAGE_SECONDS = 15 * 60
+OVER_QUOTA = trading.Reply(code="OVERLOADED", message="keep 131072 replies; raise lowest_unanswered, or end sessions")
 
 CALLS: dict[str, Callable[[Client, str], object]] = {
     "command": lambda client, user: client.add(user, 100),
@@ -97,6 +99,18 @@ class Stage:
     def make(self, client: Client, user: str = USER) -> str:
         return outcome_of(lambda: CALLS[self.call](client, user))
 
+    def lose_until_deadline(self, context: Any) -> None:
+        self.advance(60)
+        context.abort(grpc.StatusCode.UNAVAILABLE, "Socket closed")
+
+    def after_unknown_command(self, user: str = USER) -> Client:
+        """A client whose first command has not arrived by its deadline."""
+        client = self.connect(60, token=self.node.new_token())
+        self.node.before["command"] = self.lose_until_deadline
+        assert self.make(client, user) == "unknown"
+        self.node.before.clear()
+        return client
+
     def signaller(self, handler: Callable[[], object]) -> Callable[[Any], None]:
         """What has the main thread run a handler, from any thread."""
         self.stack.callback(signal.signal, signal.SIGUSR1, signal.signal(signal.SIGUSR1, lambda *_: handler()))
@@ -167,21 +181,10 @@ def silent_node(stage: Stage) -> str:
 
 @scenario
 def slow_steps(stage: Stage) -> str:
-    """Each of three unknown commands takes most of the deadline to resolve."""
-    client = stage.connect(60)
-
-    def lose(context: Any) -> None:
-        stage.advance(60)
-        context.abort(grpc.StatusCode.UNAVAILABLE, "Socket closed")
-
-    stage.node.before["command"] = lose
-    handles = []
-    for _ in range(3):
-        with pytest.raises(UnknownOutcomeError) as unknown:
-            client.add(USER, 1)
-        handles.append(unknown.value.handle)
+    """Each of three attempts takes most of the deadline."""
+    stage.node.resolves.extend([trading.Reply(code="NOT_LEADER")] * 2)
     stage.node.before["resolve"] = lambda _: stage.advance(45)
-    return outcome_of(lambda: client.resolve(handles[-1]))
+    return stage.make(stage.connect(60))
 
 
 @scenario
@@ -400,6 +403,71 @@ def outage_before_sending(stage: Stage) -> str:
 
     stage.node.before["open-session"] = away
     return stage.make(stage.connect(BEYOND_THE_OUTAGE_SECONDS))
+
+
+@scenario
+def late_predecessor(stage: Stage) -> str:
+    outcome = stage.make(stage.after_unknown_command())
+    assert stage.node.arrived[-3:] == ["command", "resolve", "command"]
+    return outcome
+
+
+@scenario
+def unresolved_predecessor(stage: Stage) -> str:
+    client = stage.after_unknown_command()
+    stage.node.before["resolve"] = stage.lose_until_deadline
+    assert stage.make(client) == "retry"
+    assert stage.make(client, "bob") == "done"
+    return stage.make(client)
+
+
+@scenario
+def applied_predecessor(stage: Stage) -> str:
+    client = stage.connect()
+    stage.node.lose_reply(stage.call, lambda: stage.advance(60))
+    with pytest.raises(UnknownOutcomeError) as unknown:
+        client.add(USER, 1)
+    outcome = stage.make(client)
+    client.close()
+    assert {each.lowest_unanswered for each in stage.node.commands} == {1}
+    assert not stage.node.ended
+    stage.connect().resolve(unknown.value.handle)
+    return outcome
+
+
+@scenario
+def expired_predecessor(stage: Stage) -> str:
+    client = stage.after_unknown_command()
+    stage.node.resolves.append(trading.Reply(code="UNKNOWN_SESSION"))
+    stage.node.steps.append(trading.Reply(code="UNKNOWN_SESSION"))
+    outcome = stage.make(client)
+    assert stage.node.commands[-1].session == 102
+    return outcome
+
+
+@scenario
+def logged_out_predecessor(stage: Stage) -> str:
+    client = stage.after_unknown_command()
+    stage.node.valid_tokens.clear()
+    return stage.make(client)
+
+
+@scenario
+def reply_quota(stage: Stage) -> str:
+    client = stage.after_unknown_command("bob")
+    stage.node.steps.extend([trading.Reply(code="OVERLOADED"), OVER_QUOTA])
+    outcome = stage.make(client)
+    assert [each.lowest_unanswered for each in stage.node.commands] == [1, 1, 2]
+    return outcome
+
+
+@scenario
+def reply_quota_on_resolve(stage: Stage) -> str:
+    client = stage.after_unknown_command()
+    stage.node.resolves.extend([OVER_QUOTA] * 1000)
+    outcome = stage.make(client)
+    assert [each.lowest_unanswered for each in stage.node.commands] == [2]
+    return outcome
 
 
 @scenario

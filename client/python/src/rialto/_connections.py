@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import itertools
 import queue
 import threading
 import time
@@ -13,6 +14,7 @@ from typing import Any
 import grpc
 
 from . import _limits
+from ._turns import Turns
 
 _OPTIONS = (
     # One that is set for web pages would refuse commands, or log them.
@@ -31,8 +33,9 @@ class NoConnectionError(Exception):
 class Connection:
     """A channel to one node."""
 
-    def __init__(self, endpoint: str, credentials: Any) -> None:
+    def __init__(self, endpoint: str, lane: int, credentials: Any) -> None:
         self.endpoint = endpoint
+        self.key = (endpoint, lane)
         self.channel: Any = (
             grpc.insecure_channel(endpoint, _OPTIONS)
             if credentials is None
@@ -40,7 +43,19 @@ class Connection:
         )
         self.calls = 0
         self.is_retired = False
+        self.unrepeatable_calls = 0
         self._stood = False
+        self._is_dialing = False
+        self._heard = time.monotonic()
+
+    def restart_silence(self) -> None:
+        """The node has answered, or has had nothing to answer until now."""
+        self._heard = time.monotonic()
+
+    def silent_seconds(self) -> float:
+        """For how long calls have had no reply; 0 while one is in flight that could not go on to another node."""
+        is_watched = self._stood and self.calls > 0 and self.unrepeatable_calls == 0
+        return time.monotonic() - self._heard if is_watched else 0.0
 
     def stand(self, seconds: float) -> None:
         """Waits for the connection; raises NoConnectionError if there is none by then, or the node refuses it."""
@@ -49,7 +64,9 @@ class Connection:
         states: queue.SimpleQueue[Any] = queue.SimpleQueue()
         told = states.put
         deadline = time.monotonic() + seconds
-        self.channel.subscribe(told, try_to_connect=True)
+        # Asked to connect again, gRPC's polling thread may do so after the channel is closed, and print a traceback.
+        is_first, self._is_dialing = not self._is_dialing, True
+        self.channel.subscribe(told, try_to_connect=is_first)
         try:
             while not self._stood:
                 state = states.get(timeout=max(0.0, deadline - time.monotonic()))
@@ -63,69 +80,101 @@ class Connection:
 
 
 class Connections:
-    """One connection a node. One on which a call failed takes no further calls: the next has to prove that the node
-    can be reached. Thread-safe."""
+    """One connection a node (lane 0), and as many more as its long polls need. One on which a call failed takes no
+    further calls: the next has to prove that the node can be reached. Thread-safe."""
 
     def __init__(self, tls: Path | None) -> None:
         self._credentials = None if tls is None else _credentials(tls)
         self._lock = threading.RLock()
-        self._current: dict[str, Connection] = {}
+        self.call_turns = Turns(_limits.CALLS_IN_FLIGHT_MAX)
+        self.poll_turns = Turns(_limits.POLLS_IN_FLIGHT_MAX)
+        self._current: dict[tuple[str, int], Connection] = {}
         self._open: set[Connection] = set()
         self._is_closed = False
 
     @contextmanager
-    def to(self, endpoint: str, seconds: float) -> Iterator[Connection]:
+    def to(self, endpoint: str, seconds: float, is_poll: bool = False, may_repeat: bool = True) -> Iterator[Connection]:
         """A connection that stands, for one call; raises NoConnectionError."""
-        with self.unproven(endpoint) as connection:
+        with self.unproven(endpoint, is_poll, may_repeat) as connection:
             connection.stand(min(seconds, _limits.CONNECT_SECONDS))
             yield connection
 
     @contextmanager
-    def unproven(self, endpoint: str) -> Iterator[Connection]:
+    def unproven(self, endpoint: str, is_poll: bool = False, may_repeat: bool = True) -> Iterator[Connection]:
         """A connection that may not stand, for a call of which nobody needs to know whether it was sent."""
-        connection = self._take(endpoint)
+        connection = self._take(endpoint, is_poll, may_repeat)
         try:
             yield connection
+            connection.restart_silence()
         except BaseException as failure:
             self._retire(connection)
-            if self._is_closed and isinstance(failure, ValueError):
+            if connection not in self._open and isinstance(failure, ValueError):
                 # So gRPC refuses to begin a call on a channel that was closed just now.
-                raise NoConnectionError("the client is closed") from failure
+                raise NoConnectionError("the client is closed" if self._is_closed else "it is silent") from failure
             raise
         finally:
-            self._give_back(connection)
+            self._give_back(connection, may_repeat)
+
+    def seconds_until_silence(self) -> float:
+        """No connection becomes silent sooner."""
+        with self._lock:
+            return _limits.SILENCE_SECONDS - max((each.silent_seconds() for each in self._open), default=0.0)
+
+    def silent(self) -> list[Connection]:
+        """Those whose calls have had no reply for too long."""
+        with self._lock:
+            return [each for each in self._open if each.silent_seconds() >= _limits.SILENCE_SECONDS]
+
+    def close_silent(self, endpoint: str) -> None:
+        """Ends the calls on a node's silent connections."""
+        with self._lock:
+            silent = [each for each in self.silent() if each.endpoint == endpoint]
+            for connection in silent:
+                self._retire(connection)
+                self._open.remove(connection)
+        for connection in silent:
+            connection.channel.close()
 
     def keep_only(self, endpoints: Collection[str]) -> None:
         """Closes the connections to all other nodes, unless a call is under way there."""
         with self._lock:
             unused = [each for each in self._current.values() if each.endpoint not in endpoints and each.calls == 0]
             for connection in unused:
-                del self._current[connection.endpoint]
+                del self._current[connection.key]
                 self._open.remove(connection)
         for connection in unused:
             connection.channel.close()
 
-    def _take(self, endpoint: str) -> Connection:
+    def _take(self, endpoint: str, is_poll: bool, may_repeat: bool) -> Connection:
         with self._lock:
             if self._is_closed:
                 raise NoConnectionError("the client is closed")
-            connection = self._current.get(endpoint)
+            lane = next(each for each in itertools.count(1) if self._has_room(endpoint, each)) if is_poll else 0
+            connection = self._current.get((endpoint, lane))
             if connection is None:
-                connection = Connection(endpoint, self._credentials)
-                self._current[endpoint] = connection
+                connection = Connection(endpoint, lane, self._credentials)
+                self._current[connection.key] = connection
                 self._open.add(connection)
+            if connection.calls == 0:
+                connection.restart_silence()
             connection.calls += 1
+            connection.unrepeatable_calls += not may_repeat
             return connection
+
+    def _has_room(self, endpoint: str, lane: int) -> bool:
+        connection = self._current.get((endpoint, lane))
+        return connection is None or connection.calls < _limits.CALLS_IN_FLIGHT_MAX
 
     def _retire(self, connection: Connection) -> None:
         with self._lock:
             connection.is_retired = True
-            if self._current.get(connection.endpoint) is connection:
-                del self._current[connection.endpoint]
+            if self._current.get(connection.key) is connection:
+                del self._current[connection.key]
 
-    def _give_back(self, connection: Connection) -> None:
+    def _give_back(self, connection: Connection, may_repeat: bool) -> None:
         with self._lock:
             connection.calls -= 1
+            connection.unrepeatable_calls -= not may_repeat
             is_done = connection.is_retired and connection.calls == 0 and connection in self._open
             if is_done:
                 self._open.remove(connection)

@@ -2,10 +2,7 @@
 
 from __future__ import annotations
 
-import threading
-import time
-from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from functools import partial
 
 from ._contract import cluster_pb2 as cluster
 from ._contract import trading_pb2 as trading
@@ -14,6 +11,7 @@ from ._retries import Calls, Ending
 from ._seen_log import SeenLog
 from ._session import Session
 from ._sessions import Sessions
+from ._turns import Turns
 from .codes import CommandKind, ResultCode
 from .errors import Handle, RejectedError, RetryError, RialtoError, UnknownOutcomeError
 
@@ -25,14 +23,14 @@ class Desk:
         self._calls = calls
         self._sessions = sessions
         self._seen_log = seen_log
-        # Entered directly: an exception from a signal handler in a Condition's __enter__ would leave it held.
-        self._lock = threading.RLock()
-        self._changed = threading.Condition(self._lock)
-        self._busy: dict[str, object] = {}
+        self._turns = Turns(1)
 
     def execute(self, command: trading.Command, deadline: float) -> trading.Reply:
         """Blocks until the command has its result; raises what `Client` says of its commands."""
-        with self._turn_of(command.user, deadline):
+        with self._turns.take(deadline, command.user) as has_turn:
+            if not has_turn:
+                message = f"other commands of {command.user} were in flight until the deadline"
+                raise RetryError(ResultCode.OVERLOADED, message)
             life = self._sessions.life()
             reply = None
             while reply is None:
@@ -61,30 +59,36 @@ class Desk:
             session.has_ended = True
         return session.takes_terms
 
-    @contextmanager
-    def _turn_of(self, user: str, deadline: float) -> Iterator[None]:
-        turn = object()
-        try:
-            with self._lock:
-                if not self._changed.wait_for(lambda: user not in self._busy, max(0.0, deadline - time.monotonic())):
-                    message = f"other commands of {user} were in flight until the deadline"
-                    raise RetryError(ResultCode.OVERLOADED, message)
-                self._busy[user] = turn
-            yield
-        finally:
-            with self._lock:
-                if self._busy.get(user) is turn:
-                    del self._busy[user]
-                    self._changed.notify_all()
+    def _settle_predecessor(self, session: Session, user: str, deadline: float) -> None:
+        """Resolves the user's command of unknown outcome, if there is one, and leaves its reply stored for its caller.
+        Raises what the user's next command ends with if that fails."""
+        sequence = session.unsettled(user)
+        if sequence is None:
+            return
+
+        def read(answer: trading.ResolveReply) -> trading.Reply:
+            session.make_room_in_quota(answer.reply)
+            return answer.reply if session.unsettled(user) else trading.Reply()
+
+        ending = self._calls.call(RESOLVE.reading(read), partial(session.resolve_request, sequence), deadline)
+        if session.unsettled(user) is None:
+            return
+        if ending.reply is None or not ending.is_settled:
+            message = f"it was not sent, because an earlier command of the user is unresolved ({ending.trouble})"
+            raise RetryError(ResultCode.UNAVAILABLE, message)
+        reply = ending.reply.reply
+        if _is_about_the_caller(reply):
+            raise rejection(reply)
+        if reply.code in (trading.UNKNOWN_SESSION, trading.SEQUENCE_FORGOTTEN):
+            session.let_go(sequence)
+        else:
+            self._seen_log.seen(session.life, reply.log_index)
+            session.settled(sequence, reply)
 
     def _execute_in(self, session: Session, command: trading.Command, deadline: float) -> trading.Reply | None:
         """None if the session has ended, and the command was surely not applied in it."""
         kind = CommandKind(command.kind)
-        interrupted = session.interrupted(command.user)
-        if interrupted is not None:
-            # Whatever keeps this from being settled also keeps the command from being applied, and is told there.
-            with suppress(RialtoError):
-                self.resolve(Handle(session.number, interrupted, kind), deadline)
+        self._settle_predecessor(session, command.user, deadline)
         try:
             return self._send(session, command, deadline)
         except BaseException as error:
@@ -99,7 +103,8 @@ class Desk:
     def _send(self, session: Session, command: trading.Command, deadline: float) -> trading.Reply | None:
         sequence = session.begin(command.user, deadline)
         try:
-            ending = self._calls.call(COMMAND, lambda: session.message(sequence, command), deadline)
+            method = COMMAND.reading(session.make_room_in_quota)
+            ending = self._calls.call(method, lambda: session.message(sequence, command), deadline)
         except RialtoError:
             # There was no log-in to send it with.
             session.answered(sequence)
@@ -112,7 +117,7 @@ class Desk:
     def _settled(
         self, session: Session, handle: Handle, reply: trading.Reply, is_uncertain: bool
     ) -> trading.Reply | None:
-        session.answered(handle.sequence, has_result=reply.log_index != 0 and reply.code != trading.NOT_LOGGED_IN)
+        session.answered(handle.sequence)
         self._seen_log.seen(session.life, reply.log_index)
         if reply.code == trading.UNKNOWN_SESSION:
             session.has_ended = True
@@ -123,18 +128,16 @@ class Desk:
         return reply
 
     def resolve(self, handle: Handle, deadline: float) -> trading.Reply:
-        """Settles a command. The user's earlier ones of unknown outcome come first: once this one is settled, whatever
-        the user sends next may be applied, and none of them may be applied after that."""
+        """Settles a command for its caller, after which the service may forget its reply."""
         session = self._sessions.find(handle.session)
         if session is None:
             request = trading.ResolveRequest(session=handle.session, sequence=handle.sequence)
             return _result(self._ask(request, handle, deadline))
-        for sequence in session.unknown_until(handle.sequence):
-            reply = session.resolution(sequence)
-            if reply is None:
-                reply = self._ask(session.resolve_request(sequence), handle, deadline)
-                session.resolved(sequence, reply)
-        assert reply is not None, "the last one asked for is the command itself"
+        reply = session.resolution(handle.sequence)
+        if reply is None:
+            reply = self._ask(session.resolve_request(handle.sequence), handle, deadline)
+            session.settled(handle.sequence, reply)
+        session.let_go(handle.sequence)
         return _result(reply)
 
     def _ask(self, request: trading.ResolveRequest, handle: Handle, deadline: float) -> trading.Reply:
@@ -145,10 +148,15 @@ class Desk:
         if ending.reply is None or not ending.is_settled:
             raise UnknownOutcomeError(f"no node reported the outcome by the deadline ({ending.trouble})", handle)
         reply = ending.reply.reply
-        if reply.code in (trading.UNKNOWN_SESSION, trading.SEQUENCE_FORGOTTEN, trading.NOT_LOGGED_IN):
+        if reply.code in (trading.UNKNOWN_SESSION, trading.SEQUENCE_FORGOTTEN) or _is_about_the_caller(reply):
             raise UnknownOutcomeError(reply.message, handle, reply.code)
         self._seen_log.seen(0, reply.log_index)
         return reply
+
+
+def _is_about_the_caller(reply: trading.Reply) -> bool:
+    """Whether a resolve was turned away before anybody looked for the command's result."""
+    return reply.code == trading.NOT_LOGGED_IN or (reply.code == trading.PERMISSION_DENIED and not reply.log_index)
 
 
 def _unsettled(session: Session, handle: Handle, ending: Ending[trading.Reply]) -> RialtoError:

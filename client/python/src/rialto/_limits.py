@@ -13,6 +13,14 @@ EVENT_WAIT_SECONDS_MAX = 3.0
 CALL_RETRY_SECONDS_MAX = 480.0
 """How long one call resends an order or a transfer: less than the shortest retention of client ids."""
 
+CALLS_IN_FLIGHT_MAX = 250
+"""On one connection. A node takes 256, which leaves room for probes; gRPC would queue more with their time running."""
+POLLS_IN_FLIGHT_MAX = 3_000
+"""Long polls, which have connections of their own."""
+SILENCE_SECONDS = 2.0
+"""Without any reply while calls are in flight, before the node is asked whether it lives."""
+PROBE_SECONDS = 1.0
+"""For the answer to that question."""
 CONNECT_SECONDS = 1.0
 """For a node to take a connection, before the next node is tried."""
 ATTEMPT_SECONDS = 5.0

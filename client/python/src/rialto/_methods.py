@@ -66,6 +66,7 @@ class Method(Generic[Q, R]):
     invoke: Invoke[Q, R]
     coded: Callable[[R], Coded]
     may_repeat: bool = True
+    is_poll: bool = False
 
     def reading(self, coded: Callable[[R], Coded]) -> Method[Q, R]:
         """The same call, whose replies somebody else looks at, too."""
@@ -149,6 +150,7 @@ RESOLVE: Method[trading.ResolveRequest, trading.ResolveReply] = Method(_trading(
 SUMMARY: Method[trading.SummaryRequest, trading.SummaryReply] = Method(_trading("Summary"), _itself)
 EXECUTE: Method[trading.ExecuteRequest, trading.Reply] = Method(_trading("Execute"), _itself)
 QUERY: Method[trading.QueryRequest, trading.QueryReply] = Method(_trading("Query"), _itself)
+POLL = replace(QUERY, is_poll=True)
 LOG_IN: Method[access.LogInRequest, access.LogInReply] = Method(_access("LogIn"), _itself)
 LOG_IN_WITH_CERTIFICATE: Method[access.CertificateRequest, access.LogInReply] = Method(
     _access("LogInWithCertificate"), _itself

@@ -98,6 +98,7 @@ class _Attempts(Generic[Q, R]):
         self.is_awaited = True
         self._calls = calls
         self._ring = calls.ring
+        self._turns = calls.connections.poll_turns if method.is_poll else calls.connections.call_turns
         self._method = method
         self._request = request
         self._deadline = deadline
@@ -116,7 +117,17 @@ class _Attempts(Generic[Q, R]):
         endpoint = self._ring.preferred()
         try:
             metadata = self._metadata()
-            answer = off_main_thread(lambda: self._attempt(endpoint, metadata))
+            # Sent at the last moment, a call would end as unknown instead of as a retry.
+            reserve = min(_limits.ATTEMPT_SECONDS, self._seconds_left() / 4)
+            with self._turns.take(self._deadline - reserve) as has_turn:
+                if not has_turn:
+                    self._trouble = self._trouble or "it waited behind the client's other calls"
+                    return self._give_up()
+                if self._calls.closing.is_set():
+                    return None
+                # The calls before it may have found another leader.
+                endpoint = self._ring.preferred()
+                answer = off_main_thread(lambda: self._attempt(endpoint, metadata))
         except NoConnectionError as failure:
             self._failed(endpoint, failure)
             return None
@@ -133,7 +144,9 @@ class _Attempts(Generic[Q, R]):
         return () if identity is None else identity.metadata(self._deadline)
 
     def _attempt(self, endpoint: str, metadata: Metadata) -> Answer[R]:
-        with self._calls.connections.to(endpoint, self._seconds_left()) as connection:
+        with self._calls.connections.to(
+            endpoint, self._seconds_left(), is_poll=self._method.is_poll, may_repeat=self._method.may_repeat
+        ) as connection:
             if not self.is_awaited:
                 raise NoConnectionError("the caller was interrupted while the connection was made")
             left = max(0.0, self._seconds_left())

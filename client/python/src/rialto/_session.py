@@ -16,7 +16,8 @@ class Session:
     """The sequences of a session. Thread-safe.
 
     Those that ended as unknown keep the window's lower end, so that they can still be resolved, until the window is
-    full; then the oldest is let go: its reply is forgotten, and it can never apply later.
+    full; then the oldest is let go: its reply is forgotten, and it can never apply later. One that the client has
+    settled by itself keeps the lower end all the same, because its caller may resolve it from another process.
     """
 
     def __init__(self, number: int, life: int) -> None:
@@ -34,11 +35,9 @@ class Session:
         # By sequence, whose command it was; and the same sequences, with some that are known by now, as a heap.
         self._unknown: dict[int, str] = {}
         self._unknown_heap: list[int] = []
-        # By user, the latest sequence that ended as unknown and has no result that this client knows of.
+        # By user, the sequence that ended as unknown and may yet apply. Nothing is sent behind it, so there is one.
         self._unsettled: dict[str, int] = {}
         self._resolutions: dict[int, trading.Reply] = {}
-        # By user, the latest unknown sequence whose caller was interrupted, and so is not expected to resolve it.
-        self._interrupted: dict[str, int] = {}
 
     def begin(self, user: str, deadline: float) -> int:
         """The next sequence; raises RetryError if there is no room for it by the deadline."""
@@ -55,8 +54,18 @@ class Session:
             lowest = self._lowest()
             if lowest not in self._unknown:
                 return False
-            self._let_go(lowest)
+            self.let_go(lowest)
         return True
+
+    def make_room_in_quota(self, reply: trading.Reply) -> trading.Reply:
+        """Lets go of the unknown sequences that hold the lower end, if the reply says that the login's sessions retain
+        too many replies. Several clients reach that quota before any window is full, and would be refused for good.
+        Only the message tells it from an overload. Returns the reply."""
+        if reply.code == trading.OVERLOADED and "raise lowest_unanswered" in reply.message:
+            with self._lock:
+                while (lowest := self._lowest()) in self._unknown:
+                    self.let_go(lowest)
+        return reply
 
     def _lowest(self) -> int:
         while self._unknown_heap and self._unknown_heap[0] not in self._unknown:
@@ -71,16 +80,13 @@ class Session:
                 session=self.number,
                 sequence=sequence,
                 lowest_unanswered=self._lowest(),
-                predecessor=self._unsettled.get(command.user, 0),
                 command=command,
             )
 
-    def answered(self, sequence: int, has_result: bool = False) -> None:
-        """A sequence needs no reply any more. With a result in the log, all the user's earlier ones have one, too."""
+    def answered(self, sequence: int) -> None:
+        """A sequence needs no reply any more."""
         with self._lock:
-            user = self._unanswered.pop(sequence)
-            if has_result:
-                self._unsettled.pop(user, None)
+            del self._unanswered[sequence]
             self._changed.notify_all()
 
     def ended_unknown(self, sequence: int) -> None:
@@ -98,25 +104,17 @@ class Session:
             sequence = next((each for each, whose in self._unanswered.items() if whose == user), None)
             if sequence is not None:
                 self.ended_unknown(sequence)
-                self._interrupted[user] = sequence
             return sequence
 
-    def interrupted(self, user: str) -> int | None:
+    def unsettled(self, user: str) -> int | None:
         """The sequence that the client has to resolve itself before the user's next command."""
         with self._lock:
-            return self._interrupted.get(user)
+            return self._unsettled.get(user)
 
     def is_settled(self) -> bool:
         """Whether nobody can want to ask about any sequence."""
         with self._lock:
             return not self._unanswered and not self._unknown
-
-    def unknown_until(self, sequence: int) -> list[int]:
-        """The sequences of the same user that ended as unknown before this one, and this one."""
-        with self._lock:
-            user = self._unknown.get(sequence)
-            earlier = [each for each, whose in self._unknown.items() if each < sequence and whose == user]
-            return [*sorted(earlier), sequence]
 
     def resolve_request(self, sequence: int) -> trading.ResolveRequest:
         """The question what became of a sequence."""
@@ -129,18 +127,22 @@ class Session:
         with self._lock:
             return self._resolutions.get(sequence)
 
-    def resolved(self, sequence: int, reply: trading.Reply) -> None:
-        """A sequence that ended as unknown has been settled."""
+    def settled(self, sequence: int, reply: trading.Reply) -> None:
+        """A sequence that ended as unknown has a stored result."""
         with self._lock:
             self._resolutions[sequence] = reply
             if len(self._resolutions) > _limits.SEQUENCE_WINDOW:
                 del self._resolutions[next(iter(self._resolutions))]
-            self._let_go(sequence)
+            self._unblock(sequence)
+
+    def let_go(self, sequence: int) -> None:
+        """The service may forget the sequence's reply."""
+        with self._lock:
+            self._unblock(sequence)
+            self._unknown.pop(sequence, None)
             self._changed.notify_all()
 
-    def _let_go(self, sequence: int) -> None:
-        user = self._unknown.pop(sequence, None)
+    def _unblock(self, sequence: int) -> None:
+        user = self._unknown.get(sequence)
         if user is not None and self._unsettled.get(user) == sequence:
             del self._unsettled[user]
-        if user is not None and self._interrupted.get(user) == sequence:
-            del self._interrupted[user]

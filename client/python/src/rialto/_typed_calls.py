@@ -7,7 +7,7 @@ from typing import Any
 
 from . import _limits
 from ._contract import trading_pb2 as trading
-from ._methods import EXECUTE, QUERY
+from ._methods import EXECUTE, POLL, QUERY
 from ._process import OwningProcess
 from ._retries import Calls
 from ._seen_log import SeenLog
@@ -51,7 +51,8 @@ class TypedCalls:
         """A linearizable read."""
         self._process.require()
         query = trading.QueryRequest(call=_call_of(request))
-        ending = self._calls.call(QUERY, lambda: query, time.monotonic() + self.deadline_seconds)
+        method = POLL if getattr(request, "wait_millis", 0) else QUERY
+        ending = self._calls.call(method, lambda: query, time.monotonic() + self.deadline_seconds)
         if ending.reply is None or not ending.is_settled:
             raise RetryError(ResultCode.UNAVAILABLE, f"no node could answer by the deadline ({ending.trouble})")
         self._seen_log.seen(ending.reply.cluster_life, ending.reply.log_index)

@@ -24,6 +24,7 @@ from ._process import OwningProcess
 from ._retries import Calls, require_small
 from ._seen_log import SeenLog
 from ._sessions import Sessions
+from ._silence_watch import watch_silence
 from ._summary_read import SummaryRead
 from ._typed_calls import TypedCalls
 from .access import Access
@@ -42,8 +43,8 @@ class Client:
 
     * RejectedError: a rule said no;
     * RetryError: nothing happened by the deadline, it may be sent again;
-    * UnknownOutcomeError: it may have been applied; `resolve` settles it. Until then the same user's next commands wait
-      for its outcome.
+    * UnknownOutcomeError: it may have been applied; `resolve` settles it. The client also does so itself before the
+      same user's next command, and `resolve` still returns the result afterwards.
 
     An exception from a signal handler (KeyboardInterrupt, a job's time limit) passes through. If the command may have
     been sent, the exception has its handle as `rialto_handle`; the client settles it before the user's next command.
@@ -97,6 +98,9 @@ class Client:
         self._trading = Trading(TypedCalls(self._calls, self._seen_log, self._deadline_seconds, self._process))
         self._member_watch = MemberWatch(endpoints, self._ring, self._connections, self._closing)
         self._member_watch.start()
+        threading.Thread(
+            target=watch_silence, args=(self._connections, self._closing), name="rialto-silence", daemon=True
+        ).start()
         # A client that is dropped unclosed must not ask for ever. At exit, a handler may yet want to close it.
         weakref.finalize(self, self._closing.set).atexit = False
 
@@ -238,8 +242,7 @@ class Client:
         return reply
 
     def resolve(self, handle: Handle) -> replies.Reply:
-        """Settles a command of unknown outcome, also one of another client; before it, those of the same user that this
-        client sent earlier and knows as little of.
+        """Settles a command of unknown outcome, also one of another client.
 
         Returns the reply of the command, of the same type as its own method does, or raises its RejectedError. With the
         code CANCELLED it was not applied and never will be. Raises UnknownOutcomeError if nobody could tell.

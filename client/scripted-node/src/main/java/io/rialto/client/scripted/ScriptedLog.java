@@ -77,7 +77,7 @@ public final class ScriptedLog {
     }
     long before = command.getPredecessor();
     if (before != 0 && before >= command.getLowestUnanswered() && !replies.containsKey(before)) {
-      return refusal(ResultCode.PREDECESSOR_MISSING);
+      return refusal(ResultCode.PREDECESSOR_MISSING).toBuilder().setLogIndex(++index).build();
     }
     Reply reply = done(command.getCommand());
     replies.put(command.getSequence(), reply);

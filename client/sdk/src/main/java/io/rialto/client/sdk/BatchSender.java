@@ -72,7 +72,7 @@ final class BatchSender {
         .setSession(sessions.current().id())
         .setSequence(command.sequence)
         .setLowestUnanswered(lowest)
-        .setPredecessor(command.line.predecessorOf(command))
+        .setPredecessor(command.previous == null ? 0 : command.previous.sequence)
         .setCommand(command.command)
         .build();
   }

@@ -19,7 +19,7 @@ import java.util.TreeMap;
  *
  * <p>A command is sent only if its user's command before it is answered or under way on the same
  * stream; so it never overtakes on purpose, and if it does by accident the machine sends it back
- * (PREDECESSOR_MISSING).
+ * (PREDECESSOR_MISSING). Behind one that ended as unknown, it waits for {@link Predecessors}.
  */
 final class CommandDesk implements LeaderLink.Listener {
 
@@ -53,6 +53,7 @@ final class CommandDesk implements LeaderLink.Listener {
   private final SessionCalls sessionCalls;
   private final Sessions sessions;
   private final FormatGate formats;
+  private final Predecessors predecessors;
 
   private boolean ticking;
   private long ticks;
@@ -72,6 +73,14 @@ final class CommandDesk implements LeaderLink.Listener {
     this.sessionCalls = new SessionCalls(wires);
     this.sessions = new Sessions(sessionCalls);
     this.formats = new FormatGate(wires, this::pump);
+    this.predecessors =
+        new Predecessors(
+            wires,
+            sessions,
+            queue,
+            seenLog,
+            this::pump,
+            (command, refusal) -> settle(command, CommandResult.Kind.REJECTED, refusal));
     this.sender = new BatchSender(wires, link, queue, sessions);
   }
 
@@ -201,6 +210,7 @@ final class CommandDesk implements LeaderLink.Listener {
         }
       }
       default -> {
+        sessions.current().makeRoomInQuota(reply);
         int asked = reply.getRetryAfterMillis();
         pause(
             command,
@@ -221,6 +231,7 @@ final class CommandDesk implements LeaderLink.Listener {
     takeIn();
     nextSession();
     admit();
+    predecessors.resolveWatched();
     sender.sendAll();
     if (!ticking && !unfinished.isEmpty()) {
       ticking = true;
@@ -303,6 +314,7 @@ final class CommandDesk implements LeaderLink.Listener {
       sessions.current().assign(command);
       command.line = lines.computeIfAbsent(command.command.getUser(), user -> new UserLine());
       command.line.append(command);
+      predecessors.watch(command.line);
       command.state = PendingCommand.State.BLOCKED;
       queue.offer(command);
     }
@@ -423,6 +435,10 @@ final class CommandDesk implements LeaderLink.Listener {
   }
 
   private Reply notDoneReply(PendingCommand command, String reason) {
+    if (command.sequence != 0 && command.line.unsettledBefore(command.sequence).isPresent()) {
+      String why = "; it was not applied, because an earlier command of the user is unresolved";
+      return reply(ResultCode.UNAVAILABLE, reason + why + latestTrouble());
+    }
     return command.lastRefusal != null
         ? command.lastRefusal
         : reply(ResultCode.UNAVAILABLE, reason + "; it was never sent" + latestTrouble());
@@ -445,8 +461,6 @@ final class CommandDesk implements LeaderLink.Listener {
     } else {
       if (kind == CommandResult.Kind.UNKNOWN) {
         sessions.current().endedUnknown(command, command.line);
-      } else if (reply.getLogIndex() != 0 && reply.getCode() != ResultCode.NOT_LOGGED_IN) {
-        command.line.hasResult(sequence);
       }
       leave(command);
     }
@@ -457,6 +471,7 @@ final class CommandDesk implements LeaderLink.Listener {
             kind, reply, session == null ? 0 : session.id(), sequence, command.attempts);
     seenLog.seen(session == null ? 0 : session.life(), reply.getLogIndex());
     results.ended(command, command.result);
+    command.whenEnded.forEach(wires.loop()::execute);
   }
 
   /**
@@ -473,6 +488,7 @@ final class CommandDesk implements LeaderLink.Listener {
     if (behind != null) {
       queue.offer(behind);
     }
+    predecessors.watch(line);
     if (line.isSettled()) {
       lines.remove(command.command.getUser());
     }

@@ -2,6 +2,8 @@ package io.rialto.client.sdk;
 
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Reply;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** One command from its submit to its result. Loop thread only. */
 final class PendingCommand {
@@ -49,6 +51,9 @@ final class PendingCommand {
   /** Null until it has ended. */
   CommandResult result;
 
+  /** The resolves that go on when it has ended. */
+  List<Runnable> whenEnded = List.of();
+
   /** The stream on which it is outstanding, else null. */
   CommandStream stream;
 
@@ -93,6 +98,10 @@ final class PendingCommand {
   @Override
   public int hashCode() {
     return Long.hashCode(order);
+  }
+
+  void whenEnded(Runnable step) {
+    whenEnded = Stream.concat(whenEnded.stream(), Stream.of(step)).toList();
   }
 
   boolean mayHaveHappened() {

@@ -60,7 +60,7 @@ final class Readings {
     return command.hasCall() && !command.getCall().getType().startsWith("rialto.calls.");
   }
 
-  private static boolean isAboutTheCaller(Reply reply) {
+  static boolean isAboutTheCaller(Reply reply) {
     return reply.getCode() == ResultCode.NOT_LOGGED_IN
         || (reply.getCode() == ResultCode.PERMISSION_DENIED && reply.getLogIndex() == 0);
   }

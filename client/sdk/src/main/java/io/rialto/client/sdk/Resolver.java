@@ -29,12 +29,33 @@ final class Resolver {
    * user submits next may be applied, and none of them may be applied after that.
    */
   void resolve(long session, long sequence, Consumer<CommandResult> whenDone) {
-    resolveBy(wires.now() + deadlineNanos, session, sequence, whenDone);
+    resolveBy(
+        wires.now() + deadlineNanos,
+        session,
+        sequence,
+        result -> {
+          if (result.kind() != CommandResult.Kind.UNKNOWN) {
+            desk.sessions().find(session).ifPresent(window -> window.letGo(sequence));
+            desk.pump();
+          }
+          whenDone.accept(result);
+        });
   }
 
   private void resolveBy(
       long endNanos, long session, long sequence, Consumer<CommandResult> whenDone) {
-    OptionalLong earlier = desk.sessions().unknownBefore(session, sequence);
+    UserLine line =
+        desk.sessions()
+            .find(session)
+            .flatMap(window -> window.lineOf(sequence))
+            .orElseGet(UserLine::new);
+    if (line.first() != null && line.first().sequence < sequence) {
+      // Its caller was interrupted. Cancelling it now would let the command behind it overtake the
+      // one before it, whose deadline is earlier than this call's.
+      line.first().whenEnded(() -> resolveBy(endNanos, session, sequence, whenDone));
+      return;
+    }
+    OptionalLong earlier = line.unsettledBefore(sequence);
     if (earlier.isEmpty()) {
       resolveOne(endNanos, session, sequence, whenDone);
       return;
@@ -61,12 +82,7 @@ final class Resolver {
       whenDone.accept(before);
       return;
     }
-    ResolveRequest request =
-        ResolveRequest.newBuilder()
-            .setSession(session)
-            .setSequence(sequence)
-            .setLowestUnanswered(desk.sessions().lowestUnanswered(session, sequence))
-            .build();
+    ResolveRequest request = desk.sessions().resolveRequest(session, sequence);
     wires.call(
         TradingGrpc.getResolveMethod(),
         () -> request,
@@ -82,9 +98,8 @@ final class Resolver {
           CommandResult result = Readings.resolution(ending, session, sequence);
           // Before the caller learns of it: a session read from then on is not older.
           seenLog.seen(0, result.reply().getLogIndex());
-          boolean settled = result.kind() != CommandResult.Kind.UNKNOWN;
-          if (settled && desk.sessions().resolved(session, sequence, result)) {
-            desk.pump();
+          if (result.kind() != CommandResult.Kind.UNKNOWN) {
+            desk.sessions().find(session).ifPresent(window -> window.settled(sequence, result));
           }
           whenDone.accept(result);
         });

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 /**
  * The session's commands that are to be sent, lowest sequence first, and those that are to be sent
  * after a pause. A command waits outside (BLOCKED) while its user's command before it is neither
- * answered nor under way. Loop thread only.
+ * answered nor under way, or an earlier one of unknown outcome is not settled. Loop thread only.
  */
 final class SendQueue {
 
@@ -73,7 +73,8 @@ final class SendQueue {
   }
 
   private static boolean mayFollow(PendingCommand command) {
-    return command.previous == null || command.previous.state == PendingCommand.State.OUTSTANDING;
+    return command.line.unsettledBefore(command.sequence).isEmpty()
+        && (command.previous == null || command.previous.state == PendingCommand.State.OUTSTANDING);
   }
 
   private static boolean isNotBehindAnother(PendingCommand command, CommandStream stream) {

@@ -1,13 +1,16 @@
 package io.rialto.client.sdk;
 
-import java.util.Map;
-import java.util.OptionalLong;
+import io.rialto.proto.trading.Reply;
+import io.rialto.proto.trading.ResultCode;
+import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
  * The sequences of one open session. Those that ended as unknown keep the window's lower end, so
  * that they can still be resolved, until the window is full; then the oldest is let go: its reply
- * is forgotten and it can never apply later.
+ * is forgotten and it can never apply later. One that the client has settled by itself keeps the
+ * lower end all the same, because its caller may resolve it from another process.
  */
 final class SessionWindow {
 
@@ -72,6 +75,18 @@ final class SessionWindow {
     return true;
   }
 
+  /**
+   * Lets go of the unknown sequences that hold the lower end, if the refusal says that the login's
+   * sessions retain too many replies. Several clients reach that quota before any window is full,
+   * and would be refused for good. Only the message tells it from an overload.
+   */
+  void makeRoomInQuota(Reply refusal) {
+    if (refusal.getCode() == ResultCode.OVERLOADED
+        && refusal.getMessage().contains("raise lowest_unanswered")) {
+      List.copyOf(unknown.headMap(unanswered.lowest()).keySet()).forEach(this::letGo);
+    }
+  }
+
   void assign(PendingCommand command) {
     unanswered.add(command);
   }
@@ -83,7 +98,9 @@ final class SessionWindow {
   void endedUnknown(PendingCommand command, UserLine line) {
     unanswered.remove(command.sequence);
     unknown.put(command.sequence, line);
-    line.endedUnknown(command.sequence);
+    if (!ended && resolution(command.sequence) == null) {
+      line.endedUnknown(command.sequence);
+    }
   }
 
   /** Whether some sequence ended as unknown and may still be resolved. */
@@ -91,13 +108,9 @@ final class SessionWindow {
     return !unknown.isEmpty();
   }
 
-  /** The first sequence of the same user that ended as unknown too, before this one. */
-  OptionalLong unknownBefore(long sequence) {
-    UserLine line = unknown.get(sequence);
-    return unknown.headMap(sequence).entrySet().stream()
-        .filter(earlier -> earlier.getValue() == line)
-        .mapToLong(Map.Entry::getKey)
-        .findFirst();
+  /** The line of a sequence that ended as unknown and still keeps the window's lower end. */
+  Optional<UserLine> lineOf(long sequence) {
+    return Optional.ofNullable(unknown.get(sequence));
   }
 
   /**
@@ -108,19 +121,20 @@ final class SessionWindow {
     return resolutions.get(sequence);
   }
 
-  /** A sequence that ended as unknown has been resolved; the oldest results are let go. */
-  void resolved(long sequence, CommandResult result) {
+  /** A sequence that ended as unknown has a stored result; the oldest results are dropped. */
+  void settled(long sequence, CommandResult result) {
     resolutions.put(sequence, result);
     if (resolutions.size() > ClientLimits.SEQUENCE_WINDOW) {
       resolutions.pollFirstEntry();
     }
-    letGo(sequence);
+    lineOf(sequence).ifPresent(line -> line.settled(sequence));
   }
 
-  private void letGo(long sequence) {
+  /** The service may forget the sequence's reply. */
+  void letGo(long sequence) {
     UserLine line = unknown.remove(sequence);
     if (line != null) {
-      line.hasResult(sequence);
+      line.settled(sequence);
     }
   }
 }

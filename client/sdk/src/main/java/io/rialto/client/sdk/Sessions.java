@@ -1,7 +1,8 @@
 package io.rialto.client.sdk;
 
+import io.rialto.proto.trading.ResolveRequest;
 import io.rialto.proto.trading.SessionReply;
-import java.util.OptionalLong;
+import java.util.Optional;
 
 /**
  * The session that commands are in, and its successor: opened when the service no longer knows the
@@ -71,27 +72,24 @@ final class Sessions {
     return isCurrent(reply.getSession()) ? current.unanswered().get(reply.getSequence()) : null;
   }
 
-  /** The first unresolved sequence of the same user before this one that ended as unknown. */
-  OptionalLong unknownBefore(long sessionId, long sequence) {
-    return isCurrent(sessionId) ? current.unknownBefore(sequence) : OptionalLong.empty();
+  /** The current session, if this is its id. */
+  Optional<SessionWindow> find(long sessionId) {
+    return isCurrent(sessionId) ? Optional.of(current) : Optional.empty();
   }
 
-  /** The lowest sequence whose reply may still be asked for, at most this one; 0 if not known. */
-  long lowestUnanswered(long sessionId, long sequence) {
-    return isCurrent(sessionId) ? Math.min(current.lowestUnanswered(), sequence) : 0;
+  /** Asks what became of a sequence, and releases no reply that may still be asked for. */
+  ResolveRequest resolveRequest(long sessionId, long sequence) {
+    return ResolveRequest.newBuilder()
+        .setSession(sessionId)
+        .setSequence(sequence)
+        .setLowestUnanswered(
+            isCurrent(sessionId) ? Math.min(current.lowestUnanswered(), sequence) : 0)
+        .build();
   }
 
   /** How a command was resolved before; null if it was not, or is no longer known. */
   CommandResult resolution(long sessionId, long sequence) {
     return isCurrent(sessionId) ? current.resolution(sequence) : null;
-  }
-
-  /** A command that ended as unknown was resolved; whether that can make room for others. */
-  boolean resolved(long sessionId, long sequence, CommandResult result) {
-    if (isCurrent(sessionId)) {
-      current.resolved(sequence, result);
-    }
-    return isCurrent(sessionId);
   }
 
   private boolean isCurrent(long sessionId) {

@@ -1,5 +1,8 @@
 package io.rialto.client.sdk;
 
+import java.util.OptionalLong;
+import java.util.TreeSet;
+
 /**
  * One user's unfinished commands of the session in their order, and what a next one must wait for.
  * A command without a result that can never apply (refused, sent back for good) is skipped by
@@ -10,11 +13,13 @@ final class UserLine {
   private PendingCommand first;
   private PendingCommand last;
 
-  /**
-   * The latest sequence that ended as unknown and has no result that this client knows of; 0 if
-   * none.
-   */
-  private long unsettled;
+  /** The sequences that ended as unknown and may yet apply. */
+  private final TreeSet<Long> unsettled = new TreeSet<>();
+
+  /** Null if no command is unfinished. */
+  PendingCommand first() {
+    return first;
+  }
 
   void append(PendingCommand command) {
     command.previous = last;
@@ -44,28 +49,31 @@ final class UserLine {
 
   /** Nothing unfinished and nothing unknown: the next command of the user need not wait for any. */
   boolean isSettled() {
-    return first == null && unsettled == 0;
+    return first == null && unsettled.isEmpty();
   }
 
-  /**
-   * The sequence that must have a result before the command may apply; 0 if every earlier one is
-   * known to have.
-   */
-  long predecessorOf(PendingCommand command) {
-    long before = command.previous == null ? 0 : command.previous.sequence;
-    return unsettled < command.sequence ? Math.max(before, unsettled) : before;
+  /** The first sequence that ended as unknown and may yet apply, if it is before this one. */
+  OptionalLong unsettledBefore(long sequence) {
+    return unsettled.isEmpty() || unsettled.first() >= sequence
+        ? OptionalLong.empty()
+        : OptionalLong.of(unsettled.first());
+  }
+
+  /** The sequence to settle next, if the first unfinished command waits for one. */
+  OptionalLong awaited() {
+    return first == null ? OptionalLong.empty() : unsettledBefore(first.sequence);
   }
 
   void endedUnknown(long sequence) {
-    unsettled = Math.max(unsettled, sequence);
+    unsettled.add(sequence);
   }
 
-  /**
-   * The machine has a result for the sequence, hence also for all the user's commands before it.
-   */
-  void hasResult(long sequence) {
-    if (sequence >= unsettled) {
-      unsettled = 0;
-    }
+  /** The sequence has a stored result, or lies below the window. */
+  void settled(long sequence) {
+    unsettled.remove(sequence);
+  }
+
+  void sessionEnded() {
+    unsettled.clear();
   }
 }

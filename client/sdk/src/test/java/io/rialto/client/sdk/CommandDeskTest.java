@@ -3,6 +3,10 @@ package io.rialto.client.sdk;
 import static io.rialto.client.sdk.Commands.add;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rialto.client.scripted.ScriptedLog;
+import io.rialto.client.scripted.ScriptedNode;
+import io.rialto.proto.trading.ResultCode;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +62,37 @@ class CommandDeskTest {
     virtual.advance(Duration.ofMillis(1_100));
 
     assertThat(ended).containsExactly(waited);
+  }
+
+  @Test
+  void anInterruptedCommandIsNotCancelledWhileTheOneBeforeItIsInFlight() throws IOException {
+    ScriptedLog log = new ScriptedLog();
+    try (ScriptedNode node = new ScriptedNode(log)) {
+      node.script = command -> ScriptedNode.IGNORE;
+      VirtualClients virtual = new VirtualClients(node);
+      virtual.hold();
+      Wires wires = virtual.wires(ClientOptions.of(List.of(node.endpoint())));
+      Inbox inbox = new Inbox();
+      CommandDesk desk = new CommandDesk(wires, inbox, new SeenLog(), (command, result) -> {});
+      Resolver resolver = new Resolver(wires, Duration.ofMinutes(1).toNanos(), desk, new SeenLog());
+      PendingCommand interrupted = command(1);
+      List.of(command(0), interrupted, command(2)).forEach(inbox::add);
+      virtual.execute(desk::pump);
+      virtual.advance(Duration.ofSeconds(1));
+      List<CommandResult> resolved = new ArrayList<>();
+
+      virtual.execute(() -> desk.endNow(interrupted, "interrupted"));
+      virtual.execute(() -> resolver.resolve(interrupted.result.session(), 2, resolved::add));
+      virtual.advance(Duration.ofSeconds(1));
+      assertThat(node.resolves).isEmpty();
+
+      node.script = command -> ScriptedNode.APPLY;
+      virtual.advance(Duration.ofSeconds(30));
+      assertThat(log.applied()).map(sent -> sent.getSequence()).containsExactly(1L, 3L);
+      assertThat(resolved)
+          .map(result -> result.reply().getCode())
+          .containsExactly(ResultCode.CANCELLED);
+    }
   }
 
   private static PendingCommand command(long order) {

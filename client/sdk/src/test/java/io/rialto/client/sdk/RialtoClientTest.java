@@ -246,20 +246,18 @@ class RialtoClientTest {
   }
 
   @Test
-  void afterAnUnknownCommandTheSameUserWaitsForItsResolution() {
+  void allUnknownCommandsOfAUserAreResolvedInOrderThoughAnotherProcessHasResolvedTheLast() {
     impatient();
-    node.script =
-        command ->
-            command.getCommand().getAmountCents() == 1 ? ScriptedNode.IGNORE : ScriptedNode.APPLY;
-    CommandResult unknown = client.execute(add("alice", 1));
-    assertThat(unknown.kind()).isEqualTo(Kind.UNKNOWN);
-    CommandResult behind = client.execute(add("alice", 2));
-    assertThat(behind.kind()).isEqualTo(Kind.RETRY);
-    assertThat(behind.reply().getCode()).isEqualTo(ResultCode.PREDECESSOR_MISSING);
-    assertThat(client.execute(add("bob", 3)).kind()).isEqualTo(Kind.DONE);
+    node.script = command -> ScriptedNode.IGNORE;
+    CommandResult last = virtual.addTogether(client, "alice", 3).get(2);
+    log.resolve(last.session(), last.sequence());
+    node.script = command -> ScriptedNode.APPLY;
 
-    client.resolve(unknown.session(), unknown.sequence()).join();
     assertThat(client.execute(add("alice", 4)).kind()).isEqualTo(Kind.DONE);
+
+    assertThat(node.resolves).extracting(ResolveRequest::getSequence).containsExactly(1L, 2L, 3L);
+    assertThat(node.resolves).extracting(ResolveRequest::getLowestUnanswered).containsOnly(1L);
+    node.received().forEach(log::apply);
     assertThat(log.appliedFor("alice")).containsExactly(4L);
   }
 
@@ -267,8 +265,9 @@ class RialtoClientTest {
   void resolvingALaterUnknownCommandFirstSettlesTheEarlierOnesOfItsUser() {
     impatient();
     node.script = command -> ScriptedNode.IGNORE;
-    CommandResult earlier = client.execute(add("alice", 1));
-    CommandResult later = client.execute(add("alice", 2));
+    List<CommandResult> both = virtual.addTogether(client, "alice", 2);
+    CommandResult earlier = both.get(0);
+    CommandResult later = both.get(1);
     assertThat(List.of(earlier.kind(), later.kind())).containsOnly(Kind.UNKNOWN);
 
     client.resolve(later.session(), later.sequence()).join();
@@ -289,8 +288,9 @@ class RialtoClientTest {
   void resolvesThatOverlapAgreeThoughTheServiceForgetsTheReplyBetweenThem() {
     impatient();
     node.script = command -> ScriptedNode.APPLY_SILENTLY;
-    CommandResult earlier = client.execute(add("alice", 1));
-    CommandResult later = client.execute(add("alice", 2));
+    List<CommandResult> both = virtual.addTogether(client, "alice", 2);
+    CommandResult earlier = both.get(0);
+    CommandResult later = both.get(1);
     // Resolving the later one asks for the earlier one too, and arrives second.
     node.refusal =
         () -> node.resolves.size() == 2 ? ScriptedLog.refusal(ResultCode.SEQUENCE_FORGOTTEN) : null;

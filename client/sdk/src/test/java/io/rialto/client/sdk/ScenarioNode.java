@@ -74,7 +74,7 @@ final class ScenarioNode implements InMemoryServer, ServerInterceptor, AutoClose
   /** In memory only. */
   volatile BooleanSupplier isAway = () -> false;
 
-  private final ScriptedLog log = new ScriptedLog();
+  final ScriptedLog log = new ScriptedLog();
   private final AtomicInteger appliedOutsideSessions = new AtomicInteger();
   private final Set<String> requestIds = ConcurrentHashMap.newKeySet();
   private final Set<String> tokens = ConcurrentHashMap.newKeySet();

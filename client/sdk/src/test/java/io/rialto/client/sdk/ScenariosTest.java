@@ -79,6 +79,13 @@ class ScenariosTest {
           Map.entry("suspended-host", this::suspendedHost),
           Map.entry("settle-after-outage", this::settleAfterOutage),
           Map.entry("outage-before-sending", this::outageBeforeSending),
+          Map.entry("late-predecessor", call -> predecessors().latePredecessor(call)),
+          Map.entry("unresolved-predecessor", call -> predecessors().unresolvedPredecessor(call)),
+          Map.entry("applied-predecessor", call -> predecessors().appliedPredecessor(call)),
+          Map.entry("expired-predecessor", call -> predecessors().expiredPredecessor(call)),
+          Map.entry("logged-out-predecessor", call -> predecessors().loggedOutPredecessor(call)),
+          Map.entry("reply-quota", call -> predecessors().replyQuota(call)),
+          Map.entry("reply-quota-on-resolve", call -> predecessors().replyQuotaOnResolve(call)),
           Map.entry("slow-watcher", this::slowWatcher),
           Map.entry("oversized", this::oversized));
 
@@ -127,6 +134,10 @@ class ScenariosTest {
 
   private ClientOptions options(Duration deadline) {
     return ClientOptions.of(List.of(node.endpoint())).withDeadline(deadline);
+  }
+
+  private PredecessorScenarios predecessors() {
+    return new PredecessorScenarios(node, virtual);
   }
 
   private ClientOptions withPassword() {
@@ -217,9 +228,7 @@ class ScenariosTest {
   /** Each of three unknown commands takes three seconds to resolve. */
   private String resolveBehindOthers(RialtoClient client) {
     node.keepSilent(ScenarioCall.COMMAND);
-    client.add(USER, 1);
-    client.add(USER, 2);
-    CommandResult last = client.add(USER, 3);
+    CommandResult last = virtual.addTogether(client, USER, 3).get(2);
     AtomicLong dueSeconds = new AtomicLong(virtual.elapsed().toSeconds() + 3);
     node.scripted.refusal =
         () -> {

@@ -45,17 +45,19 @@ class SessionWindowTest {
   }
 
   @Test
-  void aResolvedSequenceNoLongerHoldsTheWindow() {
+  void aSettledSequenceHoldsTheWindowUntilItIsLetGoAndKeepsItsResult() {
     PendingCommand unknown = assign();
     UserLine line = new UserLine();
     window.endedUnknown(unknown, line);
     PendingCommand next = assign();
-    assertThat(line.predecessorOf(next)).isEqualTo(unknown.sequence);
+    assertThat(line.unsettledBefore(next.sequence)).hasValue(unknown.sequence);
     CommandResult result = new CommandResult(Kind.DONE, Reply.getDefaultInstance(), 1, 1, 1);
-    window.resolved(unknown.sequence, result);
+    window.settled(unknown.sequence, result);
+    assertThat(line.unsettledBefore(next.sequence)).isEmpty();
+    assertThat(window.lowestUnanswered()).isEqualTo(unknown.sequence);
+    window.letGo(unknown.sequence);
     assertThat(window.resolution(unknown.sequence)).isSameAs(result);
     assertThat(window.lowestUnanswered()).isEqualTo(next.sequence);
-    assertThat(line.predecessorOf(next)).isZero();
   }
 
   private PendingCommand assign() {

@@ -4,8 +4,10 @@ import io.rialto.client.scripted.InMemoryNetwork;
 import io.rialto.client.scripted.InMemoryServer;
 import io.rialto.client.scripted.VirtualClock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Clients on virtual time that reach scripted nodes in memory. No test waits for a timeout, and
@@ -43,6 +45,18 @@ final class VirtualClients extends VirtualClock implements Scheduler {
 
   RialtoClient connect(ClientOptions options) {
     return new RialtoClient(options, wires(options));
+  }
+
+  /** Adds 1, 2 and so on in one task, so that all are in flight together. */
+  List<CommandResult> addTogether(RialtoClient client, String user, int count) {
+    List<CompletableFuture<CommandResult>> futures = new ArrayList<>();
+    execute(
+        () -> {
+          for (int cents = 1; cents <= count; cents++) {
+            futures.add(client.submit(Commands.add(user, cents)));
+          }
+        });
+    return futures.stream().map(CompletableFuture::join).toList();
   }
 
   /** Holds the clock, because it cannot know when the network has done its part. */

@@ -25,6 +25,12 @@ enum Happening {
   CONNECTION_BROKEN,
   /** A command that its client had sent on a broken connection arrived all the same, later. */
   LATE_ATTEMPT,
+  /** A stream delayed its commands, for up to longer than any client's deadline. */
+  STREAM_STALLED,
+  /** A caller left an unknown outcome to the SDK. */
+  NEVER_RESOLVED,
+  /** Another process resolved an outcome, after the user's later commands had had their turn. */
+  RESOLVED_ELSEWHERE,
   DUPLICATE_ANSWERED,
   REQUEST_DUPLICATE_ANSWERED,
   SEQUENCE_FORGOTTEN,

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 /**
  * A gRPC call over the simulated network: unary, or the stream of commands. Messages arrive in
  * order while the connection carries them. Of those in flight when it does not, or when the call
- * ends, some are lost and some arrive, perhaps much later. A few unary requests are delayed for
- * longer than their caller waits.
+ * ends, some are lost and some arrive, perhaps much later. A few requests and streams are delayed
+ * for longer than their caller waits.
  */
 final class SimulatedCall<Q, R> extends ClientCall<Q, R> {
   private final World world;
@@ -113,10 +113,18 @@ final class SimulatedCall<Q, R> extends ClientCall<Q, R> {
           .outboundMessage(0);
     }
     long now = world.time().nowMicros();
-    boolean slow = isUnary() && !world.weather().faultsOver() && world.chance().percent(5);
-    long delay = slow ? world.chance().between(1, 6_000) * VirtualTime.MILLIS : latency();
-    requestArrivalMicros = Math.max(requestArrivalMicros, now + delay);
+    requestArrivalMicros = Math.max(requestArrivalMicros, now + requestDelay());
     world.time().after(requestArrivalMicros - now, () -> arrive(request));
+  }
+
+  private long requestDelay() {
+    if (world.weather().faultsOver() || !world.chance().percent(isUnary() ? 5 : 2)) {
+      return latency();
+    }
+    if (!isUnary()) {
+      world.met(Happening.STREAM_STALLED);
+    }
+    return world.chance().between(1, isUnary() ? 6_000 : 35_000) * VirtualTime.MILLIS;
   }
 
   private long latency() {

@@ -139,11 +139,14 @@ final class Simulation {
     CommandMix mix = new CommandMix(world);
     int count = (int) chance.between(2, 3);
     for (int i = 1; i <= count; i++) {
-      Duration deadline = Duration.ofSeconds(chance.of(List.of(3L, 8L, 20L, 30L)));
-      ClientOptions options = network.options("client" + i, deadline);
+      Duration deadline = Duration.ofSeconds(chance.of(List.of(1L, 3L, 8L, 20L, 30L)));
+      String name = "client" + i;
+      ClientOptions options = network.options(name, deadline);
       TradingProgram client =
           new TradingProgram(
-              world, new ClientProcess(world, network, "client" + i, options, chance.percent(50)));
+              world,
+              new ClientProcess(world, network, name, options, chance.percent(50)),
+              () -> new ClientProcess(world, network, name + "b", options, false));
       if (deadline.compareTo(PATIENT) >= 0) {
         client.expectSettlementFrom(callsUntilMicros);
       }

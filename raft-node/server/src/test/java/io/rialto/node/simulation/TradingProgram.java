@@ -5,29 +5,51 @@ import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.SummaryReply;
+import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * A program that uses the SDK as its documentation says: it submits many commands in one session,
- * resolves those whose outcome is unknown, and now and then reads its own writes. It retries
- * nothing itself, and reports every result to the {@link Examiner}.
+ * resolves those whose outcome is unknown (soon, late from another process, or never), and now and
+ * then reads its own writes. It retries nothing itself, and reports every result to the {@link
+ * Examiner}.
  */
 final class TradingProgram {
+  private enum Resolving {
+    SOON,
+    ELSEWHERE,
+    NEVER
+  }
+
   private final World world;
+  private final Resolving resolving;
+  private final Supplier<ClientProcess> otherProcess;
   private final ClientProcess process;
   private final String name;
 
   /** Numbers of the commands that are planned, in flight or being resolved. */
   private final Set<Long> unfinished = new TreeSet<>();
 
+  /** What another process resolves once all commands have ended, by their numbers. */
+  private final TreeMap<Long, Runnable> leftForLater = new TreeMap<>();
+
+  private ClientProcess resolver;
   private long calmFromMicros = Long.MAX_VALUE;
   private long seenLogIndex;
   private boolean ended;
 
-  TradingProgram(World world, ClientProcess process) {
+  /**
+   * @param otherProcess starts another process with the same login
+   */
+  TradingProgram(World world, ClientProcess process, Supplier<ClientProcess> otherProcess) {
+    this.resolving = world.chance().of(List.of(Resolving.values()));
+    this.otherProcess = otherProcess;
     this.world = world;
     this.process = process;
+    this.resolver = process;
     this.name = process.name();
   }
 
@@ -87,9 +109,30 @@ final class TradingProgram {
         if (world.planted() == PlantedFault.RETRY_WITH_NEW_SEQUENCE) {
           submit(command);
         } else {
-          resolveSoon(command, result);
+          endedUnknown(command, result);
         }
       }
+    }
+    resolveNextElsewhere();
+  }
+
+  private void endedUnknown(Command command, CommandResult unknown) {
+    switch (resolving) {
+      case SOON -> resolveSoon(command, unknown);
+      case ELSEWHERE -> leftForLater.put(command.getNumber(), () -> resolveSoon(command, unknown));
+      case NEVER -> {
+        world.met(Happening.NEVER_RESOLVED);
+        unfinished.remove(command.getNumber());
+      }
+    }
+  }
+
+  /** One at a time and in order, as the documentation asks of another process. */
+  private void resolveNextElsewhere() {
+    if (!ended && !leftForLater.isEmpty() && leftForLater.size() == unfinished.size()) {
+      world.met(Happening.RESOLVED_ELSEWHERE);
+      resolver = resolver.equals(process) ? otherProcess.get() : resolver;
+      leftForLater.pollFirstEntry().getValue().run();
     }
   }
 
@@ -112,7 +155,7 @@ final class TradingProgram {
     world.examiner().answered(command.getNumber(), reply);
     unfinished.remove(command.getNumber());
     seenLogIndex = Math.max(seenLogIndex, reply.getLogIndex());
-    if (!ended && world.chance().percent(10)) {
+    if (!ended && resolver.equals(process) && world.chance().percent(10)) {
       long floor = seenLogIndex;
       process.when(
           process.sdk().summary(command.getUser(), Consistency.SESSION),
@@ -139,7 +182,7 @@ final class TradingProgram {
             () -> {
               if (!ended) {
                 process.when(
-                    process.sdk().resolve(unknown.session(), unknown.sequence()),
+                    resolver.sdk().resolve(unknown.session(), unknown.sequence()),
                     result -> resolved(command, result));
               }
             });
@@ -158,5 +201,6 @@ final class TradingProgram {
       // Never SEQUENCE_FORGOTTEN: the SDK keeps what is unresolved within the session's window.
       default -> answered(command, result.reply());
     }
+    resolveNextElsewhere();
   }
 }
