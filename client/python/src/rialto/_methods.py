@@ -18,6 +18,8 @@ Q = TypeVar("Q")
 R = TypeVar("R")
 Metadata = tuple[tuple[str, str], ...]
 
+_STREAM_PATH = "/rialto.trading.v1.Trading/Stream"
+
 
 class Coded(Protocol):
     """What every reply says about whether to make the call again."""
@@ -88,9 +90,11 @@ def _command(
     connection: Connection, request: trading.SessionCommand, seconds: float, metadata: Metadata
 ) -> Answer[trading.Reply]:
     """Only the stream takes commands of a session: each is a short one of its own."""
-    batches = iter((trading.CommandBatch(commands=(request,)),))
-    stub: Callable[[Any], Any] = trading_pb2_grpc.TradingStub
-    stream = stub(connection.channel).Stream(batches, timeout=seconds, metadata=metadata)
+    # The same on the wire as the stub's call, which would start a thread to send the one batch.
+    call = connection.channel.unary_stream(
+        _STREAM_PATH, trading.CommandBatch.SerializeToString, trading.ReplyBatch.FromString
+    )
+    stream = call(trading.CommandBatch(commands=(request,)), timeout=seconds, metadata=metadata)
     try:
         for batch in stream:
             for each in batch.replies:
