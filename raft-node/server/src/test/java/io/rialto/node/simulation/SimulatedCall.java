@@ -11,6 +11,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.SecurityLevel;
 import io.grpc.Status;
 import io.rialto.proto.trading.CommandBatch;
+import io.rialto.proto.trading.ResolveRequest;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -113,11 +114,17 @@ final class SimulatedCall<Q, R> extends ClientCall<Q, R> {
           .outboundMessage(0);
     }
     long now = world.time().nowMicros();
-    requestArrivalMicros = Math.max(requestArrivalMicros, now + requestDelay());
+    requestArrivalMicros = Math.max(requestArrivalMicros, now + requestDelay(request));
     world.time().after(requestArrivalMicros - now, () -> arrive(request));
   }
 
-  private long requestDelay() {
+  private long requestDelay(Message request) {
+    if (request instanceof ResolveRequest
+        && !world.weather().faultsOver()
+        && world.chance().percent(30)) {
+      // A prompt resolve would cancel nearly every delayed command before it could do harm.
+      return world.chance().between(1, 35_000) * VirtualTime.MILLIS;
+    }
     if (world.weather().faultsOver() || !world.chance().percent(isUnary() ? 5 : 2)) {
       return latency();
     }
