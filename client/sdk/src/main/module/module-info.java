@@ -8,6 +8,8 @@ module io.rialto.client.sdk {
   requires io.grpc;
   requires io.grpc.netty;
   requires io.grpc.stub;
+  requires io.netty.common;
+  requires io.netty.transport;
 
   // Libraries that are no modules cannot say what they need.
   requires com.google.common;

@@ -55,6 +55,7 @@ class ArrowsTest {
                     "io.rialto.proto..",
                     "io.rialto.tls..",
                     "io.grpc..",
+                    "io.netty.channel..",
                     "com.google.protobuf..",
                     "com.google.common.util.concurrent..")))
         .check(module);

@@ -3,12 +3,10 @@ package io.rialto.client.sdk;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
-import io.grpc.ProxyDetector;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.netty.NettyChannelBuilder;
 import io.rialto.tls.TlsFolder;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -23,8 +21,10 @@ final class NettyTransport implements Transport {
   /**
    * @param tls the folder with the nodes' CA certificate; null for plain text
    * @throws IllegalArgumentException if the certificate cannot be read
+   * @throws IllegalStateException if no call can work on this class path
    */
   NettyTransport(Path tls) {
+    ClassPathCheck.run();
     this.tls = tls;
     try {
       credentials =
@@ -68,11 +68,7 @@ final class NettyTransport implements Transport {
 
   private static NettyChannelBuilder builder(
       String endpoint, Executor executor, ChannelCredentials credentials) {
-    InetSocketAddress address = Channels.address(endpoint);
-    // One that is set for the whole JVM is meant for the web; it would refuse or log commands.
-    ProxyDetector noProxy = target -> null;
-    return NettyChannelBuilder.forAddress(address.getHostString(), address.getPort(), credentials)
-        .proxyDetector(noProxy)
+    return NettyChannelBuilder.forTarget(HostResolver.target(endpoint), credentials)
         .executor(executor)
         .disableRetry()
         .maxInboundMessageSize(ClientLimits.MESSAGE_BYTES_MAX);

@@ -69,7 +69,11 @@ public final class RialtoClient implements Trader, AutoCloseable {
     wires.loop().whenBroken(shutdown::broken);
   }
 
-  /** Returns at once; the session is opened with the first command. */
+  /**
+   * Waits for no node; the session is opened with the first command.
+   *
+   * @throws IllegalStateException if no call can work with the libraries on the class path
+   */
   public static RialtoClient connect(ClientOptions options) {
     return connect(options, ReadPreference.VOTERS);
   }
