@@ -29,4 +29,18 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- For distribution/release. -->
+    <profile>
+      <id>javadoc</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

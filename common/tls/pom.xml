@@ -43,4 +43,18 @@
     </plugins>
   </build>
 
+  <profiles>
+    <!-- For distribution/release. -->
+    <profile>
+      <id>javadoc</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
+
 </project>
