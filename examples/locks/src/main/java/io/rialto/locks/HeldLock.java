@@ -55,9 +55,7 @@ public final class HeldLock implements AutoCloseable {
       held.close();
       throw failure;
     }
-    Thread renewer = new Thread(held::renewUntilLost, "renew-" + lock);
-    renewer.setDaemon(true);
-    renewer.start();
+    held.startThread(held::renewUntilLost);
     return held;
   }
 
@@ -83,11 +81,8 @@ public final class HeldLock implements AutoCloseable {
   public void close() {
     if (isOpen()) {
       closed.countDown();
-      boolean wasInterrupted = Thread.interrupted();
+
       send(ReleaseRequest.newBuilder().setLock(lock).setOwner(owner).build(), lease.toNanos());
-      if (wasInterrupted) {
-        Thread.currentThread().interrupt();
-      }
     }
   }
 
@@ -108,7 +103,11 @@ public final class HeldLock implements AutoCloseable {
         return;
       }
       try {
-        client.query(holds, Consistency.STRICT, lease.dividedBy(RENEWALS_PER_LEASE)).get();
+        long nanos = nanosUntilRenewal(renewedNanos);
+        client
+            .query(holds, Consistency.STRICT, Duration.ofNanos(nanos))
+            .completeOnTimeout(null, nanos, NANOSECONDS)
+            .get();
       } catch (ExecutionException unexpected) {
         throw new IllegalStateException(unexpected);
       }
@@ -137,9 +136,10 @@ public final class HeldLock implements AutoCloseable {
 
   /** Waits until the next renewal is due, and returns whether the lock is still held. */
   private boolean pauseAfter(long sentNanos) {
-    long pause = sentNanos + lease.toNanos() / RENEWALS_PER_LEASE - System.nanoTime();
+
     try {
-      return !closed.await(Math.min(pause, nanosLeft()), NANOSECONDS) && isHeld();
+      return !closed.await(Math.min(nanosUntilRenewal(sentNanos), nanosLeft()), NANOSECONDS)
+          && isHeld();
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       return false;
@@ -148,14 +148,25 @@ public final class HeldLock implements AutoCloseable {
 
   /** Null if there is no result in time. */
   private CommandResult send(Message command, long nanos) {
-    return client
-        .submit(Commands.call(user, command))
+    // On a thread of its own, because a client at its limit of commands in flight blocks.
+    return CompletableFuture.supplyAsync(
+            () -> client.execute(Commands.call(user, command)), this::startThread)
         .completeOnTimeout(null, nanos, NANOSECONDS)
         .join();
   }
 
+  private void startThread(Runnable task) {
+    Thread thread = new Thread(task, "lock-" + lock);
+    thread.setDaemon(true);
+    thread.start();
+  }
+
   private boolean isOpen() {
     return closed.getCount() > 0;
+  }
+
+  private long nanosUntilRenewal(long sentNanos) {
+    return sentNanos + lease.toNanos() / RENEWALS_PER_LEASE - System.nanoTime();
   }
 
   private long nanosLeft() {

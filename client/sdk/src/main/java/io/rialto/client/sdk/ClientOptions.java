@@ -13,16 +13,13 @@ import java.util.List;
  * @param commandsInFlightMax further submits wait in the client
  * @param credentials who the client is; an open cluster asks nobody
  * @param tls the folder whose {@code nodes-ca.crt} vouches for the nodes; null for plain text
- * @param sessionlessCommandsMax unfinished orders, transfers and requests; further ones wait in
- *     their callers' threads, and a {@link GatewayClient} refuses them
  */
 public record ClientOptions(
     List<String> endpoints,
     Duration deadline,
     int commandsInFlightMax,
     Credentials credentials,
-    Path tls,
-    int sessionlessCommandsMax) {
+    Path tls) {
 
   /** What "for ever" comes to: longer than any client lives, and a clock can be added to it. */
   private static final Duration FOR_EVER = Duration.ofDays(36_500);
@@ -36,27 +33,10 @@ public record ClientOptions(
     if (deadline.isNegative() || deadline.isZero()) {
       throw new IllegalArgumentException("the deadline must be positive, not " + deadline);
     }
-    int least = Math.min(commandsInFlightMax, sessionlessCommandsMax);
-    if (least < 1) {
+    if (commandsInFlightMax < 1) {
       throw new IllegalArgumentException(
-          "at least one command must be allowed in flight, not " + least);
+          "at least one command must be allowed in flight, not " + commandsInFlightMax);
     }
-  }
-
-  /** With the default bound on commands without a session. */
-  public ClientOptions(
-      List<String> endpoints,
-      Duration deadline,
-      int commandsInFlightMax,
-      Credentials credentials,
-      Path tls) {
-    this(
-        endpoints,
-        deadline,
-        commandsInFlightMax,
-        credentials,
-        tls,
-        ClientLimits.SESSIONLESS_COMMANDS_MAX);
   }
 
   /** Without a log-in, in plain text. */
@@ -69,21 +49,15 @@ public record ClientOptions(
   }
 
   public ClientOptions withEndpoints(List<String> newEndpoints) {
-    return new ClientOptions(
-        newEndpoints, deadline, commandsInFlightMax, credentials, tls, sessionlessCommandsMax);
+    return new ClientOptions(newEndpoints, deadline, commandsInFlightMax, credentials, tls);
   }
 
   public ClientOptions withDeadline(Duration newDeadline) {
-    return new ClientOptions(
-        endpoints, newDeadline, commandsInFlightMax, credentials, tls, sessionlessCommandsMax);
-  }
-
-  public ClientOptions withSessionlessCommandsMax(int newMax) {
-    return new ClientOptions(endpoints, deadline, commandsInFlightMax, credentials, tls, newMax);
+    return new ClientOptions(endpoints, newDeadline, commandsInFlightMax, credentials, tls);
   }
 
   public ClientOptions withCommandsInFlightMax(int newMax) {
-    return new ClientOptions(endpoints, deadline, newMax, credentials, tls, sessionlessCommandsMax);
+    return new ClientOptions(endpoints, deadline, newMax, credentials, tls);
   }
 
   /**
@@ -108,8 +82,7 @@ public record ClientOptions(
   }
 
   private ClientOptions with(Credentials newCredentials) {
-    return new ClientOptions(
-        endpoints, deadline, commandsInFlightMax, newCredentials, tls, sessionlessCommandsMax);
+    return new ClientOptions(endpoints, deadline, commandsInFlightMax, newCredentials, tls);
   }
 
   /**
@@ -119,8 +92,7 @@ public record ClientOptions(
    *     {@code client.crt} and {@code client.key} there are shown to nodes
    */
   public ClientOptions withTls(Path newTls) {
-    return new ClientOptions(
-        endpoints, deadline, commandsInFlightMax, credentials, newTls, sessionlessCommandsMax);
+    return new ClientOptions(endpoints, deadline, commandsInFlightMax, credentials, newTls);
   }
 
   /** The deadline in nanoseconds, never so long that it overflows beside a clock. */
