@@ -10,7 +10,7 @@ final class ClientLimits {
   /** How far a sequence may be above the lowest unanswered one. */
   static final int SEQUENCE_WINDOW = 65_535;
 
-  /** The default of {@link ClientOptions#sessionlessCommandsMax}. */
+  /** The default of {@link SessionlessCommands#bound}. */
   static final int SESSIONLESS_COMMANDS_MAX = 50_000;
 
   /** Orders at the nodes at once, and as many other trading commands; what a follower forwards. */

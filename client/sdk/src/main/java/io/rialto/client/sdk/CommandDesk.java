@@ -80,7 +80,11 @@ final class CommandDesk implements LeaderLink.Listener {
             queue,
             seenLog,
             this::pump,
-            (command, refusal) -> settle(command, CommandResult.Kind.REJECTED, refusal));
+            (command, refusal) -> {
+              // The refusal is the resolve's, and says nothing of an attempt that is on the stream.
+              command.uncertain = command.mayHaveHappened();
+              settle(command, CommandResult.Kind.REJECTED, refusal);
+            });
     this.sender = new BatchSender(wires, link, queue, sessions);
   }
 

@@ -28,8 +28,8 @@ import java.util.function.Supplier;
  * A connection for a server that acts for many users: each call carries its caller's token, and all
  * share the connections and two threads. It has no session and no rights of its own. Thread-safe.
  *
- * <p>The methods behave as those of {@link RialtoClient}. An empty token is nobody's. Beyond {@link
- * ClientOptions#sessionlessCommandsMax}, a command is refused instead of blocking.
+ * <p>The methods behave as those of {@link RialtoClient}. An empty token is nobody's. Where those
+ * would block, a command is refused.
  */
 public final class GatewayClient implements AutoCloseable {
   private final ClientOptions options;
@@ -39,12 +39,12 @@ public final class GatewayClient implements AutoCloseable {
   private final SeenLog seenLog;
   private final SessionlessCommands commands;
 
-  private GatewayClient(ClientOptions options, ReadPreference reads) {
+  GatewayClient(ClientOptions options, int commandsMax, ReadPreference reads) {
     this.options = options;
     this.wires = new Wires(options, reads);
     this.resultThread = new ResultThread(wires.scheduler(), () -> {});
     this.seenLog = new SeenLog();
-    this.commands = new SessionlessCommands(options, resultThread, seenLog);
+    this.commands = new SessionlessCommands(commandsMax, resultThread, seenLog);
   }
 
   private GatewayClient(GatewayClient shared, Duration deadline, BooleanSupplier hasCallerLeft) {
@@ -57,7 +57,8 @@ public final class GatewayClient implements AutoCloseable {
 
   /** Returns at once. The options' credentials are not used. */
   public static GatewayClient connect(ClientOptions options, ReadPreference reads) {
-    return new GatewayClient(options.withToken(""), reads);
+    return new GatewayClient(
+        options.withToken(""), SessionlessCommands.bound(options, System.getProperties()), reads);
   }
 
   /**

@@ -12,6 +12,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -23,6 +24,25 @@ import java.util.function.Supplier;
 final class NodeConnections extends Channel {
   private record Connection(ManagedChannel channel, AtomicInteger calls) {}
 
+  /** The methods whose calls go on at another node if their connection is dropped. */
+  private static final Set<String> REPEATABLE =
+      Set.of(
+          "Execute",
+          "Run",
+          "Stream",
+          "Resolve",
+          "OpenSession",
+          "Summary",
+          "Query",
+          "Watch",
+          "DumpLog",
+          "PriceHistory",
+          "Status",
+          "WhoAmI",
+          "LogIn",
+          "LogInWithCertificate");
+
+  private final AtomicInteger unrepeatable = new AtomicInteger();
   private final Supplier<ManagedChannel> connect;
   private final LongSupplier nanoTime;
   private final List<Connection> connections = new ArrayList<>();
@@ -43,6 +63,10 @@ final class NodeConnections extends Channel {
     return heardNanos;
   }
 
+  boolean areAllCallsRepeatable() {
+    return unrepeatable.get() == 0;
+  }
+
   @Override
   public synchronized String authority() {
     return connections.get(0).channel().authority();
@@ -51,17 +75,23 @@ final class NodeConnections extends Channel {
   @Override
   public <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, CallOptions options) {
     Connection connection = withRoom();
+    int weight = REPEATABLE.contains(method.getBareMethodName()) ? 0 : 1;
     return new SimpleForwardingClientCall<>(connection.channel().newCall(method, options)) {
       @Override
       public void start(Listener<R> listener, Metadata headers) {
         connection.calls().incrementAndGet();
-        super.start(counted(connection, listener), headers);
+        unrepeatable.addAndGet(weight);
+        Runnable ended =
+            () -> {
+              connection.calls().decrementAndGet();
+              unrepeatable.addAndGet(-weight);
+            };
+        super.start(counted(ended, listener), headers);
       }
     };
   }
 
-  private <R> ClientCall.Listener<R> counted(
-      Connection connection, ClientCall.Listener<R> listener) {
+  private <R> ClientCall.Listener<R> counted(Runnable ended, ClientCall.Listener<R> listener) {
     return new SimpleForwardingClientCallListener<>(listener) {
       @Override
       public void onMessage(R message) {
@@ -71,7 +101,7 @@ final class NodeConnections extends Channel {
 
       @Override
       public void onClose(Status status, Metadata trailers) {
-        connection.calls().decrementAndGet();
+        ended.run();
         boolean isCutOff = closure != null && status.getCode() == Status.Code.UNAVAILABLE;
         super.onClose(isCutOff ? closure : status, trailers);
       }

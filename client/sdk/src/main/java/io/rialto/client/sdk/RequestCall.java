@@ -98,6 +98,8 @@ final class RequestCall implements RetryingCall.Reading<Reply> {
   }
 
   private CommandResult result(RetryingCall.Ending<Reply> ending) {
+    // Another call with this id may have ended as unknown while this one was queued.
+    window = window == null ? unknown.windowOf(request) : window;
     CommandResult result =
         Readings.commandResult(
             request.getCommand(),

@@ -56,11 +56,15 @@ public final class RialtoClient implements Trader, AutoCloseable {
   private final SeenLog seenLog = new SeenLog();
 
   RialtoClient(ClientOptions options, Wires wires) {
+    this(options, ClientLimits.SESSIONLESS_COMMANDS_MAX, wires);
+  }
+
+  RialtoClient(ClientOptions options, int sessionlessMax, Wires wires) {
     this.options = options;
     this.wires = wires;
     this.submissions = new Submissions(options, wires, seenLog);
     this.resultThread = submissions.resultThread();
-    this.sessionless = new SessionlessCalls(options, wires, resultThread, seenLog);
+    this.sessionless = new SessionlessCalls(options, wires, resultThread, seenLog, sessionlessMax);
     this.resolver = new Resolver(wires, options.deadlineNanos(), submissions.desk(), seenLog);
     this.streamedReads = new StreamedReads(wires, options.deadlineNanos());
     this.nodeCalls = new NodeCalls(options, wires, resultThread);
@@ -80,7 +84,10 @@ public final class RialtoClient implements Trader, AutoCloseable {
 
   /** The same, with a choice of the nodes that serve its reads. */
   public static RialtoClient connect(ClientOptions options, ReadPreference reads) {
-    return new RialtoClient(options, new Wires(options, reads));
+    return new RialtoClient(
+        options,
+        SessionlessCommands.bound(options, System.getProperties()),
+        new Wires(options, reads));
   }
 
   /**
@@ -89,7 +96,10 @@ public final class RialtoClient implements Trader, AutoCloseable {
    * failure's cause, it may make one more connection to the same address.
    */
   public static RialtoClient connectFailFast(ClientOptions options) {
-    return new RialtoClient(options, Wires.failFast(options));
+    return new RialtoClient(
+        options,
+        SessionlessCommands.bound(options, System.getProperties()),
+        Wires.failFast(options));
   }
 
   /**
@@ -117,8 +127,8 @@ public final class RialtoClient implements Trader, AutoCloseable {
    * caller's choice, for as long as the service keeps it (10 minutes of log time). The future never
    * fails; an unknown outcome is settled by asking again with the same id. Nine minutes after an
    * attempt that may have been applied, this client sends it no more and answers unknown, whatever
-   * the deadline is: see {@link #safeToRepeatFor}. Blocks beyond {@link
-   * ClientOptions#sessionlessCommandsMax}, except in a continuation.
+   * the deadline is: see {@link #safeToRepeatFor}. Blocks as the commands of {@link TradingClient}
+   * do.
    *
    * @param requestId 1 to 64 printable ASCII characters, for example a UUID; if it is empty one is
    *     made up, which protects the retries of this call alone

@@ -21,12 +21,17 @@ final class SessionlessCalls {
   private final SessionlessCommands commands;
   private final UnknownRequests unknownRequests = new UnknownRequests();
 
-  SessionlessCalls(ClientOptions options, Wires wires, ResultThread resultThread, SeenLog seenLog) {
+  SessionlessCalls(
+      ClientOptions options,
+      Wires wires,
+      ResultThread resultThread,
+      SeenLog seenLog,
+      int commandsMax) {
     this.options = options;
     this.wires = wires;
     this.resultThread = resultThread;
     this.seenLog = seenLog;
-    this.commands = new SessionlessCommands(options, resultThread, seenLog);
+    this.commands = new SessionlessCommands(commandsMax, resultThread, seenLog);
   }
 
   CompletableFuture<CommandResult> request(String requestId, Command command) {

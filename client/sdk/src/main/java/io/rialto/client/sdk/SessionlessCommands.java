@@ -5,6 +5,7 @@ import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.ResultCode;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -14,16 +15,31 @@ import java.util.concurrent.TimeUnit;
  * delivered. Thread-safe.
  */
 final class SessionlessCommands {
+  private static final String PROPERTY = "rialto.sessionlessCommandsMax";
+
   private final int permitsMax;
   private final Semaphore free;
   private final ResultThread resultThread;
   private final SeenLog seenLog;
 
-  SessionlessCommands(ClientOptions options, ResultThread resultThread, SeenLog seenLog) {
-    permitsMax = options.sessionlessCommandsMax();
+  SessionlessCommands(int permitsMax, ResultThread resultThread, SeenLog seenLog) {
+    this.permitsMax = permitsMax;
     free = new Semaphore(permitsMax);
     this.resultThread = resultThread;
     this.seenLog = seenLog;
+  }
+
+  /** From a system property, since the released record {@link ClientOptions} cannot grow. */
+  static int bound(ClientOptions options, Properties system) {
+    String given = system.getProperty(PROPERTY);
+    if (given == null) {
+      return Math.max(ClientLimits.SESSIONLESS_COMMANDS_MAX, options.commandsInFlightMax());
+    }
+    if (!given.matches("[1-9][0-9]{0,8}")) {
+      throw new IllegalArgumentException(
+          PROPERTY + " must be a number from 1 to 999999999, not " + given);
+    }
+    return Integer.parseInt(given);
   }
 
   /** Beyond the bound a caller waits, a continuation passes, and a gateway's call is refused. */

@@ -52,7 +52,11 @@ final class SilenceWatch {
   }
 
   private void probed(boolean isAlive) {
-    if (!isAlive && !wires.isClosed() && !waiting.isEmpty() && millisUntilProbe() <= 0) {
+    if (!isAlive
+        && !wires.isClosed()
+        && !waiting.isEmpty()
+        && millisUntilProbe() <= 0
+        && wires.channels().anonymousTo(endpoint).areAllCallsRepeatable()) {
       wires.channels().discard(endpoint);
     }
     sinceNanos = wires.now();

@@ -1,6 +1,5 @@
 package io.rialto.client.sdk;
 
-import io.rialto.proto.shape.ShapeLimits;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.ResultCode;
 import java.util.Optional;
@@ -95,10 +94,8 @@ final class Submissions {
     return pending;
   }
 
-  /** One for each 2 KB, so that the limit of commands in flight also bounds their bytes. */
   private int permitsOf(Command command) {
-    int permits = 1 + (command.getCall().getBody().size() - 1) / ShapeLimits.CALL_BYTES_MAX;
-    return Math.min(permits, options.commandsInFlightMax());
+    return SessionlessCommands.permitsOf(command, options.commandsInFlightMax());
   }
 
   private PendingCommand refused(

@@ -64,9 +64,9 @@ import java.util.function.Function;
  *
  * <p>Futures complete as those of {@link RialtoClient} do: a rejection or an unknown outcome is a
  * result. Commands use no session, so concurrent ones are applied in any order. They block beyond
- * {@link ClientOptions#sessionlessCommandsMax}, except in a continuation. To settle an unknown
- * outcome, make the same call again, from any client. Queries are linearizable, except that a node
- * shares a large ranking for some seconds.
+ * 50,000 unfinished ones, or the system property {@code rialto.sessionlessCommandsMax}, except in a
+ * continuation. To settle an unknown outcome, make the same call again, from any client. Queries
+ * are linearizable, except that a node shares a large ranking for some seconds.
  */
 public final class TradingClient {
   /** As {@code closes_millis} in {@link #setRules}: now, unless the contest is closed already. */

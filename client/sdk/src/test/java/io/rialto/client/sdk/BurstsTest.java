@@ -5,6 +5,7 @@ import static io.rialto.client.sdk.CommandResult.Kind.DONE;
 import static io.rialto.client.sdk.CommandResult.Kind.RETRY;
 import static io.rialto.client.sdk.CommandResult.Kind.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.StringValue;
@@ -16,6 +17,7 @@ import io.rialto.proto.calls.MakeTransferRequest;
 import io.rialto.proto.calls.PlaceOrderRequest;
 import io.rialto.proto.trading.Command;
 import io.rialto.proto.trading.Consistency;
+import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.QueryReply;
 import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
@@ -23,6 +25,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -147,6 +150,46 @@ class BurstsTest {
   }
 
   @Test
+  void aCallThatCannotBeRepeatedKeepsItsConnection() {
+    var unused = client.query(QUERY, Consistency.STRICT, Duration.ofMinutes(1));
+    clock.network.pause(leader);
+    var scrub = client.scrub("n1:1", Duration.ofMinutes(1));
+
+    clock.advance(Duration.ofSeconds(5));
+
+    assertThat(scrub).isNotDone();
+    assertThat(other.queries).hasSize(1);
+  }
+
+  @Test
+  void anUnsentDuplicateLeavesTheRetryWindowOfTheFirstCall() {
+    Wires wires = clock.wires(options);
+    UnknownRequests unknown = new UnknownRequests();
+    ExecuteRequest request =
+        ExecuteRequest.newBuilder().setRequestId("id").setCommand(DEPOSIT).build();
+    RequestCall duplicate = new RequestCall(wires, unknown, request);
+    new RequestCall(wires, unknown, request).start(options.deadlineNanos(), result -> {});
+    clock.advance(options.deadline());
+
+    assertThat(duplicate.refuse("full").kind()).isEqualTo(UNKNOWN);
+    assertThat(unknown.millisLeft("id")).isEqualTo(Duration.ofMinutes(8).toMillis());
+  }
+
+  @Test
+  void theBoundIsLoweredOnlyByItsProperty() {
+    Properties system = new Properties();
+    assertThat(SessionlessCommands.bound(options.withCommandsInFlightMax(1), system))
+        .isEqualTo(50_000);
+    assertThat(SessionlessCommands.bound(options.withCommandsInFlightMax(70_000), system))
+        .isEqualTo(70_000);
+    system.setProperty("rialto.sessionlessCommandsMax", "7");
+    assertThat(SessionlessCommands.bound(options, system)).isEqualTo(7);
+    system.setProperty("rialto.sessionlessCommandsMax", "0");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> SessionlessCommands.bound(options, system));
+  }
+
+  @Test
   void cancellingATypedQueryEndsItsWait() {
     client
         .query(QUERY, Consistency.STRICT, Duration.ofMinutes(1), StringValue.parser())
@@ -159,7 +202,7 @@ class BurstsTest {
 
   @Test
   void beyondTheBoundACallerWaitsForAResult() throws InterruptedException {
-    client = clock.connect(options.withSessionlessCommandsMax(2));
+    client = new RialtoClient(options, 2, clock.wires(options));
     send(DEPOSIT, 2);
     Thread caller = new Thread(() -> send(DEPOSIT, 1));
     caller.start();
@@ -176,7 +219,7 @@ class BurstsTest {
 
   @Test
   void aRefusedRepeatOfAnUnknownRequestStaysUnknown() {
-    client = clock.connect(options.withSessionlessCommandsMax(1));
+    client = new RialtoClient(options, 1, clock.wires(options));
     var first = client.request("id", DEPOSIT);
     clock.advance(options.deadline());
     send(DEPOSIT, 1);
@@ -192,14 +235,13 @@ class BurstsTest {
   void aContinuationPassesTheBoundAndAGatewayRefuses() throws IOException {
     try (ScriptedNode node = new ScriptedNode(new ScriptedLog())) {
       ClientOptions one =
-          ClientOptions.of(List.of(node.endpoint()))
-              .withSessionlessCommandsMax(1)
-              .withDeadline(Duration.ofDays(1));
+          ClientOptions.of(List.of(node.endpoint())).withDeadline(Duration.ofDays(1));
+
       CompletableFuture<QueryReply> answer = new CompletableFuture<>();
       node.queries = query -> answer;
       node.refusal = () -> Reply.newBuilder().setCode(ResultCode.UNAVAILABLE).build();
-      try (RialtoClient own = RialtoClient.connect(one);
-          GatewayClient gateway = GatewayClient.connect(one, ReadPreference.VOTERS)) {
+      try (RialtoClient own = new RialtoClient(one, 1, new Wires(one, ReadPreference.VOTERS));
+          GatewayClient gateway = new GatewayClient(one, 1, ReadPreference.VOTERS)) {
         var chained =
             own.query(QUERY, Consistency.STRICT)
                 .thenApply(reply -> List.of(own.request("a", DEPOSIT), own.request("b", DEPOSIT)));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rialto.client.scripted.ScriptedLog;
 import io.rialto.client.scripted.ScriptedNode;
+import io.rialto.proto.trading.Reply;
 import io.rialto.proto.trading.ResultCode;
 import java.io.IOException;
 import java.time.Duration;
@@ -62,6 +63,29 @@ class CommandDeskTest {
     virtual.advance(Duration.ofMillis(1_100));
 
     assertThat(ended).containsExactly(waited);
+  }
+
+  @Test
+  void aRefusedResolveDoesNotRejectACommandThatIsOnTheStream() throws IOException {
+    try (ScriptedNode node = new ScriptedNode(new ScriptedLog())) {
+      node.script = command -> ScriptedNode.APPLY_SILENTLY;
+      VirtualClients virtual = new VirtualClients(node);
+      virtual.hold();
+      RialtoClient client =
+          virtual.connect(
+              ClientOptions.of(List.of(node.endpoint())).withDeadline(Duration.ofSeconds(4)));
+      var first = client.submit(Commands.add("alice", 1));
+      virtual.advance(Duration.ofSeconds(3));
+      var second = client.submit(Commands.add("alice", 2));
+      virtual.advance(Duration.ofMillis(100));
+      node.refusal = () -> Reply.newBuilder().setCode(ResultCode.NOT_LOGGED_IN).build();
+
+      virtual.advance(Duration.ofSeconds(2));
+
+      assertThat(List.of(first, second))
+          .map(call -> call.getNow(null).kind())
+          .containsOnly(CommandResult.Kind.UNKNOWN);
+    }
   }
 
   @Test
