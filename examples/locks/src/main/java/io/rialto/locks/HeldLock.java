@@ -88,7 +88,7 @@ public final class HeldLock implements AutoCloseable {
 
   /** A repeated {@code Acquire} renews the claim, or queues again if that has ended. */
   private void awaitTurn() throws InterruptedException {
-    int millis = Math.toIntExact(lease.toMillis());
+    int millis = (int) Math.min(lease.toMillis(), Integer.MAX_VALUE);
     Message acquire =
         AcquireRequest.newBuilder().setLock(lock).setOwner(owner).setLeaseMillis(millis).build();
     Message holds = HoldsRequest.newBuilder().setLock(lock).setOwner(owner).build();

@@ -7,6 +7,8 @@ import java.util.Map;
 /** Why one call has failed at each node so far, and whether to go on. For one thread. */
 final class FailedAttempts {
 
+  static final String CLOSED = "the client is closed";
+
   private final Wires wires;
   private final Map<String, ConnectionFailure> failures = new LinkedHashMap<>();
 
@@ -43,7 +45,7 @@ final class FailedAttempts {
 
   /** The message of a call that no node has answered, given what {@link #add} returned last. */
   static String unanswered(String trouble) {
-    return trouble.startsWith(ConnectionFailure.CANNOT_CONNECT)
+    return trouble.equals(CLOSED) || trouble.startsWith(ConnectionFailure.CANNOT_CONNECT)
         ? trouble
         : "no node answered by the deadline" + (trouble.isEmpty() ? "" : " (" + trouble + ")");
   }

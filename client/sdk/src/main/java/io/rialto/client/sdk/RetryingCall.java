@@ -5,6 +5,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.rialto.proto.shape.FormatRefusal;
 import io.rialto.proto.shape.Throttling;
+import io.rialto.proto.trading.ExecuteRequest;
 import io.rialto.proto.trading.QueryRequest;
 import io.rialto.proto.trading.ResultCode;
 import io.rialto.proto.trading.TradingGrpc;
@@ -77,6 +78,9 @@ final class RetryingCall<Q, R> {
   /** The queue whose slot it holds, or null. It keeps it while it looks for a leader. */
   private CallQueue slot;
 
+  /** Whose share of the slots it takes; empty unless it is a command. */
+  private String user = "";
+
   /**
    * @param request asked for each attempt
    * @param abandoned asked before each attempt; true ends the call as if time were up
@@ -105,6 +109,7 @@ final class RetryingCall<Q, R> {
   }
 
   private void giveUp() {
+    trouble = wires.isClosed() && trouble.isEmpty() ? FailedAttempts.CLOSED : trouble;
     end(lastReply, false);
   }
 
@@ -122,20 +127,24 @@ final class RetryingCall<Q, R> {
   private boolean acquireSlot(Q asked, long millisLeft) {
     CallKind kind = CallKind.of(method, asked, wires.isGateway());
     CallQueue queue = wires.queueOf(kind);
-    if (queue.tryAcquire()) {
+    user = asked instanceof ExecuteRequest execute ? execute.getCommand().getUser() : "";
+    if (queue.tryAcquire(user)) {
       slot = queue;
       return true;
     }
     // Sent at the last moment, it would end as unknown instead of as a retry.
     long reserve = Math.min(wires.pace().attempt(), millisLeft / 4);
     queue.await(
+        user,
         millisLeft - reserve,
         () -> {
           slot = queue;
           attempt();
         },
         () -> {
-          trouble = "it was queued in the client behind " + kind.sentMax() + " unanswered calls";
+          trouble =
+              "it was queued in the client behind unanswered calls"
+                  + (queue.trouble.isEmpty() ? "" : "; " + queue.trouble);
           giveUp();
         });
     return false;
@@ -145,7 +154,7 @@ final class RetryingCall<Q, R> {
     CallQueue held = slot;
     slot = null;
     if (held != null) {
-      held.release();
+      held.release(user);
     }
   }
 
@@ -262,6 +271,7 @@ final class RetryingCall<Q, R> {
   }
 
   private void settled(R reply, RefusalNote note) {
+    slot.trouble = "";
     if (note.code() == ResultCode.NOT_LOGGED_IN_VALUE && wires.identity().renew(begunNanos)) {
       attempt();
     } else {
@@ -284,6 +294,7 @@ final class RetryingCall<Q, R> {
 
   private void failed(String endpoint, UnaryCall.Answer<R> answer) {
     trouble = failures.add(endpoint, answer.status());
+    slot.trouble = trouble;
     if (answer.status().getCode() == Status.Code.UNAUTHENTICATED) {
       notLoggedIn(answer.status().getDescription());
       return;
@@ -308,6 +319,7 @@ final class RetryingCall<Q, R> {
     lastReply = reply;
     failures.answered(endpoint);
     trouble = endpoint + ": " + note.message();
+    slot.trouble = trouble;
     if (isOver()
         || isForTheCallerToWait(note)
         || FormatRefusal.needsFormat8(note.code(), note.message())) {

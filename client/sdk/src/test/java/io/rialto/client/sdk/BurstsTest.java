@@ -1,6 +1,5 @@
 package io.rialto.client.sdk;
 
-import static io.rialto.client.sdk.ClientLimits.COMMANDS_SENT_MAX;
 import static io.rialto.client.sdk.CommandResult.Kind.DONE;
 import static io.rialto.client.sdk.CommandResult.Kind.RETRY;
 import static io.rialto.client.sdk.CommandResult.Kind.UNKNOWN;
@@ -38,6 +37,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Many calls without a session: their queues, batches, connections and backpressure. */
 @Timeout(120)
 class BurstsTest {
+  /** What one user can have at the nodes. */
+  private static final int SHARE = ClientLimits.COMMANDS_SENT_MAX / 2;
+
   private static final Reply OK = Reply.getDefaultInstance();
   private static final StringValue QUERY = StringValue.of("door");
   private static final Command DEPOSIT =
@@ -67,17 +69,17 @@ class BurstsTest {
   @ValueSource(booleans = {true, false})
   void aBurstThatOutlastsAnAttemptIsSentOnce(boolean takesBatches) {
     leader.takesBatches = takesBatches;
-    List<CompletableFuture<CommandResult>> burst = send(DEPOSIT, 3 * COMMANDS_SENT_MAX);
+    List<CompletableFuture<CommandResult>> burst = send(DEPOSIT, 3 * SHARE);
 
     for (int round = 0; round < 3; round++) {
       clock.advance(Duration.ofSeconds(4));
-      assertThat(leader.commands).hasSize(COMMANDS_SENT_MAX);
+      assertThat(leader.commands).hasSize(SHARE);
       leader.answerAll(OK);
     }
 
     assertThat(kinds(burst)).containsOnly(DONE);
     assertThat(burst).allMatch(call -> call.join().attempts() == 1);
-    assertThat(connections).hasSize(takesBatches ? 1 : 5);
+    assertThat(connections).hasSize(takesBatches ? 1 : 3);
   }
 
   @Test
@@ -92,7 +94,7 @@ class BurstsTest {
 
   @Test
   void ordersAndQueriesThatWaitDelayNeitherADepositNorARead() {
-    send(ORDER, COMMANDS_SENT_MAX + 1);
+    send(ORDER, SHARE + 1);
     for (int count = 0; count <= ClientLimits.WAITS_SENT_MAX; count++) {
       var unused = client.query(QUERY, Consistency.STRICT, Duration.ofMinutes(1));
     }
@@ -109,8 +111,23 @@ class BurstsTest {
   }
 
   @Test
+  void usersWhoseCommandsAreStuckLeaveRoomForOthers() {
+    send(DEPOSIT, 2 * SHARE);
+    send(DEPOSIT.toBuilder().setUser("bob").build(), 2 * SHARE);
+    List<CompletableFuture<CommandResult>> calls =
+        send(DEPOSIT.toBuilder().setUser("cy").build(), SHARE);
+
+    while (leader.commands.size() > SHARE + SHARE / 2) {
+      leader.commands.removeLast().accept(OK);
+      clock.advance(Duration.ofMillis(CallBatcher.HOLD_MILLIS_MAX));
+    }
+
+    assertThat(kinds(calls)).containsOnly(DONE);
+  }
+
+  @Test
   void callsThatAreToldToPauseMakeRoom() {
-    send(ORDER, COMMANDS_SENT_MAX + 1);
+    send(ORDER, SHARE + 1);
 
     leader.answerAll(
         Reply.newBuilder().setCode(ResultCode.OVERLOADED).setRetryAfterMillis(900).build());
@@ -122,7 +139,7 @@ class BurstsTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void onlyACallThatNeverLeftTheQueueIsARetry(boolean closes) {
-    List<CompletableFuture<CommandResult>> sent = send(DEPOSIT, COMMANDS_SENT_MAX);
+    List<CompletableFuture<CommandResult>> sent = send(DEPOSIT, SHARE);
     List<CompletableFuture<CommandResult>> queued = send(DEPOSIT, 10);
 
     if (closes) {
@@ -133,6 +150,8 @@ class BurstsTest {
 
     assertThat(kinds(sent)).containsOnly(UNKNOWN);
     assertThat(kinds(queued)).containsOnly(RETRY);
+    assertThat(queued.get(0).join().reply().getMessage())
+        .contains(closes ? "the client is closed" : "behind unanswered calls; n1:1");
   }
 
   @Test
