@@ -4,6 +4,7 @@ import com.google.protobuf.MapFieldBuilder;
 import io.rialto.proto.cluster.StatusRequest;
 import java.lang.module.ModuleDescriptor.Version;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -84,11 +85,16 @@ final class ClassPathCheck {
     } catch (LinkageError e) {
       throw new IllegalStateException(
           String.format(
+              Locale.ROOT,
               "Rialto's SDK needs all of gRPC in one version, %s or later (import"
                   + " io.grpc:grpc-bom), all of Netty in one version, %s or later (import"
                   + " io.netty:netty-bom), and Guava 30 or later. The class path has gRPC %s and"
                   + " Netty %s, and fails with %s",
-              GRPC.versionMin, NETTY.versionMin, GRPC.jarsByVersion, NETTY.jarsByVersion, e),
+              GRPC.versionMin,
+              NETTY.versionMin,
+              GRPC.jarsByVersion,
+              NETTY.jarsByVersion,
+              e),
           e);
     }
   }
