@@ -105,7 +105,7 @@ final class Channels {
     closed = true;
     channels
         .values()
-        .forEach(node -> node.close(Status.UNAVAILABLE.withDescription("the client is closed")));
+        .forEach(node -> node.close(Status.UNAVAILABLE.withDescription(FailedAttempts.CLOSED)));
     channels.clear();
   }
 }

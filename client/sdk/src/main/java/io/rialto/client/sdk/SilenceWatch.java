@@ -34,6 +34,7 @@ final class SilenceWatch {
     waiting.add(call);
     if (!isWatching) {
       isWatching = true;
+      // Not the whole silence yet, so that a call that is answered at once leaves no timer.
       wires.loop().after(0, this::check);
     }
   }

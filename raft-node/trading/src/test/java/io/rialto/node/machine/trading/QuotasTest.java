@@ -113,8 +113,10 @@ class QuotasTest {
     floor.restart();
     long full = sessions.get(0);
 
-    assertThat(one(floor, "tom", command(full, each + 1, 1)).outcome())
-        .isEqualTo(Outcome.OVERLOADED);
+    Reply refused = one(floor, "tom", command(full, each + 1, 1));
+    assertThat(refused.outcome()).isEqualTo(Outcome.OVERLOADED);
+    // The Java and Python clients tell this quota from an overload by these words.
+    assertThat(refused.message()).contains("raise lowest_unanswered");
     assertThat(one(floor, "tom", new Operation.Resolve(full, each + 1, 1)).outcome())
         .isEqualTo(Outcome.OVERLOADED);
     assertThat(one(floor, "tom", command(full, each, 1)).outcome())
