@@ -23,6 +23,7 @@ public final class PatchContext {
   private final Queue<LogEntryProto> queuedChanges = new ConcurrentLinkedQueue<>();
   private volatile CompletableFuture<Long> lastWrite = CompletableFuture.completedFuture(-1L);
   private volatile String snapshotTransfer;
+  private volatile boolean isJoining;
   private volatile Flushes flushes = new Flushes(0, 0);
 
   /** How often the log was written and fsynced, and how long that took in total. */
@@ -66,6 +67,15 @@ public final class PatchContext {
 
   public StoredConfiguration configuration() {
     return configuration;
+  }
+
+  /** Whether the node asks to be taken in, and has not applied its promotion yet. */
+  public boolean isJoining() {
+    return isJoining;
+  }
+
+  public void setJoining(boolean joins) {
+    isJoining = joins;
   }
 
   public Flushes flushes() {

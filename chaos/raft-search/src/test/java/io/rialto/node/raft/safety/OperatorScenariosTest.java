@@ -189,6 +189,39 @@ class OperatorScenariosTest {
   }
 
   @Test
+  void aNewcomerWhosePromotionIsLostWithItsLeaderJoinsAgain() throws IOException {
+    found(3);
+    WholeNode newcomer = operator.join(cluster.newAddress(), WholeNode.Role.JOINED);
+    testbed.network.watch(
+        (id, request) -> id.equals(newcomer.id) || !namesFourVoters(request) ? request : null);
+    runUntil("only the newcomer has its promotion", () -> newcomer.knownVoters().size() == 4);
+    testbed.network.split(Set.of(newcomer.id));
+    cluster.leader().ifPresent(WholeNode::cutPower);
+    long lostTerm = newcomer.durable().last().getTerm();
+    testbed.trace.await(
+        "a later leader is ready",
+        () ->
+            cluster
+                .leader()
+                .filter(next -> next.isReady() && next.durable().last().getTerm() > lostTerm)
+                .isPresent());
+
+    testbed.network.watch((id, request) -> id.equals(newcomer.id) ? null : request);
+    testbed.network.heal();
+
+    assertThat(testbed.trace.awaitAtMost(ELECTIONS, newcomer::hasHalted)).isFalse();
+    testbed.network.watch(schedule.ambush);
+    awaitProcedures();
+    check();
+  }
+
+  private static boolean namesFourVoters(Object request) {
+    return request instanceof AppendEntriesRequestProto append
+        && append.getEntriesList().stream()
+            .anyMatch(entry -> entry.getConfigurationEntry().getPeersCount() == 4);
+  }
+
+  @Test
   void oneOfTwoIsRebuiltBesideAFormerVoterThatMissedTheEndOfItsRemoval() throws IOException {
     found(1);
     WholeNode former = cluster.nodes.get(0);

@@ -6,6 +6,7 @@ import io.rialto.ratis.Replaces.CallerField;
 import java.io.IOException;
 import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -37,9 +38,9 @@ final class ElectionPatches {
   }
 
   /** Ratis synchronizes on the adapter, which no other thread locks. */
-  private static Object serverBehind(LeaderElection.ServerInterface adapter) {
+  private static RaftServerImpl serverBehind(LeaderElection.ServerInterface adapter) {
     try {
-      return adapter.getClass().getDeclaredField("val$server").get(adapter);
+      return (RaftServerImpl) adapter.getClass().getDeclaredField("val$server").get(adapter);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("this version of Ratis has another election adapter", e);
     }
@@ -125,6 +126,16 @@ final class ElectionPatches {
             .committed()
             .filter(applied -> last.getTerm() > 0 && last.getTerm() < applied.getTerm())
             .isPresent();
+  }
+
+  /**
+   * A newcomer's promotion can be lost with the leader that began it. To the others the newcomer
+   * then looks like a removed voter, but it has to ask the next leader instead of stopping.
+   */
+  @Replaces(call = "getShouldShutdown", in = "LeaderElection.waitForResults")
+  static boolean mustStop(
+      RequestVoteReplyProto reply, @CallerField("server") LeaderElection.ServerInterface adapter) {
+    return reply.getShouldShutdown() && !PatchContext.of(serverBehind(adapter)).isJoining();
   }
 
   /**

@@ -2,6 +2,7 @@ package io.rialto.node.raft.ratis;
 
 import io.rialto.node.ops.Membership;
 import io.rialto.node.raft.membership.Configuration;
+import io.rialto.ratis.PatchContext;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -69,7 +70,7 @@ public final class LearnerMode {
    */
   private void look() {
     boolean isMember = membership.has(membership.nodeId());
-
+    PatchContext.of(engine).setJoining(!isMember && membership.isNewcomer());
     RatisInternals.pauseElections(engine, !isMember && !hasVote());
     if (!isMember && !membership.isReadReplica()) {
       try {
