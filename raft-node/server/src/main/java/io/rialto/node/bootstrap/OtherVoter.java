@@ -54,7 +54,7 @@ record OtherVoter(String nodeId, NodeStatus status) {
   /** Just after a restore, even the states above the floor may have the former incarnation. */
   Incarnation incarnation() {
     long id = Incarnations.of(status);
-    return Incarnations.differ(id, status.getClusterLife())
+    return id != 0 && id != status.getClusterLife()
         ? Incarnation.restored(id)
         : new Incarnation(id, status.getLogTail().getLogIndex());
   }
